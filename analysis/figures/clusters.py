@@ -46,11 +46,12 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
         raise InputError(
             "figure clusters needs a rule with a confidence bound; sweep rule=hegselmann-krause or rule=deffuant"
         )
+    # this adds the number of `large` clusters of each run, and the number that `theory` expects
     runs = with_clusters(runs.assign(epsilon=bounds).dropna(subset="epsilon"), parties)
 
-    names = runs["rule"].str.partition("(")[0]
-    for (colour, marker), (name, label) in zip(_LOOKS, level_labels(names).items(), strict=False):
-        means = runs[names == name].groupby("epsilon")["large"].mean()
+    rule_names = runs["rule"].str.partition("(")[0]  # without their parameters
+    for (colour, marker), (name, label) in zip(_LOOKS, level_labels(rule_names).items(), strict=False):
+        means = runs[rule_names == name].groupby("epsilon")["large"].mean()
         ax.plot(means.index, means, color=colour, marker=marker, markersize=3.6, linewidth=1.0, label=label)
     expected = runs.dropna(subset="theory").groupby("epsilon")["theory"].mean()
     if len(expected):

@@ -2,13 +2,14 @@
 
 from collections.abc import Sequence
 from math import ceil
+from typing import Any
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.patches import Rectangle
 from matplotlib.ticker import PercentFormatter
-from pandas import DataFrame, concat
+from pandas import DataFrame, Series, concat
 
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...experiments.result import Result
@@ -28,11 +29,11 @@ _NO_DEAL = "No deal in any run"
 _MAX_COLUMN_LABELS = 5
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
     """Return the runs twice, once for each row of panels."""
     runs = require_finished_runs(result, ("tactic", "rivals"), "figure concession")
     require_two_sides(runs, "the figure concession")
-    runs = runs[_betas(runs).notna().all(axis=1)]
+    runs = runs[_read_betas(runs).notna().all(axis=1)]
     runs = runs.assign(deadline=runs["deadline"].astype(float)).sort_values("deadline", kind="stable")
     rows = [runs.assign(quantity=quantity, shown=title) for quantity, title in _ROW_TITLES.items()]
     return concat(rows, ignore_index=True)
@@ -41,6 +42,7 @@ def _cases(result: Result) -> DataFrame:
 def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar, and explain the hatched cells if there are any."""
     bar = page.colorbar(drawn[0].collections[0], ax=list(drawn), shrink=0.9, aspect=30, pad=0.03)
+    # the label of a panel's mesh says of what its values are shares, such as "the runs"
     wholes = dict.fromkeys(str(ax.collections[0].get_label()) for ax in drawn)
     bar.set_label(f"Share of {' or of '.join(wholes)}")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1))
@@ -55,10 +57,10 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
 @figure(
     features=("deals",),
     needs=("tactic", "rivals", "deadline", "deals", "tables", "share", "round"),
-    cases=_cases,
+    cases=_select_runs,
     rows="shown",
     columns="deadline",
-    separates=lambda runs: _betas(runs),
+    separates=lambda runs: _read_betas(runs),
     key=_add_key,
     aspect=0.9,
     shared="xy",
@@ -81,25 +83,22 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "deals"
     settled = read_outcome(runs, "settled")
-    deals = settled.compute_range()[0]
+    deals, _ = settled.compute_range()  # at the lower end, a run that was cut has no deal
     shown, whole = {
         "deals": (deals, "the runs"),
         "share-of-the-first": (runs["share"], "the surplus"),
         "time-of-the-deal": ((runs["round"] + 1) / runs["deadline"].astype(float), "the deadline"),
     }[quantity]
-    is_open = settled.gaps["inconclusive"]
-    table, agreed, undecided = (
-        _betas(runs)
-        .assign(value=values.astype(float))
-        .pivot_table(index="own", columns="other", values="value", dropna=False)
-        for values in (shown, deals, is_open)
-    )
-    own = np.asarray(table.index, dtype=float)
-    other = np.asarray(table.columns, dtype=float)
+    is_cut = settled.gaps["inconclusive"]
+    table = _tabulate_by_betas(runs, shown)
+    agreed = _tabulate_by_betas(runs, deals)
+    undecided = _tabulate_by_betas(runs, is_cut)
+    first_betas = np.asarray(table.index, dtype=float)
+    second_betas = np.asarray(table.columns, dtype=float)
 
     ax.pcolormesh(
-        np.arange(len(other) + 1) - 0.5,
-        np.arange(len(own) + 1) - 0.5,
+        np.arange(len(second_betas) + 1) - 0.5,
+        np.arange(len(first_betas) + 1) - 0.5,
         np.ma.masked_invalid(table.to_numpy(dtype=float)),
         cmap=colour_map(),
         vmin=0,
@@ -114,13 +113,13 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
             Rectangle(corner, 1, 1, fill=False, hatch="/////", edgecolor=GREY, linewidth=0, label=_NO_DEAL)
         )
     cover_cells(ax, undecided.to_numpy(dtype=float), -0.5, -0.5)
-    if is_open.any():
-        note(ax, f"Pink: {is_open.sum():,} of {plural(len(runs), 'run')} cut before a deal")
+    if is_cut.any():
+        note(ax, f"Pink: {is_cut.sum():,} of {plural(len(runs), 'run')} cut before a deal")
 
-    stride = ceil(len(other) / _MAX_COLUMN_LABELS) or 1
-    labelled = range(stride - 1, len(other), stride)
-    ax.set_xticks(labelled, [f"{other[column]:g}" for column in labelled])
-    ax.set_yticks(range(len(own)), [f"{beta:g}" for beta in own])
+    stride = ceil(len(second_betas) / _MAX_COLUMN_LABELS) or 1
+    labelled = range(stride - 1, len(second_betas), stride)
+    ax.set_xticks(labelled, [f"{second_betas[column]:g}" for column in labelled])
+    ax.set_yticks(range(len(first_betas)), [f"{beta:g}" for beta in first_betas])
     ax.minorticks_off()
     ax.tick_params(length=2)
     ax.spines[:].set_visible(False)
@@ -128,7 +127,13 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylabel("First party's β")
 
 
-def _betas(runs: DataFrame) -> DataFrame:
+def _tabulate_by_betas(runs: DataFrame, values: "Series[Any]") -> DataFrame:
+    """Return the mean values with a row for each beta of the first party, and a column for each beta of the second."""
+    points = _read_betas(runs).assign(value=values.astype(float))
+    return points.pivot_table(index="own", columns="other", values="value", dropna=False)
+
+
+def _read_betas(runs: DataFrame) -> DataFrame:
     """Return the beta of each party, as `own` and `other`; NaN for tactics that are not time-dependent."""
     sides = {}
     for side, field in (("own", "tactic"), ("other", "rivals")):

@@ -38,18 +38,25 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `tactic`, `rivals`, `seed`, `replicate` and other varied settings. The first run is simulated again and drawn.
     """
+    # a `Table` is one session of a negotiation, and its two parties have the seats 0 and 1
     table, names = session_of(runs.iloc[0].to_dict())
     for seat, (colour, name) in enumerate(zip(_COLOURS, names, strict=True)):
         profile = table.profiles[seat]
-        own = bids(table, seat)
-        other = bids(table, 1 - seat)
+        made = bids(table, seat)
+        received = bids(table, 1 - seat)
         ax.plot(
-            own.rounds + 1, own.worth(profile), "-", color=colour, linewidth=1.2, label=f"{name}'s offers"
+            made.rounds + 1, made.worth(profile), "-", color=colour, linewidth=1.2, label=f"{name}'s offers"
         )
         ax.plot(
-            other.rounds + 1, other.worth(profile), "-", color=colour, linewidth=0.8, alpha=0.35, zorder=1
+            received.rounds + 1,
+            received.worth(profile),
+            "-",
+            color=colour,
+            linewidth=0.8,
+            alpha=0.35,
+            zorder=1,
         )
-        aspiration = _aspiration(table, seat)
+        aspiration = _compute_aspiration_levels(table, seat)
         if aspiration is not None:
             ax.plot(*aspiration, "--", color=colour, linewidth=0.8, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.8, label="Aspiration level (theory)")
@@ -71,7 +78,7 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylabel("Own utility")
 
 
-def _aspiration(table: Table, seat: int) -> tuple[np.ndarray, np.ndarray] | None:
+def _compute_aspiration_levels(table: Table, seat: int) -> tuple[np.ndarray, np.ndarray] | None:
     """Return the rounds, from 1, and the aspiration levels of a party with a time-dependent tactic.
 
     The result is None for other tactics, and if there is no deadline. A party has no aspiration level in rounds in
@@ -85,6 +92,7 @@ def _aspiration(table: Table, seat: int) -> tuple[np.ndarray, np.ndarray] | None
 
     rounds = np.linspace(0, deadline, 300)
     curve = polynomial if tactic.form == "polynomial" else exponential
+    # `conceded` is the share of the way from the party's best utility to the lowest one that it accepts
     conceded = curve(rounds, tactic.beta, k=tactic.k, deadline=deadline)
     floors = np.array([tactic.lowest(table.in_round(profile, time)) for time in rounds.tolist()])
     wanted = profile.best - conceded * (profile.best - floors)

@@ -19,8 +19,8 @@ from . import Overview, figure
 
 __all__ = ["connectivity_threshold"]
 
-_MARKS = ((BLUE, "o"), (VERMILION, "s"), (GREEN, "^"), (ORANGE, "D"), (PURPLE, "v"), (BLACK, "X"))
-_APART = 0.11  # horizontal distance between the marks of two protocols
+_LOOKS = ((BLUE, "o"), (VERMILION, "s"), (GREEN, "^"), (ORANGE, "D"), (PURPLE, "v"), (BLACK, "X"))
+_MARK_DISTANCE = 0.11  # horizontal distance between the marks of two protocols
 
 
 def _select_relayed_runs(result: Result) -> DataFrame:
@@ -55,29 +55,35 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         its own marks.
     """
     runs = described(runs)
+    # `f` is the number of traitors that a protocol is set up to tolerate; without it, use their actual number
     faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
-    point = ["protocol", "connectivity"]
-    by = [*point, *(name for name in ADVERSE_FACTORS if name in runs.columns)]
+    point_columns = ["protocol", "connectivity"]
+    by = [*point_columns, *(name for name in ADVERSE_FACTORS if name in runs.columns)]
     attacks = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})
-    points = [attacks[name] for name in point]
+    points = [attacks[name] for name in point_columns]
     if "solved_upper" in attacks.columns:  # another attack can be the worst if its inconclusive runs succeed
         attacks["solved_upper"] = attacks["solved_upper"].groupby(points).transform("min")
-    worst = attacks.loc[attacks["solved"].fillna(np.inf).groupby(points, sort=False).idxmin()]
+    # at each point, take the attack with the smallest share; one without a share comes last
+    worst_rows = attacks["solved"].fillna(np.inf).groupby(points, sort=False).idxmin()
+    worst = attacks.loc[worst_rows]
 
     labels = level_labels(runs["protocol"])
-    for place, (protocol, label) in enumerate(labels.items()):
-        colour, marker = _MARKS[place % len(_MARKS)]
-        part = worst[worst["protocol"] == protocol]
-        solved = part["solved"].to_numpy(dtype=float)
-        interval = np.abs(part[["solved_low", "solved_high"]].to_numpy().T - solved)
-        x = part["connectivity"].to_numpy(dtype=float) + _APART * (place - (len(labels) - 1) / 2)
+    for index, (protocol, label) in enumerate(labels.items()):
+        colour, marker = _LOOKS[index % len(_LOOKS)]
+        of_protocol = worst[worst["protocol"] == protocol]
+        solved = of_protocol["solved"].to_numpy(dtype=float)
+        errors = np.abs(of_protocol[["solved_low", "solved_high"]].to_numpy().T - solved)
+        x = of_protocol["connectivity"].to_numpy(dtype=float) + _MARK_DISTANCE * (
+            index - (len(labels) - 1) / 2
+        )
         ax.plot(x, solved, marker, color=colour, markersize=3.8, label=label, zorder=3)
         mark_undecided(ax, x, solved, False, marker, colour)
-        mark_range(ax, x, part, "solved", colour)
-        ax.errorbar(x, solved, interval, color=colour, elinewidth=0.7, linestyle="none", alpha=0.6, zorder=2)
+        mark_range(ax, x, of_protocol, "solved", colour)
+        ax.errorbar(x, solved, errors, color=colour, elinewidth=0.7, linestyle="none", alpha=0.6, zorder=2)
 
     left, right = runs["connectivity"].min() - 0.5, runs["connectivity"].max() + 0.5
-    for needed in sorted(set(needed_connectivity.of(runs.assign(faulty=faulty)).astype(int))):
+    bounds = needed_connectivity.of(runs.assign(faulty=faulty)).astype(int)
+    for needed in sorted(set(bounds)):
         ax.axvspan(min(needed - 0.5, right), right, color=GREY, alpha=0.13, linewidth=0, zorder=0)
         ax.axvline(needed - 0.5, color=BLACK, linestyle="--", linewidth=0.9, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Proven bound")

@@ -18,6 +18,10 @@ __all__ = ["coordinated_attack"]
 
 _SHADES = (1.0, 0.6, 0.35)  # opacity of the marks for few, more and many copies
 _MARKERS = "osD"
+_MARK_DISTANCE = (
+    1.06  # between marks with the same number of rounds; a factor, because the axis is logarithmic
+)
+# in the order of the two probabilities that the theory returns
 _QUANTITIES = {"together": (BLUE, "Both attack"), "alone": (VERMILION, "One attacks alone")}
 
 
@@ -44,26 +48,26 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
     """
     runs = runs.assign(attackers=to_numeric(runs["attackers"]))
     note(ax, describe_gaps(summarise(runs, ["rounds"], outcomes=["both_attack"]), "both_attack"))
-    copies = sorted(set(runs["copies"]))
-    for place, number in enumerate(copies):
-        part = runs[runs["copies"] == number].sort_values("rounds")
+    copy_counts = sorted(set(runs["copies"]))
+    for index, copies in enumerate(copy_counts):
+        with_copies = runs[runs["copies"] == copies].sort_values("rounds")
         shares = {
-            "together": judge_awaited_event(part, part["attackers"] == 2),
-            "alone": judge_awaited_event(part, part["attackers"] == 1),
+            "together": judge_awaited_event(with_copies, with_copies["attackers"] == 2),
+            "alone": judge_awaited_event(with_copies, with_copies["attackers"] == 1),
         }
-        points = summarise(part, ["rounds"], shares=shares, is_known_random=True)
-        expected = predicted.of(part.drop_duplicates("rounds"))
-        shade = _SHADES[place % len(_SHADES)]
-        at = points["rounds"].astype(float) * 1.06 ** (place - (len(copies) - 1) / 2)
+        points = summarise(with_copies, ["rounds"], shares=shares, is_known_random=True)
+        expected = predicted.of(with_copies.drop_duplicates("rounds"))
+        shade = _SHADES[index % len(_SHADES)]
+        x = points["rounds"].astype(float) * _MARK_DISTANCE ** (index - (len(copy_counts) - 1) / 2)
 
-        for column, (name, (colour, label)) in enumerate(_QUANTITIES.items()):
+        for quantity_index, (name, (colour, label)) in enumerate(_QUANTITIES.items()):
             look: dict[str, Any] = {"color": colour, "alpha": shade}
-            ax.vlines(at, points[f"{name}_low"], points[f"{name}_high"], linewidth=1.4, **look)
-            mark_range(ax, at, points, name, colour)
-            label = label if len(copies) == 1 else f"{label}, r = {number}"
-            marker = _MARKERS[place % len(_MARKERS)]
-            ax.plot(at, points[name], marker, markersize=3.5, label=label, **look)
-            ax.plot(at, [attack[column] for attack in expected], "--", linewidth=0.9, zorder=1, **look)
+            ax.vlines(x, points[f"{name}_low"], points[f"{name}_high"], linewidth=1.4, **look)
+            mark_range(ax, x, points, name, colour)
+            label = label if len(copy_counts) == 1 else f"{label}, r = {copies}"
+            marker = _MARKERS[index % len(_MARKERS)]
+            ax.plot(x, points[name], marker, markersize=3.5, label=label, **look)
+            ax.plot(x, [attack[quantity_index] for attack in expected], "--", linewidth=0.9, zorder=1, **look)
 
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     log_axis(ax, runs["rounds"])

@@ -18,7 +18,7 @@ from . import Overview, figure
 __all__ = ["decision_time"]
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
     runs = require_finished_runs(result, ("channel", "termination", "last_decision"), "figure decision-time")
     return _select_stabilising_runs(runs)
 
@@ -40,18 +40,18 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
     return runs
 
 
-def _places(runs: DataFrame) -> DataFrame:
+def _compute_coordinates(runs: DataFrame) -> DataFrame:
     """Return the stabilisation time, which is the position on the horizontal axis, and the settings of the marks."""
-    kinds = [name for name in ("traitors", "conduct") if name in runs.columns]
-    return runs[kinds].assign(stable=[stability.since for stability in find_stability.of(runs)])
+    settings = [name for name in ("traitors", "conduct") if name in runs.columns]
+    return runs[settings].assign(stable=[stability.since for stability in find_stability.of(runs)])
 
 
 @figure(
     features=("messages",),
     needs=("protocol", "channel", "traitors", "last_decision"),
-    cases=_cases,
+    cases=_select_runs,
     columns="protocol",
-    separates=_places,
+    separates=_compute_coordinates,
     shared="x",
     overview=Overview("after", columns="channel", rows="protocol"),
 )
@@ -72,26 +72,25 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
     """
     runs = _select_stabilising_runs(runs)
     times = np.sort(runs["stable"].unique())
-    apart = min(0.16 * np.diff(times).min(initial=np.inf), 0.02 * (np.ptp(times) or 1.0))
-    kinds = [kind for kind in ("traitors", "conduct") if kind in runs.columns]
-    labels = level_labels(runs["conduct"]) if "conduct" in runs.columns else {}
-    cases = [
-        _label_traitors(traitors, *map(labels.get, conduct)) for traitors, *conduct in runs[kinds].to_numpy()
-    ]
-    runs = runs.assign(case=cases)
+    # the distance between neighbouring marks is at most 16 % of the smallest gap between times, and 2 % of their range
+    smallest_gap = np.diff(times).min(initial=np.inf)
+    mark_distance = min(0.16 * smallest_gap, 0.02 * (np.ptp(times) or 1.0))
+
+    # the `case` of a run is its label in the legend
+    runs = runs.assign(case=_label_runs(runs))
     cases = list(dict.fromkeys(runs.sort_values("traitors", kind="stable")["case"]))
 
-    for place, case in enumerate(cases):
-        colour = colour_of(place)
-        for at, part in runs[runs["case"] == case].groupby("stable"):
-            x = at + apart * (place - (len(cases) - 1) / 2)
-            after = part["last_decision"].to_numpy(dtype=float) - at
+    for index, case in enumerate(cases):
+        colour = colour_of(index)
+        for stable_from, at_point in runs[runs["case"] == case].groupby("stable"):
+            x = stable_from + mark_distance * (index - (len(cases) - 1) / 2)
+            after = at_point["last_decision"].to_numpy(dtype=float) - stable_from
             ax.plot(np.full(len(after), x), after, ".", color=colour, markersize=2, alpha=0.25, zorder=1)
-            mean = summarise(part.assign(after=after), ["case"], means=["after"]).iloc[0]
+            mean = summarise(at_point.assign(after=after), ["case"], means=["after"]).iloc[0]
             ax.plot([x, x], mean[["after_low", "after_high"]], color=colour, linewidth=1.6, zorder=2)
-            ax.plot(x, mean["after"], marker_of(place), color=colour, markersize=3.5, zorder=3)
-            mark_undecided(ax, [x], [mean["after"]], [part["waits"].any()], marker_of(place), colour)
-        ax.plot([], [], marker_of(place), color=colour, markersize=3.5, label=case)
+            ax.plot(x, mean["after"], marker_of(index), color=colour, markersize=3.5, zorder=3)
+            mark_undecided(ax, [x], [mean["after"]], [at_point["waits"].any()], marker_of(index), colour)
+        ax.plot([], [], marker_of(index), color=colour, markersize=3.5, label=case)
 
     ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
     expected = _predict_faultless_time(runs)
@@ -104,13 +103,22 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
             zorder=0,
             label="Without faults, at the delay bound",
         )
-    count = int(runs["waits"].sum())
-    if count:
-        note(ax, f"Some party had not decided in {count:,} of {plural(len(runs), 'run')}.")
+    waiting_count = int(runs["waits"].sum())
+    if waiting_count:
+        note(ax, f"Some party had not decided in {waiting_count:,} of {plural(len(runs), 'run')}.")
 
     ax.set_xticks(times)
     ax.set_xlabel("Stabilisation time (rounds)")
     ax.set_ylabel("Last decision after stabilisation (rounds)")
+
+
+def _label_runs(runs: DataFrame) -> list[str]:
+    """Return a label for each run with its number of traitors, and with their conduct if the frame has it."""
+    if "conduct" not in runs.columns:
+        return [_label_traitors(traitors) for traitors in runs["traitors"].to_numpy()]
+    conduct_labels = level_labels(runs["conduct"])
+    attacks = runs[["traitors", "conduct"]].to_numpy()
+    return [_label_traitors(traitors, conduct_labels.get(conduct)) for traitors, conduct in attacks]
 
 
 def _label_traitors(traitors: int, conduct: str | None = None) -> str:
@@ -128,8 +136,8 @@ def _predict_faultless_time(runs: DataFrame) -> float | None:
     points = settings[["protocol", "nodes", "f", "traitors"]].itertuples(index=False)
     times = []
     for (protocol, n, f, traitors), stability in zip(points, find_stability.of(settings), strict=True):
-        count = delays(protocol, int(n), int(traitors if isna(f) else f))
-        if count is not None:
-            times.append(count * stability.bound)
+        delay_count = delays(protocol, int(n), int(traitors if isna(f) else f))
+        if delay_count is not None:
+            times.append(delay_count * stability.bound)
     longest = max(times, default=None)
     return None if longest == float("inf") else longest

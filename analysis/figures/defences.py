@@ -24,46 +24,59 @@ from . import Overview, figure
 
 __all__ = ["defences"]
 
-_LINES = 4  # largest number of sets of defences that a page shows without a choice
-# Lines often coincide. The baseline is therefore wide, and the others are drawn on it.
-_AVERAGING = {"no": (BLACK, "o", 2.6), "trimmed": (BLUE, "s", 1.3), "plain": (VERMILION, "^", 1.3)}
-_MISSING = {(True, False): GREEN, (False, True): ORANGE, (False, False): PURPLE}  # quorum, proofs
-_RANDOM, _CHOSEN = "Liars have random places", "Liars choose their places"
+_MAX_LINES = 4  # largest number of sets of defences that a page shows without a choice
+# The colour, marker and width of the line for each kind of averaging. Lines often coincide. The baseline is therefore
+# wide, and the others are drawn on it.
+_AVERAGING_LOOKS = {"no": (BLACK, "o", 2.6), "trimmed": (BLUE, "s", 1.3), "plain": (VERMILION, "^", 1.3)}
+# The colours of sets that lack a quorum or proofs. A key is (has a quorum, has proofs).
+_INCOMPLETE_COLOURS = {(True, False): GREEN, (False, True): ORANGE, (False, False): PURPLE}
+_RANDOM_TITLE = "Liars have random places"
+_CHOSEN_TITLE = "Liars choose their places"
 
 
 def _count_differences(first: Sequence[object], second: Sequence[object]) -> int:
     return sum(one != other for one, other in zip(first, second, strict=True))
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
     """Return the runs of each panel. The columns `part` and `whole` have the terms of the ratio that it shows."""
     needs = ("honest_gain", "surplus", "price_bias", "stolen", "trades")
     runs = with_lies(spell_out_objects(require_finished_runs(result, needs, "figure defences")))
     if (runs["faulty_servers"] == 0).any():
         runs = runs[runs["faulty_servers"] == 0]
 
-    sets = [BY_NAME[name] for name in runs["defences"].unique()]
-    if len(sets) > _LINES:
-        near = [used.name for used in sets if _count_differences(used, sets[0]) <= 1]
-        runs = runs[runs["defences"].isin(near)]
+    defence_sets = [BY_NAME[name] for name in runs["defences"].unique()]
+    if len(defence_sets) > _MAX_LINES:
+        similar_to_first = [
+            defence_set.name
+            for defence_set in defence_sets
+            if _count_differences(defence_set, defence_sets[0]) <= 1
+        ]
+        runs = runs[runs["defences"].isin(similar_to_first)]
 
     part, whole = harms(runs)["gain"]
-    runs = runs.assign(part=part, whole=whole, market=_markets(runs))
-    places = (runs["placement"] == "random").map({True: _RANDOM, False: _CHOSEN})
-    lied = runs["traitors"] > 0
+    runs = runs.assign(part=part, whole=whole, market=_title_markets(runs))
+    panel_titles = (runs["placement"] == "random").map({True: _RANDOM_TITLE, False: _CHOSEN_TITLE})
+    has_liars = runs["traitors"] > 0
     # the runs without liars are the start of the lines in both panels
-    panels = [runs[~lied | (places == title)].assign(places=title) for title in places[lied].unique()]
+    panels = [
+        runs[~has_liars | (panel_titles == title)].assign(places=title)
+        for title in panel_titles[has_liars].unique()
+    ]
     cases: DataFrame = concat(panels or [runs.assign(places="")], ignore_index=True)
     return cases
 
 
-def _markets(runs: DataFrame) -> "Series[str]":
+def _title_markets(runs: DataFrame) -> "Series[str]":
     """Return the title of the market of each run, with its network if this varies."""
     titles = level_labels(runs["valuation"])
-    first = runs.drop_duplicates("valuation")
-    for level, valuation in zip(first["valuation"], read_field_values(first, "valuation"), strict=True):
+    one_per_valuation = runs.drop_duplicates("valuation")
+    for level, valuation in zip(
+        one_per_valuation["valuation"], read_field_values(one_per_valuation, "valuation"), strict=True
+    ):
         if valuation is not UNKNOWN:
             with suppress(InputError):  # the file of a market can be lost
+                # the market is built only to count its buyers and sellers
                 market = valuation.build(np.random.default_rng(0))
                 sides = f"{plural(market.buyers, 'buyer')}, {plural(market.sellers, 'seller')}"
                 titles[level] = f"{sides} ({titles[level]})"
@@ -73,18 +86,22 @@ def _markets(runs: DataFrame) -> "Series[str]":
     return markets + "\n" + networks.map(level_labels(networks)) if networks.nunique() > 1 else markets
 
 
-def _marks(runs: DataFrame) -> DataFrame:
+def _compute_coordinates(runs: DataFrame) -> DataFrame:
     """Return the place of each run in its panel: its line and its number of liars."""
     return DataFrame({"defences": named_defences(runs), "traitors": runs["traitors"]})
 
 
-def _key(page: Page, drawn: Sequence[Axes]) -> None:
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Explain the sets of defences, below the panels if there are several."""
-    marks = {label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)}
+    handles = {
+        label: handle for ax in drawn for handle, label in zip(*ax.get_legend_handles_labels(), strict=True)
+    }
     if len(drawn) == 1:
-        drawn[0].legend(marks.values(), marks.keys(), handlelength=3)
+        drawn[0].legend(handles.values(), handles.keys(), handlelength=3)
     else:
-        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=_LINES, handlelength=3)
+        page.legend(
+            handles.values(), handles.keys(), loc="outside lower center", ncols=_MAX_LINES, handlelength=3
+        )
 
 
 def _summarise_ratio(runs: DataFrame, by: list[str]) -> DataFrame:
@@ -100,13 +117,13 @@ def _summarise_ratio(runs: DataFrame, by: list[str]) -> DataFrame:
 
 @figure(
     needs=(*DEFENCES, "traitors", "nodes", "efficiency"),
-    cases=_cases,
+    cases=_select_runs,
     rows="market",
     columns="places",
-    separates=_marks,
+    separates=_compute_coordinates,
     combines=("conduct", "placement"),
     compares=True,
-    key=_key,
+    key=_add_key,
     aspect=0.62,
     shared="xy",
     overview=Overview("efficiency", columns="traitors", rows="rule"),
@@ -127,26 +144,27 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
     """
     ax.set_ylabel("Gains that honest\ntraders keep" if "part" in runs.columns else "Efficiency")
     by = ["traitors", *(column for column in ("conduct", "placement") if column in runs.columns)]
-    names = named_defences(runs)
-    for name, used in BY_NAME.items():
-        if name not in set(names):
+    set_names = named_defences(runs)
+    for name, defence_set in BY_NAME.items():
+        if name not in set(set_names):
             continue
-        part = runs[names == name]
-        marks = _summarise_ratio(part, by).dropna(subset="ratio")
-        marks = marks.sort_values(["traitors", "ratio"], kind="stable").drop_duplicates("traitors")
+        of_set = runs[set_names == name]
+        points = _summarise_ratio(of_set, by).dropna(subset="ratio")
+        # for each number of traitors, keep the attack with the smallest ratio
+        points = points.sort_values(["traitors", "ratio"], kind="stable").drop_duplicates("traitors")
 
-        colour, marker, width = _AVERAGING[used.averaging]
-        colour = _MISSING.get((used.quorum, used.proofs), colour)
+        colour, marker, width = _AVERAGING_LOOKS[defence_set.averaging]
+        colour = _INCOMPLETE_COLOURS.get((defence_set.quorum, defence_set.proofs), colour)
         look: dict[str, Any] = {"linewidth": 1.3, "markersize": 4, "markerfacecolor": "white"}
-        if used.quorum and used.proofs:
+        if defence_set.quorum and defence_set.proofs:
             look = {"linewidth": width, "markersize": 2 + 1.5 * width, "markerfacecolor": colour}
-        label = used.text.capitalize()
-        ax.plot(marks["traitors"], marks["ratio"], color=colour, marker=marker, label=label, **look)
+        label = defence_set.text.capitalize()
+        ax.plot(points["traitors"], points["ratio"], color=colour, marker=marker, label=label, **look)
 
         # with few replicates, intervals can be very long, so they do not extend the axis
-        limits = min(0.0, marks["ratio"].min()), max(1.0, marks["ratio"].max())
-        low, high = (marks[end].clip(*limits) for end in ("ratio_low", "ratio_high"))
-        ax.vlines(marks["traitors"], low, high, color=colour, linewidth=0.8, alpha=0.7)
+        limits = min(0.0, points["ratio"].min()), max(1.0, points["ratio"].max())
+        low, high = (points[end].clip(*limits) for end in ("ratio_low", "ratio_high"))
+        ax.vlines(points["traitors"], low, high, color=colour, linewidth=0.8, alpha=0.7)
 
     ax.update_datalim([(0, 0), (0, 1)])
     ax.autoscale_view()

@@ -24,7 +24,7 @@ __all__ = ["disagreement"]
 _POINTS = 250  # a line has at most 2 * _POINTS points; more points would not be visible
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
     """Return the runs with the two smallest numbers of traitors, and with linear averaging if the result has it."""
     runs = require_finished_runs(result)
     if "rule" in runs.columns and (runs["rule"] == "linear").any():
@@ -34,24 +34,25 @@ def _cases(result: Result) -> DataFrame:
     return runs
 
 
-def _steps(result: Result, runs: DataFrame) -> DataFrame:
+def _read_steps(result: Result, runs: DataFrame) -> DataFrame:
     """Return the steps of the runs with their settings. Millions of rows are usual, so the settings are categories."""
     settings = runs[list_origin_columns(runs.columns, find_model_class(runs))].set_index("run")
     steps = result.only(runs["run"]).steps_with(["disagreement", *settings.columns])
     if "disagreement" not in steps.columns:
         return join_run_settings(result, "steps", runs)  # the error then lists all columns
-    rows = settings.index.get_indexer(Index(steps["run"]))
+    settings_rows = settings.index.get_indexer(Index(steps["run"]))
     added = [name for name in settings.columns if name not in steps.columns]
     # with missing values, categories would turn integers into floats
     settings = settings[added].astype({name: "category" for name in added if not settings[name].hasnans})
-    return concat([steps, settings.reset_index(drop=True).take(rows).set_axis(steps.index)], axis=1)
+    settings_by_step = settings.reset_index(drop=True).take(settings_rows).set_axis(steps.index)
+    return concat([steps, settings_by_step], axis=1)
 
 
 @figure(
     features=("opinions",),
     needs=("run", "step", "disagreement"),
-    cases=_cases,
-    record=_steps,
+    cases=_select_runs,
+    record=_read_steps,
     columns="network",
     separates=("traitors",),
     shared="y",
@@ -72,39 +73,45 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
         `run`, `step` and `disagreement`. If there is a column `traitors`, each number of traitors has its own colour.
         The dashed line also needs the settings, `seed` and `replicate` of the runs.
     """
-    cases = _by_traitors(steps)
-    end = min(int(steps["step"].max()), 3 * int(cases[0][1]["step"].max()))
-    for place, (traitors, part) in enumerate(cases):
-        stride = max(1, end // _POINTS)
-        shown = part.loc[(part["step"] <= end) & (part["disagreement"] > 0), ["run", "step", "disagreement"]]
+    groups = _split_by_traitors(steps)
+    _, with_fewest_traitors = groups[0]
+    last_step = min(int(steps["step"].max()), 3 * int(with_fewest_traitors["step"].max()))
+    for index, (traitors, group) in enumerate(groups):
+        stride = max(1, last_step // _POINTS)
+        is_visible = (group["step"] <= last_step) & (
+            group["disagreement"] > 0
+        )  # the vertical axis is logarithmic
+        shown = group.loc[is_visible, ["run", "step", "disagreement"]]
         shown = shown[shown["step"] % stride == 0]
-        runs = part["run"].nunique()
-        look: Any = {"linewidth": 0.5, "alpha": 0.5} if runs > 1 else {"linewidth": 1.2}
-        ax.add_collection(LineCollection(_lines(shown), color=colour_of(place), zorder=2, **look))
-        ax.plot([], [], color=colour_of(place), label=_label_measured_line(traitors))
+        run_count = group["run"].nunique()
+        look: Any = {"linewidth": 0.5, "alpha": 0.5} if run_count > 1 else {"linewidth": 1.2}
+        ax.add_collection(LineCollection(_split_into_lines(shown), color=colour_of(index), zorder=2, **look))
+        ax.plot([], [], color=colour_of(index), label=_label_measured_line(traitors))
     ax.autoscale_view()
     ax.set_yscale("log")
-    ax.set_xlim(0, max(end, 1))
+    ax.set_xlim(0, max(last_step, 1))
 
-    limits = ax.get_ylim()
-    for place, (_, part) in enumerate(cases):
-        lines = _theory(part)
-        if lines:
-            ks = np.linspace(0, min(end, part["step"].max()), _POINTS)
-            slowest = np.max([line.at(ks) for line in lines], axis=0)
-            label = f"Spectral {'bound' if all(line.is_bound for line in lines) else 'rate'}, slowest run"
-            ax.plot(ks, slowest, "--", color=colour_of(place), linewidth=0.9, zorder=3)
+    # a prediction may raise the top of the axis, but does not lower its bottom
+    bottom, top = ax.get_ylim()
+    for index, (_, group) in enumerate(groups):
+        predictions = _predict_decays(group)
+        if predictions:
+            grid = np.linspace(0, min(last_step, group["step"].max()), _POINTS)
+            slowest = np.max([prediction.at(grid) for prediction in predictions], axis=0)
+            are_bounds = all(prediction.is_bound for prediction in predictions)
+            label = f"Spectral {'bound' if are_bounds else 'rate'}, slowest run"
+            ax.plot(grid, slowest, "--", color=colour_of(index), linewidth=0.9, zorder=3)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label=label)
-            limits = limits[0], max(limits[1], 2 * slowest[0])
-    ax.set_ylim(limits)
+            top = max(top, 2 * slowest[0])
+    ax.set_ylim(bottom, top)
 
     ax.set_xlabel("Step")
-    kind = find_model_class(steps)
-    column = None if kind is None else kind.step_outcomes.get("disagreement")
+    model_class = find_model_class(steps)
+    column = None if model_class is None else model_class.step_outcomes.get("disagreement")
     ax.set_ylabel(axis_label("Disagreement", column.unit if column else "1"))
 
 
-def _by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:
+def _split_by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:
     """Return each number of traitors with its steps, in ascending order."""
     if "traitors" not in steps.columns:
         return [(None, steps)]
@@ -115,11 +122,11 @@ def _by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:
     ]
 
 
-def _lines(steps: DataFrame) -> list[NDArray[np.float64]]:
+def _split_into_lines(steps: DataFrame) -> list[NDArray[np.float64]]:
     """Return the points of the line of each run."""
     steps = steps.sort_values("run", kind="stable")
-    firsts = np.flatnonzero(np.diff(steps["run"])) + 1
-    return np.split(steps[["step", "disagreement"]].to_numpy(dtype=float), firsts)
+    run_starts = np.flatnonzero(np.diff(steps["run"])) + 1
+    return np.split(steps[["step", "disagreement"]].to_numpy(dtype=float), run_starts)
 
 
 def _label_measured_line(traitors: Any) -> str:
@@ -128,14 +135,14 @@ def _label_measured_line(traitors: Any) -> str:
     return "Measured, no traitors" if traitors == 0 else f"Measured, {plural(int(traitors), 'traitor')}"
 
 
-def _theory(steps: DataFrame) -> list[Decay]:
+def _predict_decays(steps: DataFrame) -> list[Decay]:
     """Return the spectral predictions of the runs.
 
     The list is empty if the theory does not apply, or if the frame lacks columns that are needed to repeat the runs.
     """
-    kind = find_model_class(steps)
+    model_class = find_model_class(steps)
     can_be_repeated = {"seed", "replicate"} <= set(steps.columns)
-    if kind is None or Theory.SPECTRUM not in kind.theory or not can_be_repeated:
+    if model_class is None or Theory.SPECTRUM not in model_class.theory or not can_be_repeated:
         return []
-    lines = map(decay, generate_starts(steps.drop_duplicates("run")))
-    return [line for line in lines if line is not None]
+    predictions = map(decay, generate_starts(steps.drop_duplicates("run")))
+    return [prediction for prediction in predictions if prediction is not None]

@@ -25,10 +25,10 @@ if TYPE_CHECKING:
 __all__ = ["dispatch_rounds"]
 
 _QUANTITIES = {"price": "Price (money per MWh)", "power": "Power (MW)"}
-_SETTLED = 0.01  # share of the range; smaller changes are not visible
+_LEAST_VISIBLE_CHANGE = 0.01  # as a share of the range of the values
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_examples(result: Result) -> DataFrame:
     """Return up to four runs. Each of them occurs twice: once for its prices, and once for its powers.
 
     One run has no traitors. The others have traitors: one with the first rule, one with the last rule, and one with the
@@ -38,6 +38,7 @@ def _cases(result: Result) -> DataFrame:
     runs, _ = select_unmixed_runs(runs, runs[["traitors", "rule", "network"]], ATTACK_FACTORS)
     honest = runs[runs["traitors"] == 0]
     attacked = runs[runs["traitors"] > 0]
+    # prefer traitors that send false prices to those that only misreport their costs
     conducts = read_field_values(attacked, "conduct")
     with_false_prices = attacked[[not isinstance(conduct, Misreport) for conduct in conducts]]
     if not with_false_prices.empty:
@@ -65,7 +66,7 @@ def _cases(result: Result) -> DataFrame:
 @figure(
     features=("deals",),
     needs=("case", "network", "rule", "traitors", "conduct", "placement", "excess_cost", "seed", "replicate"),
-    cases=_cases,
+    cases=_select_examples,
     rows="shown",
     columns="setting",
     aspect=1.05,
@@ -88,15 +89,15 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
     with repeat_run(runs.iloc[0].to_dict()) as model:
         model.run()
     values = np.array(model.prices if shown == "price" else model.powers)
-    # the optimum of each situation, as a line of steps
+
+    # Each event starts a new situation with its own optimum. The last optimum is repeated at the end of the run.
     starts = [*(situation.start for situation in model.course), model.clock]
-    best = np.array(
-        [getattr(model.optima[start], "price" if shown == "price" else "powers") for start in starts]
-    )
+    field = "price" if shown == "price" else "powers"
+    optima = np.array([getattr(model.optima[start], field) for start in starts])
 
     dashed: dict[str, Any] = {"linestyle": "--", "drawstyle": "steps-post"}
-    order = np.argsort(np.argsort(model.best.powers, kind="stable"))
-    colours = colormaps[VALUES](0.95 * order / max(len(order) - 1, 1))
+    power_ranks = np.argsort(np.argsort(model.best.powers, kind="stable"))
+    colours = colormaps[VALUES](0.95 * power_ranks / max(len(power_ranks) - 1, 1))
     for node in range(model.network.n):
         if node in model.traitors:
             colour = VERMILION
@@ -105,7 +106,7 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
             colour = colours[node]
             ax.plot(values[:, node], color=colour, linewidth=1.0, zorder=2)
         if shown == "power":
-            ax.plot(starts, best[:, node], color=colour, linewidth=0.7, zorder=1, **dashed)
+            ax.plot(starts, optima[:, node], color=colour, linewidth=0.7, zorder=1, **dashed)
     ax.plot(
         [],
         [],
@@ -114,10 +115,13 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
         label="Unit (lighter: greater optimal power)",
     )
     if shown == "price":
-        ax.plot(starts, best, color=BLACK, linewidth=0.8, zorder=4, **dashed)
+        ax.plot(starts, optima, color=BLACK, linewidth=0.8, zorder=4, **dashed)
     ax.plot([], [], "--", color=BLACK, linewidth=0.8, label="Least cost")
 
-    moving = np.abs(values - values[-1]).max(axis=1) > _SETTLED * max(float(np.ptp(values)), 1e-12)
-    ax.set_xlim(0, min(len(values) - 1, 10 + 1.15 * float(np.flatnonzero(moving).max(initial=0))))
+    # the axis ends somewhat after the last round in which a value is visibly different from its final value
+    least_visible = _LEAST_VISIBLE_CHANGE * max(float(np.ptp(values)), 1e-12)
+    is_moving = np.abs(values - values[-1]).max(axis=1) > least_visible
+    last_moving = float(np.flatnonzero(is_moving).max(initial=0))
+    ax.set_xlim(0, min(len(values) - 1, 10 + 1.15 * last_moving))
     ax.set_xlabel("Round")
     ax.set_ylabel(_QUANTITIES[shown])

@@ -17,15 +17,16 @@ from . import Overview, figure
 __all__ = ["efficiency_liars"]
 
 _GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
-_WHO = ("all", "honest", "liars")
+# for each group of parties, the weights of the honest parties and of the liars in its gain
+_GROUP_WEIGHTS = {"all": (1, 1), "honest": (1, 0), "liars": (0, 1)}
 _COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE, "#56B4E9", GREY)
 _MARKERS = "osD^vPX"
-_FAR = 2  # the scale is logarithmic if a gain or loss exceeds this multiple of the benchmark
+_MAX_LINEAR_GAIN = 2  # the scale is logarithmic if a gain or loss exceeds this multiple of the benchmark
 _INSTITUTIONS = ("institution", "matching", "procedure", "payment", "exchange", "protocol")
 """Fields that define how deals are made. The figure uses the first of these fields that the model has."""
 
 
-def _cases(result: Result) -> DataFrame:
+def _add_group_gains(result: Result) -> DataFrame:
     """Return the runs three times: with `gain` and `due` of all parties, of the honest parties, and of the liars."""
     runs = spell_out_objects(
         require_finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
@@ -33,18 +34,19 @@ def _cases(result: Result) -> DataFrame:
     field = next((name for name in _INSTITUTIONS if name in runs.columns), None)
     runs = runs[runs["honest_due"].notna()].assign(institution=runs[field] if field else "")
 
-    liars = runs["traitors"]
-    honest = runs["nodes"] - liars
-    parts = []
-    for who, (with_honest, with_liars) in zip(_WHO, ((1, 1), (1, 0), (0, 1)), strict=True):
+    liar_count = runs["traitors"]
+    honest_count = runs["nodes"] - liar_count
+    groups = []
+    # The columns are means for one party, so multiply them by the numbers of parties. `due` is the benchmark.
+    for who, (honest_weight, liar_weight) in _GROUP_WEIGHTS.items():
         gain, due = (
-            with_honest * honest * runs[f"honest_{kind}"]
-            + (with_liars * liars * runs[f"traitor_{kind}"]).fillna(0)
+            honest_weight * honest_count * runs[f"honest_{kind}"]
+            + (liar_weight * liar_count * runs[f"traitor_{kind}"]).fillna(0)
             for kind in ("gain", "due")
         )
-        parts.append(runs.assign(who=who, gain=gain, due=due))
+        groups.append(runs.assign(who=who, gain=gain, due=due))
 
-    cases = concat(parts, ignore_index=True)
+    cases = concat(groups, ignore_index=True)
     cases = cases[cases["due"] > 0]
     if cases.empty:
         raise InputError(
@@ -57,7 +59,7 @@ def _cases(result: Result) -> DataFrame:
 @figure(
     features=("deals",),
     needs=("conduct", "traitors", "nodes", *_GAINS),
-    cases=_cases,
+    cases=_add_group_gains,
     rows="institution",
     columns="who",
     separates=("conduct", "traitors", "nodes"),
@@ -88,23 +90,24 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
     runs = runs.assign(share=runs["traitors"] / runs["nodes"])
 
     conducts = level_labels(runs["conduct"])
-    width = runs["share"].max() or 1.0
-    furthest = 0.0
-    for place, (conduct, label) in enumerate(conducts.items()):
-        colour = _COLOURS[place % len(_COLOURS)]
-        marker = _MARKERS[place % len(_MARKERS)]
+    greatest_share = runs["share"].max() or 1.0
+    greatest_magnitude = 0.0
+    for index, (conduct, label) in enumerate(conducts.items()):
+        colour = _COLOURS[index % len(_COLOURS)]
+        marker = _MARKERS[index % len(_MARKERS)]
         if conduct == "honest":
             colour, marker, label = BLACK, "x", "Control: the same parties without lies"
-        shift = 0.012 * width * (place - (len(conducts) - 1) / 2)
-        part = runs[runs["conduct"] == conduct].sort_values("share", kind="stable")
-        terms = compute_ratio_terms(part["gain"], part["due"], [part["share"]])
-        marks = summarise(part, ["share"], means={"gain": terms})
-        at = marks["share"].mask(marks["share"] > 0, marks["share"] + shift)
-        ax.vlines(at, marks["gain_low"], marks["gain_high"], color=colour, linewidth=1.2)
-        ax.plot(at, marks["gain"], marker=marker, color=colour, markersize=3, linewidth=0.9, label=label)
-        furthest = max(furthest, marks["gain"].abs().max())
+        # the marks of the conducts are side by side, except at the share 0
+        shift = 0.012 * greatest_share * (index - (len(conducts) - 1) / 2)
+        of_conduct = runs[runs["conduct"] == conduct].sort_values("share", kind="stable")
+        terms = compute_ratio_terms(of_conduct["gain"], of_conduct["due"], [of_conduct["share"]])
+        points = summarise(of_conduct, ["share"], means={"gain": terms})
+        x = points["share"].mask(points["share"] > 0, points["share"] + shift)
+        ax.vlines(x, points["gain_low"], points["gain_high"], color=colour, linewidth=1.2)
+        ax.plot(x, points["gain"], marker=marker, color=colour, markersize=3, linewidth=0.9, label=label)
+        greatest_magnitude = max(greatest_magnitude, points["gain"].abs().max())
 
-    if furthest > _FAR:
+    if greatest_magnitude > _MAX_LINEAR_GAIN:
         ax.set_yscale("symlog", linthresh=1, linscale=2)
         ax.yaxis.set_major_locator(FixedLocator([-10, -3, -1, -0.5, 0, 0.5, 1, 3, 10]))
         ax.yaxis.set_minor_locator(NullLocator())

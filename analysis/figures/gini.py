@@ -15,7 +15,7 @@ from . import figure
 __all__ = ["gini"]
 
 
-def _steps(result: Result, runs: DataFrame) -> DataFrame:
+def _read_steps(result: Result, runs: DataFrame) -> DataFrame:
     """Return the steps with the settings of their runs, and with the outcomes that theory needs."""
     steps = join_run_settings(result, "steps", runs).drop(columns="nodes", errors="ignore")
     return steps.merge(runs[["run", "nodes", "mean_wealth"]], on="run")
@@ -25,7 +25,7 @@ def _steps(result: Result, runs: DataFrame) -> DataFrame:
     theory=("money",),
     needs=("run", "step", "gini", "exchange", "debt", "nodes", "mean_wealth"),
     cases=runs_with_wealth,
-    record=_steps,
+    record=_read_steps,
     rows="network",
     columns="tax",
     separates=("exchange", "debt"),
@@ -44,16 +44,17 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `gini`, `exchange`, `debt`, `nodes` and `mean_wealth`, one row for each step. Theory also uses
         the other settings of the runs.
     """
-    for place, (label, part) in enumerate(economies(steps)):
-        runs = tabulate_steps(part, "gini")
-        colour = colour_of(place)
-        draw_curve(ax, runs.index, runs.mean(axis=1), place, label)
-        low, high = runs.quantile([0.1, 0.9], axis=1).to_numpy()
-        ax.fill_between(runs.index, low, high, color=colour, alpha=0.2, linewidth=0)
+    for index, (label, economy) in enumerate(economies(steps)):
+        by_run = tabulate_steps(economy, "gini")  # a row for each step, and a column for each run
+        colour = colour_of(index)
+        draw_curve(ax, by_run.index, by_run.mean(axis=1), index, label)
+        low, high = by_run.quantile([0.1, 0.9], axis=1).to_numpy()
+        ax.fill_between(by_run.index, low, high, color=colour, alpha=0.2, linewidth=0)
 
-        theory = float(np.mean([predicted.gini for predicted in wealth.of(part.drop_duplicates("run"))]))
+        predictions = wealth.of(economy.drop_duplicates("run"))
+        theory = float(np.mean([prediction.gini for prediction in predictions]))
         if not np.isnan(theory):
-            ax.plot([0, runs.index[-1]], [theory, theory], "--", color=colour, linewidth=0.9)
+            ax.plot([0, by_run.index[-1]], [theory, theory], "--", color=colour, linewidth=0.9)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory, long run")
 
     ax.set_xscale("symlog", linthresh=1, linscale=0.3)

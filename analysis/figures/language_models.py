@@ -16,24 +16,25 @@ from . import Overview, figure
 
 __all__ = ["language_models"]
 
-_MODEL = "language-model(model="
+_MODEL_PREFIX = "language-model(model="
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
     require_rows_and_columns(result.runs, ("ended", "rival_utility"), "figure language-models")
     runs = select_finished_runs(spoken(result.runs))
-    return runs.assign(look=runs["speaker"].factorize()[0])  # a model has the same mark in all panels
+    speaker_numbers, _ = runs["speaker"].factorize()
+    return runs.assign(look=speaker_numbers)  # a model has the same mark in all panels
 
 
-def _short(tactic: str) -> str:
+def _shorten_name(tactic: str) -> str:
     """Return a language model as its name with its other parameters."""
-    return tactic.removeprefix(_MODEL).removesuffix(")")
+    return tactic.removeprefix(_MODEL_PREFIX).removesuffix(")")
 
 
 @figure(
     features=("deals",),
     needs=("speaker", "opponent", "scripted", "gain", "control_gain"),
-    cases=_cases,
+    cases=_select_runs,
     rows="seat",
     columns="domain",
     separates=("speaker", "opponent"),
@@ -55,23 +56,29 @@ def language_models(runs: DataFrame, *, ax: Axes) -> None:
         `accord.analysis.subjects.language.spoken`.
     """
     opponents = level_labels(runs["opponent"].unique())
-    opponents |= {name: _short(name).replace(", ", ",\n") for name in opponents if name.startswith(_MODEL)}
+    opponents |= {
+        name: _shorten_name(name).replace(", ", ",\n") for name in opponents if name.startswith(_MODEL_PREFIX)
+    }
     speakers = runs["speaker"].unique().tolist()
 
+    # each series of marks has its runs, the column that it shows, and its look
     series: list[tuple[DataFrame, str, dict[str, Any]]] = []
     for order, speaker in enumerate(speakers):
-        part = runs[runs["speaker"] == speaker]
-        place = int(part["look"].iloc[0]) if "look" in part.columns else order
-        label = _short(speaker) + (" (a script, not a language model)" if part["scripted"].any() else "")
-        series.append((part, "gain", {"label": label, "color": colour_of(place), "marker": marker_of(place)}))
+        rows = runs[runs["speaker"] == speaker]
+        style = int(rows["look"].iloc[0]) if "look" in rows.columns else order
+        label = _shorten_name(speaker)
+        if rows["scripted"].any():
+            label += " (a script, not a language model)"
+        series.append((rows, "gain", {"label": label, "color": colour_of(style), "marker": marker_of(style)}))
     if runs["control_gain"].notna().any():
         series.append(
             (runs, "control_gain", {"label": "Control", "color": GREY, "marker": "s", "mfc": "white"})
         )
 
-    for place, (part, column, look) in enumerate(series):
-        table = summarise(part, ["opponent"], means={"mean": column})
-        x = table["opponent"].map(list(opponents).index) + 0.5 * ((place + 0.5) / len(series) - 0.5)
+    for index, (rows, column, look) in enumerate(series):
+        table = summarise(rows, ["opponent"], means={"mean": column})
+        shift = 0.5 * ((index + 0.5) / len(series) - 0.5)  # the series share a width of 0.5 around each tick
+        x = table["opponent"].map(list(opponents).index) + shift
         errors = np.abs(table[["mean_low", "mean_high"]].to_numpy().T - table["mean"].to_numpy())
         ax.errorbar(x, table["mean"], errors, linestyle="none", **look)
 

@@ -16,10 +16,12 @@ __all__ = ["locks"]
 
 _VARIANCE = "variance_of_waiting_time"
 _TRAFFIC = "transfers_or_messages_per_turn"
-_APART = 1.07  # locks with equal results would otherwise hide each other
+_MARK_DISTANCE = (
+    1.07  # a factor on the logarithmic axis; locks with equal results would otherwise hide each other
+)
 
 
-def _cases(result: Result) -> DataFrame:
+def _repeat_for_panels(result: Result) -> DataFrame:
     """Return the runs twice, once for each quantity."""
     runs = require_finished_runs(result)
     return concat([runs.assign(shown=quantity) for quantity in (_VARIANCE, _TRAFFIC)], ignore_index=True)
@@ -28,7 +30,7 @@ def _cases(result: Result) -> DataFrame:
 @figure(
     theory=("locks",),
     needs=("threads", *measured.needs),
-    cases=_cases,
+    cases=_repeat_for_panels,
     columns="shown",
     separates=("lock", "threads"),
     overview=Overview("variance_wait", columns="threads", rows="lock"),
@@ -52,14 +54,14 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
     column = "variance_wait" if shown == _VARIANCE else "traffic"
 
     labels = level_labels(table["lock"])
-    for place, (lock, label) in enumerate(labels.items()):
-        part = table[table["lock"] == lock].sort_values("threads")
-        at = part["threads"].astype(float) * _APART ** (place - (len(labels) - 1) / 2)
-        colour, marker = colour_of(place), marker_of(place)
+    for index, (lock, label) in enumerate(labels.items()):
+        of_lock = table[table["lock"] == lock].sort_values("threads")
+        x = of_lock["threads"].astype(float) * _MARK_DISTANCE ** (index - (len(labels) - 1) / 2)
+        colour, marker = colour_of(index), marker_of(index)
         line = "" if shown == _VARIANCE else "-"  # the dashed lines of the theory connect the variances
-        ax.plot(at, part[column], marker + line, color=colour, linewidth=0.6, markersize=3.4, label=label)
+        ax.plot(x, of_lock[column], marker + line, color=colour, linewidth=0.6, markersize=3.4, label=label)
         if shown == _VARIANCE:
-            ax.plot(at, part["variance_theory"], "--", color=colour, linewidth=0.9, zorder=1)
+            ax.plot(x, of_lock["variance_theory"], "--", color=colour, linewidth=0.9, zorder=1)
 
     log_axis(ax, table["threads"])
     ax.set_yscale("symlog", linthresh=1)  # fair locks have the variance 0

@@ -14,7 +14,7 @@ from . import Overview, figure
 
 __all__ = ["lorenz"]
 
-_SHARES = np.linspace(0, 1, 201)
+_SHARES = np.linspace(0, 1, 201)  # the shares of the parties at which the curves are computed
 
 
 @figure(
@@ -41,27 +41,34 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
         last step of each run is used.
     """
     cases = list(select_last_steps(parties).groupby(["exchange", "endowment"], sort=False))
-    exchanges, endowments = (level_labels([case[place] for case, _ in cases]) for place in (0, 1))
+    exchange_labels = level_labels([exchange for (exchange, _), _ in cases])
+    endowment_labels = level_labels([endowment for (_, endowment), _ in cases])
     debt = float(parties["debt"].max()) if "debt" in parties.columns else 0.0
 
     ax.plot([0, 1], [0, 1], color=GREY, linewidth=0.5, label="Equal wealth")
-    for place, ((exchange, endowment), part) in enumerate(cases):
+    for index, ((exchange, endowment), economy) in enumerate(cases):
         words = []
-        if len(exchanges) > 1:
-            words.append(exchanges[exchange])
-        if len(endowments) > 1:
-            words.append(endowments[endowment])
+        if len(exchange_labels) > 1:
+            words.append(exchange_labels[exchange])
+        if len(endowment_labels) > 1:
+            words.append(endowment_labels[endowment])
 
-        colour = colour_of(place)
-        held = [run["wealth"].to_numpy(dtype=float) for _, run in part.groupby("run", sort=False)]
-        curves = [np.interp(_SHARES, np.linspace(0, 1, len(wealth) + 1), curve_of(wealth)) for wealth in held]
+        colour = colour_of(index)
+        wealth_by_run = [run["wealth"].to_numpy(dtype=float) for _, run in economy.groupby("run", sort=False)]
+        curves = [
+            np.interp(_SHARES, np.linspace(0, 1, len(wealth) + 1), curve_of(wealth))
+            for wealth in wealth_by_run
+        ]
         ax.plot(_SHARES, np.mean(curves, axis=0), color=colour, label=", ".join(words) or "Runs")
 
-        probability = pays.of(part.nlargest(1, "traitors")).iloc[0]
+        # the probability that a traitor pays a coin; None if the theory does not apply
+        probability = pays.of(economy.nlargest(1, "traitors")).iloc[0]
         if probability is not None:
-            liars = float(part["traitors"].mean()) / float(np.mean([len(wealth) for wealth in held]))
-            mean = float(part["wealth"].mean())
-            theory = geometric_lorenz(mean + debt, _SHARES, defaulters=liars, pays=probability)
+            traitor_share = float(economy["traitors"].mean()) / float(
+                np.mean([len(wealth) for wealth in wealth_by_run])
+            )
+            mean = float(economy["wealth"].mean())
+            theory = geometric_lorenz(mean + debt, _SHARES, defaulters=traitor_share, pays=probability)
             theory += debt / mean * (theory - _SHARES)  # subtract the debt limit from each party's wealth
             ax.plot(_SHARES, theory, "--", color=colour, linewidth=0.9)
 

@@ -21,18 +21,21 @@ __all__ = ["negotiation_welfare"]
 _MAX_REACH = 0.3  # how far below its mean an interval can extend the axis
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
     """Return the runs that have a random domain and the same tactic for both parties."""
     runs = require_finished_runs(
         result, ("tactic", "rivals", "domain", "efficiency"), "figure negotiation-welfare"
     )
     require_two_sides(runs, "the figure negotiation-welfare")
     runs = runs[runs["tactic"] == runs["rivals"]]
-    return runs[_places(runs)["issues"] > 0]
+    return runs[_compute_coordinates(runs)["issues"] > 0]
 
 
-def _places(runs: DataFrame) -> DataFrame:
-    """Return the number of issues and the opposition of each run's random domain, or the text of another domain."""
+def _compute_coordinates(runs: DataFrame) -> DataFrame:
+    """Return the number of issues and the opposition of each run's random domain.
+
+    Any other domain has 0 issues, and its text instead of an opposition.
+    """
     domains = zip(read_field_values(runs, "domain"), runs["domain"], strict=True)
     points = []
     for domain, text in domains:
@@ -53,9 +56,9 @@ def _draw_intervals(ax: Axes, x: "Series[float]", points: DataFrame, colour: str
 @figure(
     features=("deals",),
     needs=("tactic", "domain", "opposition", "efficiency"),
-    cases=_cases,
+    cases=_select_runs,
     columns="tactic",
-    separates=_places,
+    separates=_compute_coordinates,
     shared="xy",
     overview=Overview("efficiency", columns="domain.opposition", rows="domain.issues"),
 )
@@ -70,21 +73,24 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `domain`, `opposition` and `efficiency`. Runs in domains that are not random have their own line.
     """
-    runs = runs.assign(issues=_places(runs)["issues"])
-    counts: Sequence[int] = sorted(set(runs["issues"]))
-    for place, issues in enumerate(counts):
-        colour = colour_of(place)
-        part = runs[runs["issues"] == issues]
-        points = summarise(part, ["domain"], means=["opposition", "efficiency"]).dropna(subset="efficiency")
+    runs = runs.assign(issues=_compute_coordinates(runs)["issues"])
+    issue_counts: Sequence[int] = sorted(set(runs["issues"]))
+    for index, issues in enumerate(issue_counts):
+        colour = colour_of(index)
+        with_issues = runs[runs["issues"] == issues]
+        points = summarise(with_issues, ["domain"], means=["opposition", "efficiency"]).dropna(
+            subset="efficiency"
+        )
         points = points.sort_values("opposition", kind="stable")
-        x = points["opposition"] + 0.004 * (place - (len(counts) - 1) / 2)
+        shift = 0.004 * (index - (len(issue_counts) - 1) / 2)  # puts the intervals of the lines side by side
+        x = points["opposition"] + shift
         _draw_intervals(ax, x, points, colour)
         label = plural(issues, "issue") if issues else "Other domains"
         ax.plot(
             x,
             points["efficiency"],
             "-",
-            marker=marker_of(place),
+            marker=marker_of(index),
             color=colour,
             markersize=3,
             linewidth=0.9,

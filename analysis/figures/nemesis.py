@@ -26,7 +26,7 @@ _QUANTITIES = {
 }
 
 
-def _cases(result: Result) -> DataFrame:
+def _repeat_for_panels(result: Result) -> DataFrame:
     """Return the runs three times, once for each panel."""
     runs = require_finished_runs(result, ("channel", *_QUANTITIES), "figure nemesis")
     return concat([runs.assign(quantity=name) for name in _QUANTITIES], ignore_index=True)
@@ -38,7 +38,7 @@ def _cases(result: Result) -> DataFrame:
         *("protocol", "traitors", "conduct", "channel", "asked", "answered", "latency"),
         *("agreement", "validity", "integrity"),
     ),
-    cases=_cases,
+    cases=_repeat_for_panels,
     columns="quantity",
     separates=lambda runs: runs[["protocol"]].assign(nemesis=nemeses(runs)),
     aspect=1.55,
@@ -60,53 +60,38 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "latency"
     runs = runs.assign(nemesis=nemeses(runs), unsafe=is_unsafe(runs))
-    names = list(dict.fromkeys(runs["nemesis"]))
+    nemesis_names = list(dict.fromkeys(runs["nemesis"]))
     labels = level_labels(runs["protocol"])
-    apart = 0.8 / len(labels)
+    mark_distance = 0.8 / len(labels)  # the protocols share 80 % of the row of a nemesis
 
-    for place, (protocol, label) in enumerate(labels.items()):
-        colour = _COLOURS[place % len(_COLOURS)]
-        marker = _MARKERS[place % len(_MARKERS)]
-        for row, name in enumerate(names):
+    for index, (protocol, label) in enumerate(labels.items()):
+        colour = _COLOURS[index % len(_COLOURS)]
+        marker = _MARKERS[index % len(_MARKERS)]
+        for row, name in enumerate(nemesis_names):
             shown = runs[(runs["protocol"] == protocol) & (runs["nemesis"] == name) & runs[quantity].notna()]
-            y = row + apart * (place - (len(labels) - 1) / 2)
-            for unsafe, part in shown.groupby("unsafe"):
-                dots = part[quantity].to_numpy(dtype=float)
-                line = np.full(len(part), y)
-                if unsafe:
-                    ax.plot(dots, line, "x", color=BLACK, markersize=3.5, markeredgewidth=0.8, zorder=4)
-                else:
-                    ax.plot(dots, line, ".", color=colour, markersize=3, alpha=0.3, zorder=1)
-
+            y = row + mark_distance * (index - (len(labels) - 1) / 2)
             if len(shown):
-                mean = summarise(shown, ["nemesis"], means={"mean": quantity}).iloc[0]
-                ax.plot(mean[["mean_low", "mean_high"]], [y, y], color=colour, linewidth=1.6, zorder=2)
-                filled = (shown["answered"] == shown["asked"]).all()
-                ax.plot(
-                    mean["mean"],
-                    y,
-                    marker,
-                    color=colour,
-                    markerfacecolor=colour if filled else "white",
-                    markersize=4,
-                    zorder=3,
-                )
+                _draw_runs(ax, shown, quantity, y, colour)
+                _draw_mean(ax, shown, quantity, y, colour, marker)
         ax.plot([], [], marker, color=colour, markersize=4, label=label)
 
-    count = int((runs["answered"] < runs["asked"]).sum())
-    if count:
+    incomplete_count = int((runs["answered"] < runs["asked"]).sum())
+    if incomplete_count:
         if quantity == "latency":
-            note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
+            note(
+                ax,
+                f"Lower bounds: commands got no answer in {incomplete_count:,} of {plural(len(runs), 'run')}.",
+            )
         ax.plot(
             [], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered"
         )
     if runs["unsafe"].any():
         ax.plot([], [], "x", color=BLACK, markersize=3.5, markeredgewidth=0.8, label="Safety violated")
 
-    for row in range(1, len(names)):
+    for row in range(1, len(nemesis_names)):
         ax.axhline(row - 0.5, color=GREY, linewidth=0.3, zorder=0)
-    ax.set_yticks(range(len(names)), names)
-    ax.set_ylim(len(names) - 0.5, -0.5)
+    ax.set_yticks(range(len(nemesis_names)), nemesis_names)
+    ax.set_ylim(len(nemesis_names) - 0.5, -0.5)
     if quantity != "throughput" and (runs[quantity] > 0).any():
         ax.set_xscale("log")
         ax.xaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))
@@ -115,3 +100,23 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
     else:
         ax.set_xlim(left=0)
     ax.set_xlabel(_QUANTITIES[quantity])
+
+
+def _draw_runs(ax: Axes, runs: DataFrame, quantity: str, y: float, colour: str) -> None:
+    """Draw a dot for each safe run, and a cross for each unsafe run, at the height `y`."""
+    for unsafe, group in runs.groupby("unsafe"):
+        values = group[quantity].to_numpy(dtype=float)
+        heights = np.full(len(group), y)
+        if unsafe:
+            ax.plot(values, heights, "x", color=BLACK, markersize=3.5, markeredgewidth=0.8, zorder=4)
+        else:
+            ax.plot(values, heights, ".", color=colour, markersize=3, alpha=0.3, zorder=1)
+
+
+def _draw_mean(ax: Axes, runs: DataFrame, quantity: str, y: float, colour: str, marker: str) -> None:
+    """Draw the mean of the runs with its interval. The mark is open if some commands got no answer."""
+    mean = summarise(runs, ["nemesis"], means={"mean": quantity}).iloc[0]
+    ax.plot(mean[["mean_low", "mean_high"]], [y, y], color=colour, linewidth=1.6, zorder=2)
+    are_all_answered = (runs["answered"] == runs["asked"]).all()
+    face_colour = colour if are_all_answered else "white"
+    ax.plot(mean["mean"], y, marker, color=colour, markerfacecolor=face_colour, markersize=4, zorder=3)

@@ -17,12 +17,12 @@ from . import Overview, figure
 __all__ = ["network_gains"]
 
 
-def _explain(page: Page, drawn: Sequence[Axes]) -> None:
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of gains and a legend of the traitors' mark."""
     collections = [collection for ax in drawn for collection in ax.collections]
     dots = next(collection for collection in collections if collection.get_label() == "gain")
-    rows = {ax.get_position().y0 for ax in drawn}
-    bar = page.colorbar(dots, ax=list(drawn), shrink=max(0.8 / len(rows), 0.25), aspect=25, pad=0.02)
+    row_positions = {ax.get_position().y0 for ax in drawn}
+    bar = page.colorbar(dots, ax=list(drawn), shrink=max(0.8 / len(row_positions), 0.25), aspect=25, pad=0.02)
     bar.set_label("Inside: gain; ring: theory (grey: none)")
     bar.outline.set_visible(False)
 
@@ -40,7 +40,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     rows="network",
     columns="matching",
     separates=(),
-    key=_explain,
+    key=_add_key,
     aspect=0.5,  # six networks then fit on a page
     overview=Overview("honest_gain", columns="matching", rows="network"),
 )
@@ -59,32 +59,39 @@ def network_gains(parties: DataFrame, *, ax: Axes, network: Network | None = Non
     network
         The network of the run. By default it is built from the run's `seed`, `replicate` and settings.
     """
-    network, _, last = ends_of_run(parties, network, "figure network-gains")
-    where = draw_links(network, ax)
+    network, _, last_step = ends_of_run(parties, network, "figure network-gains")
+    positions = draw_links(network, ax)
     size = node_size(network)
-    gains, dues = (last[name].to_numpy(dtype=float) for name in ("gain", "due"))
-    scale = Normalize(
-        0, 1.0 if network.edge_weights is None else float(network.edge_weights.max(initial=1.0))
-    )
+    gains, dues = (last_step[name].to_numpy(dtype=float) for name in ("gain", "due"))
+    greatest_value = 1.0 if network.edge_weights is None else float(network.edge_weights.max(initial=1.0))
+    scale = Normalize(0, greatest_value)
 
-    known = ~np.isnan(dues)
-    x, y = where.T
-    ax.scatter(x[~known], y[~known], c=GREY, s=2.8 * size, linewidths=0, zorder=2)
+    # a large dot shows the gain in theory (`due`), and the smaller dot of the gain leaves only a ring of it
+    has_theory = ~np.isnan(dues)
+    x, y = positions.T
+    ax.scatter(x[~has_theory], y[~has_theory], c=GREY, s=2.8 * size, linewidths=0, zorder=2)
     ax.scatter(
-        x[known], y[known], c=dues[known], cmap=VALUES, norm=scale, s=2.8 * size, linewidths=0, zorder=2
+        x[has_theory],
+        y[has_theory],
+        c=dues[has_theory],
+        cmap=VALUES,
+        norm=scale,
+        s=2.8 * size,
+        linewidths=0,
+        zorder=2,
     )
     ax.scatter(
         x, y, c=gains, cmap=VALUES, norm=scale, s=1.1 * size, edgecolors="white", linewidths=0.7, zorder=3,
         label="gain",
     )  # fmt: skip
 
-    liars = last["traitor"].to_numpy(dtype=bool)
-    if liars.any():
+    is_traitor = last_step["traitor"].to_numpy(dtype=bool)
+    if is_traitor.any():
         ax.scatter(
-            x[liars], y[liars], s=3.6 * size, facecolors="none", edgecolors=VERMILION, linewidths=1.2, marker="s",
-            zorder=4, label="traitor",
+            x[is_traitor], y[is_traitor], s=3.6 * size, facecolors="none", edgecolors=VERMILION,
+            linewidths=1.2, marker="s", zorder=4, label="traitor",
         )  # fmt: skip
-    name_nodes(network, where, ax, above=7)
+    name_nodes(network, positions, ax, above=7)
     ax.margins(0.12)
 
 

@@ -18,7 +18,7 @@ __all__ = ["offered_load"]
 _QUANTITIES = {"throughput": "throughput in commands per round", "latency": "mean latency in rounds"}
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
     """Return the runs with a rate twice, once for each panel."""
     runs = require_finished_runs(result, ("rate", *_QUANTITIES), "figure offered-load")
     runs = runs[runs["rate"].notna()]
@@ -32,7 +32,7 @@ def _cases(result: Result) -> DataFrame:
 @figure(
     features=("store",),
     needs=("protocol", "rate", "asked", "answered", "throughput", "latency"),
-    cases=_cases,
+    cases=_select_runs,
     columns="measured",
     separates=("protocol", "rate"),
     overview=Overview("throughput", columns="rate", rows="protocol"),
@@ -50,19 +50,19 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
         `protocol`, `rate`, `asked`, `answered`, `throughput` and `latency`. The figure shows the throughput, unless the
         column `measured` is "mean latency in rounds".
     """
-    shown = str(runs["measured"].iloc[0]) if "measured" in runs.columns else ""
-    quantity = "latency" if shown == _QUANTITIES["latency"] else "throughput"
+    panel_title = str(runs["measured"].iloc[0]) if "measured" in runs.columns else ""
+    quantity = "latency" if panel_title == _QUANTITIES["latency"] else "throughput"
     loads = sorted(set(runs["rate"].astype(float)))
     if quantity == "throughput":
         ax.plot(loads, loads, "--", color=GREY, linewidth=0.8, zorder=1)
 
-    for place, (protocol, label) in enumerate(level_labels(runs["protocol"]).items()):
-        colour = colour_of(place)
-        marker = marker_of(place)
-        part = runs[(runs["protocol"] == protocol) & runs[quantity].notna()]
-        if not len(part):
+    for index, (protocol, label) in enumerate(level_labels(runs["protocol"]).items()):
+        colour = colour_of(index)
+        marker = marker_of(index)
+        of_protocol = runs[(runs["protocol"] == protocol) & runs[quantity].notna()]
+        if not len(of_protocol):
             continue
-        means = summarise(part, ["rate"], means={"mean": quantity}).sort_values("rate")
+        means = summarise(of_protocol, ["rate"], means={"mean": quantity}).sort_values("rate")
         ax.plot(
             means["rate"],
             means["mean"],
@@ -73,11 +73,13 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
             label=label,
         )
 
-        complete = (part["answered"] == part["asked"]).groupby(part["rate"]).all()
-        missing = means[~means["rate"].map(complete)]
+        is_complete_by_rate = (
+            (of_protocol["answered"] == of_protocol["asked"]).groupby(of_protocol["rate"]).all()
+        )
+        incomplete = means[~means["rate"].map(is_complete_by_rate)]
         ax.plot(
-            missing["rate"],
-            missing["mean"],
+            incomplete["rate"],
+            incomplete["mean"],
             marker,
             color=colour,
             markerfacecolor="white",
@@ -85,10 +87,13 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
             zorder=3,
         )
 
-    count = int((runs["answered"] < runs["asked"]).sum())
-    if count:
+    incomplete_count = int((runs["answered"] < runs["asked"]).sum())
+    if incomplete_count:
         if quantity == "latency":
-            note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
+            note(
+                ax,
+                f"Lower bounds: commands got no answer in {incomplete_count:,} of {plural(len(runs), 'run')}.",
+            )
         ax.plot(
             [], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered"
         )
@@ -100,5 +105,5 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
         axis.set_major_formatter("{x:g}")
         axis.set_minor_formatter(NullFormatter())
     ax.set_xlabel(axis_label("Load", "commands / round"))
-    if not shown:  # otherwise the panel's title names the quantity
+    if not panel_title:  # otherwise the panel's title names the quantity
         ax.set_ylabel(axis_label("Throughput", "commands / round"))

@@ -22,7 +22,7 @@ from . import figure
 __all__ = ["opinion_network"]
 
 
-def _parties(result: Result, runs: DataFrame) -> DataFrame:
+def _read_parties(result: Result, runs: DataFrame) -> DataFrame:
     """Return the parties of the runs. If they were not recorded, repeat these few runs, which is fast."""
     try:
         return join_run_settings(result, "parties", runs)
@@ -30,7 +30,7 @@ def _parties(result: Result, runs: DataFrame) -> DataFrame:
         return concat([trajectory(row) for row in runs.to_dict("records")], ignore_index=True)
 
 
-def _explain(page: Page, drawn: Sequence[Axes]) -> None:
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of opinions and a legend of the traitors' mark."""
     collections = [collection for ax in drawn for collection in ax.collections]
     dots = next(collection for collection in collections if collection.get_label() == "honest")
@@ -49,11 +49,11 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     features=("network",),
     needs=("party", "role", "opinion"),
     cases=lambda result: select_typical_runs(result.runs),
-    record=_parties,
+    record=_read_parties,
     rows="traitors",
     columns="rule",
     separates=(),
-    key=_explain,
+    key=_add_key,
     aspect=0.95,
 )
 def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = None) -> None:
@@ -70,21 +70,22 @@ def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = N
     network
         The network of the run. By default it is built from the run's `seed`, `replicate` and settings.
     """
-    network, first, last = ends_of_run(parties, network, "figure opinion-network")
-    honest = (last["role"] != "traitor").to_numpy()
-    where = draw_links(network, ax)
-    x, y = where.T
+    network, first_step, last_step = ends_of_run(parties, network, "figure opinion-network")
+    is_honest = (last_step["role"] != "traitor").to_numpy()
+    positions = draw_links(network, ax)
+    x, y = positions.T
     size = node_size(network)
 
     colours = colormaps[VALUES].with_extremes(under=PURPLE, over=PURPLE)
-    low, high = hull(first.loc[first["role"] != "traitor", "opinion"].to_numpy()) or (0.0, 1.0)
-    slack = rounding(low, high)
+    initial_opinions = first_step.loc[first_step["role"] != "traitor", "opinion"].to_numpy()
+    low, high = hull(initial_opinions) or (0.0, 1.0)
+    slack = rounding(low, high)  # a rounding error must not make a party purple
     scale = Normalize(low - slack, high + slack)
 
-    opinions = last["opinion"].to_numpy()[honest]
+    opinions = last_step["opinion"].to_numpy()[is_honest]
     look: dict[str, Any] = {"edgecolors": "white", "linewidths": 0.5, "zorder": 2, "label": "honest"}
-    ax.scatter(x[honest], y[honest], c=opinions, cmap=colours, norm=scale, s=size, **look)
-    if not honest.all():
+    ax.scatter(x[is_honest], y[is_honest], c=opinions, cmap=colours, norm=scale, s=size, **look)
+    if not is_honest.all():
         look = {"edgecolors": "black", "linewidths": 1.0, "zorder": 3, "label": "traitor"}
-        ax.scatter(x[~honest], y[~honest], c=VERMILION, s=1.6 * size, marker="s", **look)
-    name_nodes(network, where, ax)
+        ax.scatter(x[~is_honest], y[~is_honest], c=VERMILION, s=1.6 * size, marker="s", **look)
+    name_nodes(network, positions, ax)

@@ -31,11 +31,16 @@ def period_prices(steps: DataFrame, *, ax: Axes) -> None:
     steps
         `step`, `price` and `equilibrium_price`. Each level of the strategies and of the interventions has a line.
     """
-    lines = period_bands(steps, "price", ax)
-    theories = [part.groupby("step")["equilibrium_price"].mean() for _, part in lines]
-    is_shared = all(theory.equals(theories[0]) for theory in theories)
-    for (colour, _), theory in zip(lines[:1] if is_shared else lines, theories, strict=False):
-        edges = np.add.outer(theory.index.to_numpy(), [-0.5, 0.5]).ravel()
-        ax.plot(edges, theory.repeat(2), "--", color=GREY if is_shared else colour, linewidth=0.9, zorder=1)
+    lines = period_bands(steps, "price", ax)  # the colour and the steps of each line
+    equilibria = [of_line.groupby("step")["equilibrium_price"].mean() for _, of_line in lines]
+    is_shared = all(equilibrium.equals(equilibria[0]) for equilibrium in equilibria)
+    if is_shared:  # one grey line then shows the equilibrium of all
+        lines = lines[:1]
+    for (colour, _), equilibrium in zip(lines, equilibria, strict=False):
+        # the price of period k is a horizontal line from k - 0.5 to k + 0.5
+        edges = np.add.outer(equilibrium.index.to_numpy(), [-0.5, 0.5]).ravel()
+        ax.plot(
+            edges, equilibrium.repeat(2), "--", color=GREY if is_shared else colour, linewidth=0.9, zorder=1
+        )
     ax.plot([], [], "--", color=GREY, linewidth=0.9, label="Equilibrium")
     ax.set_ylabel("Price")

@@ -23,16 +23,16 @@ from . import Overview, figure
 
 __all__ = ["phase_diagram"]
 
-_COLOURS = "cividis"
-_BOUND: dict[str, Any] = {"color": VERMILION, "linewidth": 1.8, "solid_capstyle": "butt"}
-_UNSAFE: dict[str, Any] = {
+_COLOUR_MAP = "cividis"
+_BOUND_LOOK: dict[str, Any] = {"color": VERMILION, "linewidth": 1.8, "solid_capstyle": "butt"}
+_UNSAFE_LOOK: dict[str, Any] = {
     "marker": "x",
     "markersize": 4,
     "color": "white",
     "markeredgewidth": 1.1,
     "linestyle": "none",
 }
-_EMPTY: dict[str, dict[str, Any]] = {
+_EMPTY_CELL_LOOKS: dict[str, dict[str, Any]] = {
     "Not run": {"facecolor": "none", "edgecolor": GREY, "hatch": "////", "linewidth": 0},
     "Fewer than two honest parties": {"facecolor": "white", "edgecolor": "#dddddd", "linewidth": 0.6},
 }
@@ -40,7 +40,7 @@ _EDGE = 0.08  # half the width of the bound's line, as a share of a cell
 _OUTLINE = [withStroke(linewidth=2.2, foreground=BLACK)]
 
 
-def _explain(page: Page, drawn: Sequence[Axes]) -> None:
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of shares, and a legend of the line, the crosses and the empty cells."""
     mesh = drawn[0].collections[0]
     bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
@@ -48,17 +48,16 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
 
-    marks: dict[str, Artist] = {
-        "Proven bound": Line2D([], [], **_BOUND),
-        "Safety violated": Line2D([], [], **_UNSAFE, path_effects=_OUTLINE),
+    handles: dict[str, Artist] = {
+        "Proven bound": Line2D([], [], **_BOUND_LOOK),
+        "Safety violated": Line2D([], [], **_UNSAFE_LOOK, path_effects=_OUTLINE),
     }
-    shown = {patch.get_label() for ax in drawn for patch in ax.patches}
-    marks |= {
-        label: Patch(**look)
-        for label, look in {**_EMPTY, UNDECIDED_LABEL: UNDECIDED_LOOK}.items()
-        if label in shown
-    }
-    page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=len(marks))
+    drawn_labels = {patch.get_label() for ax in drawn for patch in ax.patches}
+    cell_looks = {**_EMPTY_CELL_LOOKS, UNDECIDED_LABEL: UNDECIDED_LOOK}
+    for label, look in cell_looks.items():
+        if label in drawn_labels:
+            handles[label] = Patch(**look)
+    page.legend(handles.values(), handles.keys(), loc="outside lower center", ncols=len(handles))
 
 
 @figure(
@@ -67,7 +66,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     columns="protocol",
     separates=("nodes", "traitors"),
     combines=ATTACK_FACTORS,
-    key=_explain,
+    key=_add_key,
     aspect=0.75,
     shared="xy",
     overview=Overview("solved", columns="network.n", rows="traitors", worst=ATTACK_FACTORS),
@@ -92,43 +91,54 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     outcome = read_outcome(runs, "solved")
     lower, upper = outcome.compute_range()
     runs = runs.assign(solved=lower, at_best=upper, unsafe=is_unsafe(runs))
-    ns = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)
-    fs = np.arange(runs["traitors"].min(), runs["traitors"].max() + 1)
-    cell = ["traitors", "nodes"]
-    attacks = runs.groupby([*cell, *(name for name in ATTACK_FACTORS if name in runs.columns)])
-    cells = attacks[["solved", "at_best", "unsafe"]].mean().groupby(cell)
+    party_counts = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)
+    traitor_counts = np.arange(runs["traitors"].min(), runs["traitors"].max() + 1)
+
+    # Compute the shares for each attack. Then keep the worst share of each cell, in tables with a row for each f.
+    cell_columns = ["traitors", "nodes"]
+    attacks = runs.groupby([*cell_columns, *(name for name in ATTACK_FACTORS if name in runs.columns)])
+    cells = attacks[["solved", "at_best", "unsafe"]].mean().groupby(cell_columns)
     solved, at_best, unsafe = (
-        shares.unstack("nodes").reindex(index=fs, columns=ns)
+        shares.unstack("nodes").reindex(index=traitor_counts, columns=party_counts)
         for shares in (cells["solved"].min(), cells["at_best"].min(), cells["unsafe"].max())
     )
 
     ax.pcolormesh(
-        ns, fs, np.ma.masked_invalid(solved.to_numpy(dtype=float)), vmin=0, vmax=1, cmap=_COLOURS,
-        shading="nearest", edgecolors="white", linewidth=0.5,
+        party_counts, traitor_counts, np.ma.masked_invalid(solved.to_numpy(dtype=float)),
+        vmin=0, vmax=1, cmap=_COLOUR_MAP, shading="nearest", edgecolors="white", linewidth=0.5,
     )  # fmt: skip
+    # `unsafe` is missing only in cells without runs; `solved` is also missing if no run was tested
     undecided = (at_best - solved).mask(solved.isna() & unsafe.notna(), 1.0)
-    cover_cells(ax, undecided.to_numpy(dtype=float), ns[0] - 0.5, fs[0] - 0.5)
-    for f, n in np.argwhere(unsafe.isna().to_numpy()):
-        reason = "Not run" if fs[f] <= ns[n] - 2 else "Fewer than two honest parties"
-        ax.add_patch(Rectangle((ns[n] - 0.5, fs[f] - 0.5), 1, 1, label=reason, **_EMPTY[reason]))
-    f, n = np.nonzero(unsafe.gt(0).to_numpy())
-    ax.plot(ns[n], fs[f], **_UNSAFE, path_effects=_OUTLINE)
-    _draw_bound(ax, runs.head(1), fs)
+    cover_cells(ax, undecided.to_numpy(dtype=float), party_counts[0] - 0.5, traitor_counts[0] - 0.5)
+    for row, column in np.argwhere(unsafe.isna().to_numpy()):
+        f, n = traitor_counts[row], party_counts[column]
+        reason = "Not run" if f <= n - 2 else "Fewer than two honest parties"
+        ax.add_patch(Rectangle((n - 0.5, f - 0.5), 1, 1, label=reason, **_EMPTY_CELL_LOOKS[reason]))
+    unsafe_rows, unsafe_columns = np.nonzero(unsafe.gt(0).to_numpy())
+    ax.plot(party_counts[unsafe_columns], traitor_counts[unsafe_rows], **_UNSAFE_LOOK, path_effects=_OUTLINE)
+    _draw_bound(ax, runs.head(1), traitor_counts)
 
-    ax.set_xlim(ns[0] - 0.5 - _EDGE, ns[-1] + 0.5 + _EDGE)
-    ax.set_ylim(fs[0] - 0.5, fs[-1] + 0.5)
+    ax.set_xlim(party_counts[0] - 0.5 - _EDGE, party_counts[-1] + 0.5 + _EDGE)
+    ax.set_ylim(traitor_counts[0] - 0.5, traitor_counts[-1] + 0.5)
     ax.tick_params(length=0)
     for axis in (ax.xaxis, ax.yaxis):
         axis.set_major_locator(MaxNLocator(integer=True))
     ax.set_xlabel("Parties n")
     ax.set_ylabel("Traitors f")
-    counts = [f"{marks.sum():,} {gap}" for gap, marks in outcome.gaps.items() if marks.any()]
-    if counts:
-        note(ax, f"{len(runs):,} runs: {', '.join(counts)}")
+    gap_counts = [f"{has_gap.sum():,} {gap}" for gap, has_gap in outcome.gaps.items() if has_gap.any()]
+    if gap_counts:
+        note(ax, f"{len(runs):,} runs: {', '.join(gap_counts)}")
 
 
-def _draw_bound(ax: Axes, run: DataFrame, fs: NDArray[np.int64]) -> None:
+def _draw_bound(ax: Axes, run: DataFrame, traitor_counts: NDArray[np.int64]) -> None:
     """Draw the proven bound: the edge of the cells in which the protocol is proven to tolerate the traitors."""
-    edges = np.array([proven_bound.of(run.assign(faulty=int(f))).iloc[0] for f in fs]) - 0.5
-    if not np.isnan(edges).any():  # the limits of the axes cut off the part beyond the largest n
-        ax.plot(np.repeat(edges, 2), np.repeat(np.append(fs, fs[-1] + 1) - 0.5, 2)[1:-1], zorder=3, **_BOUND)
+    least_parties = np.array([proven_bound.of(run.assign(faulty=int(f))).iloc[0] for f in traitor_counts])
+    if np.isnan(least_parties).any():
+        return
+
+    # The line is a staircase along the left edge of the first such cell in each row. The limits of the axes cut off
+    # the part beyond the largest n.
+    row_edges = np.append(traitor_counts, traitor_counts[-1] + 1) - 0.5
+    x = np.repeat(least_parties - 0.5, 2)
+    y = np.repeat(row_edges, 2)[1:-1]
+    ax.plot(x, y, zorder=3, **_BOUND_LOOK)

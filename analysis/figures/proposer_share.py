@@ -17,53 +17,64 @@ from . import Overview, figure
 
 __all__ = ["proposer_share"]
 
-_PANELS = 4  # largest number of quotas, and of discount factors, that have their own panels
+_MAX_PANELS = 4  # largest number of quotas, and of discount factors, that have their own panels
 _ALL = "all"
 _SYMBOLS = {"discount": "d", "nodes": "n", "needed": "q"}
-_APART = 1.08  # horizontal distance between marks with the same n; a factor, because the axis is logarithmic
+_MARK_DISTANCE = (
+    1.08  # horizontal distance between marks with the same n; a factor, because the axis is logarithmic
+)
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_runs(result: Result) -> DataFrame:
+    """Return the runs with a proposer's share.
+
+    The page has a panel for each level of `discount` and `quota`. If one of them has too many levels, all are
+    replaced by the single level `_ALL`. The column `true_discount` then keeps the discount factors, and `needed`
+    has the quota as a number of votes.
+    """
     runs = require_finished_runs(result, ("proposer_share",), "figure proposer-share")
     runs = runs[runs["proposer_share"].notna()]
-    # a column with only one level gives only one panel
+
     if _has_many_discounts(runs):
         runs = runs.assign(discount=_ALL, true_discount=runs["discount"])
     return runs.assign(quota=_ALL) if _has_many_quotas(runs) else runs
 
 
-def _with_discounts(runs: DataFrame) -> DataFrame:
-    """Return the runs with the discount factors that `_cases` has replaced."""
+def _restore_discounts(runs: DataFrame) -> DataFrame:
+    """Return the runs with the discount factors that `_select_runs` has replaced."""
     return runs.assign(discount=runs["true_discount"]) if "true_discount" in runs.columns else runs
 
 
 def _has_many_discounts(runs: DataFrame) -> bool:
-    return "true_discount" in runs.columns or runs["discount"].nunique() > _PANELS
+    return "true_discount" in runs.columns or runs["discount"].nunique() > _MAX_PANELS
 
 
 def _has_many_quotas(runs: DataFrame) -> bool:
-    return bool(runs["quota"].nunique() > _PANELS or runs["quota"].isin([_ALL]).any())
+    return bool(runs["quota"].nunique() > _MAX_PANELS or runs["quota"].isin([_ALL]).any())
 
 
-def _places(runs: DataFrame) -> DataFrame:
+def _compute_coordinates(runs: DataFrame) -> DataFrame:
     quota = ["needed"] if _has_many_quotas(runs) else []
-    return _with_discounts(runs)[["recognition", "discount", "nodes", *quota]]
+    return _restore_discounts(runs)[["recognition", "discount", "nodes", *quota]]
 
 
-def _axis(runs: DataFrame) -> str:
+def _choose_axis(runs: DataFrame) -> str:
     """Return the column for the horizontal axis: of those that have too many levels for panels, the one with most."""
-    many = {"needed": _has_many_quotas(runs), "discount": _has_many_discounts(runs)}
-    candidates = [column for column in many if many[column]]
+    candidates = []
+    if _has_many_quotas(runs):
+        candidates.append("needed")
+    if _has_many_discounts(runs):
+        candidates.append("discount")
     return max(candidates, key=lambda column: runs[column].nunique(), default="nodes")
 
 
 @figure(
     features=("deals",),
     needs=("recognition", "quota", "discount", "nodes", "needed", "proposer_share"),
-    cases=_cases,
+    cases=_select_runs,
     rows="discount",
     columns="quota",
-    separates=_places,
+    separates=_compute_coordinates,
     shared="xy",
     overview=Overview("proposer_share", columns="network.n", rows="recognition"),
 )
@@ -79,36 +90,42 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
         `recognition`, `discount`, `nodes`, `needed` and `proposer_share` of runs, and their `quota`. There are dashed
         lines only if the members play the equilibrium.
     """
-    runs = _with_discounts(runs)
-    axis = _axis(runs)
-    rules = level_labels(runs["recognition"])
+    runs = _restore_discounts(runs)
+    axis = _choose_axis(runs)
+    rule_labels = level_labels(runs["recognition"])
     by_members = axis == "nodes"
-    others = [name for name in _places(runs).columns.drop(["recognition", axis]) if runs[name].nunique() > 1]
-    cases = [
-        part
-        for rule in rules
-        for _, part in runs[runs["recognition"] == rule].groupby(["recognition", *others], observed=True)
-    ]
 
-    for place, part in enumerate(cases):
-        colour = colour_of(place)
-        marker = marker_of(place)
-        first = part.iloc[0]
-        # long labels of many lines would cover the marks
-        rule = [f"{rules[first['recognition']]} proposer"] if len(rules) > 1 or len(cases) <= _PANELS else []
-        label = ", ".join([*rule, *(f"{_SYMBOLS[name]} = {number(first[name])}" for name in others)])
+    # each combination of a rule and the other varied settings has its own line
+    line_settings = _compute_coordinates(runs).columns.drop(["recognition", axis])
+    varied = [name for name in line_settings if runs[name].nunique() > 1]
+    lines: list[DataFrame] = []
+    for rule in rule_labels:
+        of_rule = runs[runs["recognition"] == rule]
+        lines.extend(line for _, line in of_rule.groupby(["recognition", *varied], observed=True))
 
-        shift = _APART ** (place - (len(cases) - 1) / 2) if by_members else 1
-        means = summarise(part, [axis], means=["proposer_share"])
-        at = means[axis].to_numpy(dtype=float) * shift
+    for index, line in enumerate(lines):
+        colour = colour_of(index)
+        marker = marker_of(index)
+        first_run = line.iloc[0]
+        words = [f"{_SYMBOLS[name]} = {number(first_run[name])}" for name in varied]
+        if (
+            len(rule_labels) > 1 or len(lines) <= _MAX_PANELS
+        ):  # long labels of many lines would cover the marks
+            words.insert(0, f"{rule_labels[first_run['recognition']]} proposer")
+        label = ", ".join(words)
+
+        shift = _MARK_DISTANCE ** (index - (len(lines) - 1) / 2) if by_members else 1
+        means = summarise(line, [axis], means=["proposer_share"])
+        x = means[axis].to_numpy(dtype=float) * shift
         width = 1.6 if by_members else 0.6
         low, high = means["proposer_share_low"], means["proposer_share_high"]
-        ax.vlines(at, low, high, color=colour, linewidth=width)
+        ax.vlines(x, low, high, color=colour, linewidth=width)
         ax.plot(
-            at, means["proposer_share"], marker, color=colour, markersize=3 if by_members else 2, label=label
+            x, means["proposer_share"], marker, color=colour, markersize=3 if by_members else 2, label=label
         )
 
-        points = part.drop_duplicates(axis).sort_values(axis)
+        points = line.drop_duplicates(axis).sort_values(axis)
+        # without a proposer, the theory returns the mean over all proposers
         theory = predicted.of(points.assign(proposer=nan)).astype(float)
         ax.plot(
             points[axis].to_numpy(dtype=float) * shift, theory, "--", color=colour, linewidth=0.9, zorder=1

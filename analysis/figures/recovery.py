@@ -16,7 +16,9 @@ from . import Overview, figure
 
 __all__ = ["recovery"]
 
-_APART = 1.05
+_MARK_DISTANCE = (
+    1.05  # between marks with the same number of processes; a factor, because the axis is logarithmic
+)
 
 
 def _find_greatest_failure_share(runs: DataFrame) -> float:
@@ -43,32 +45,34 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `recovery`, `processes` and `recovery_time`, which is missing if the deadlock did not end.
     """
-    levels = level_labels(runs["recovery"])
-    for place, (name, label) in enumerate(levels.items()):
-        part = runs[runs["recovery"] == name].sort_values("processes")
-        colour = colour_of(place)
-        marker = marker_of(place)
-        points = summarise(part, ["processes"], means=["recovery_time"])
-        at = points["processes"].astype(float) * _APART ** (place - (len(levels) - 1) / 2)
+    labels = level_labels(runs["recovery"])
+    for index, (name, label) in enumerate(labels.items()):
+        of_recovery = runs[runs["recovery"] == name].sort_values("processes")
+        colour = colour_of(index)
+        marker = marker_of(index)
+        points = summarise(of_recovery, ["processes"], means=["recovery_time"])
+        x = points["processes"].astype(float) * _MARK_DISTANCE ** (index - (len(labels) - 1) / 2)
         if points["recovery_time"].isna().all():
-            label += " (not within the limit)" if is_cut(part).any() else " (never)"
+            label += " (not within the limit)" if is_cut(of_recovery).any() else " (never)"
         else:
-            failures = _find_greatest_failure_share(part)
-            if failures:
-                label += f": fails in up to {100 * failures:.3g} %"
+            failure_share = _find_greatest_failure_share(of_recovery)
+            if failure_share:
+                label += f": fails in up to {100 * failure_share:.3g} %"
 
-        draw_means(ax, at, points, "recovery_time", place, label)
+        draw_means(ax, x, points, "recovery_time", index, label)
         is_open = (count_gaps(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
-        mark_undecided(ax, at[is_open], points["recovery_time"][is_open], True, marker, colour)
-        expected = np.array([end.rounds for end in predicted.of(part.drop_duplicates("processes"))])
+        mark_undecided(ax, x[is_open], points["recovery_time"][is_open], True, marker, colour)
+        expected = np.array(
+            [prediction.rounds for prediction in predicted.of(of_recovery.drop_duplicates("processes"))]
+        )
         ax.plot(
-            at, np.where(np.isfinite(expected), expected, np.nan), "--", linewidth=0.9, zorder=1, color=colour
+            x, np.where(np.isfinite(expected), expected, np.nan), "--", linewidth=0.9, zorder=1, color=colour
         )
 
     log_axis(ax, runs["processes"])
     ax.set_ylim(0, 2 * ax.get_ylim()[1])  # the upper half has room for the legend
     ax.set_xlabel("Processes")
     ax.set_ylabel("Rounds until recovery")
-    count = int(runs["recovery_time"].isna().sum())
-    if count:
-        note(ax, f"The deadlock did not end in {count:,} of {plural(len(runs), 'run')}.")
+    unfinished_count = int(runs["recovery_time"].isna().sum())
+    if unfinished_count:
+        note(ax, f"The deadlock did not end in {unfinished_count:,} of {plural(len(runs), 'run')}.")

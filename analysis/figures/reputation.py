@@ -18,13 +18,13 @@ from . import Overview, figure
 
 __all__ = ["reputation"]
 
-_BASELINES = {"No memory": GREY, "Own experience": BLUE, "Own experience, with escrow": BLACK}
+_BASELINE_COLOURS = {"No memory": GREY, "Own experience": BLUE, "Own experience, with escrow": BLACK}
 _INDIGO = "#5e3c99"  # the baselines use the other colours of the palette
-_LOWEST = -0.25  # losses can be several times the gains, and would flatten all other lines
-_GAP = 0.1  # least distance between two labels, as a share of the height
+_LOWEST_GAIN = -0.25  # losses can be several times the gains, and would flatten all other lines
+_LABEL_DISTANCE = 0.1  # least distance between two labels, as a share of the height
 
 
-def _cases(result: Result) -> DataFrame:
+def _select_first_market(result: Result) -> DataFrame:
     """Return the runs of the first market."""
     runs = select_finished_runs(result.runs)
     require_rows_and_columns(runs, ("honest_gain", "honest_due"), "figure reputation")
@@ -36,7 +36,7 @@ def _format_gain(gain: float) -> str:
     return share(gain, short=True).replace("-", "\N{MINUS SIGN}")
 
 
-def _title(points: DataFrame) -> str:
+def _write_title(points: DataFrame) -> str:
     """Return the greatest gain against the greatest number of traitors, and its rule if there are several."""
     last = points[points["traitors"] == points["traitors"].max()]
     best = last.sort_values("gain").iloc[-1]
@@ -50,7 +50,7 @@ def _title(points: DataFrame) -> str:
     features=("deals",),
     theory=("market",),
     needs=("reputation", "escrow", "traitors", "honest_gain", "honest_due"),
-    cases=_cases,
+    cases=_select_first_market,
     separates=("reputation", "escrow", "traitors"),
     combines=ATTACK_FACTORS,
     compares=True,
@@ -73,32 +73,41 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     by = ["rule", "traitors", *(name for name in ATTACK_FACTORS if name in runs.columns)]
     points = worst(kept_gains(runs.assign(rule=rule_names(runs)), by))
     gains = [0, 1, *points["gain"]]
-    bottom = max(min(gains) - 0.04, min(_LOWEST, points["gain"].max() - 0.04))
-    top = max(gains) + 0.04
+    margin = 0.04
+    # the axis goes below `_LOWEST_GAIN` only if it would otherwise show no point
+    lowest_bottom = min(_LOWEST_GAIN, points["gain"].max() - margin)
+    bottom = max(min(gains) - margin, lowest_bottom)
+    top = max(gains) + margin
 
     colours = cycle((GREEN, VERMILION, PURPLE, ORANGE, _INDIGO))
-    ends = []
+    line_ends = []
     for rule, rows in points.sort_values("traitors", kind="stable").groupby("rule", sort=False):
-        colour = _BASELINES.get(str(rule)) or next(colours)
-        width = 2.6 if colour == GREEN else 1.3
+        colour = _BASELINE_COLOURS.get(str(rule)) or next(colours)
+        width = 2.6 if colour == GREEN else 1.3  # the first rule that is no baseline has a wide line
         ax.plot(
             rows["traitors"], rows["gain"], color=colour, linewidth=width, marker="o", markersize=2 + width
         )
-        bars = rows[rows["runs"] > 2]  # the interval of two runs would cover the panel
-        ax.vlines(bars["traitors"], bars["gain_low"], bars["gain_high"], color=colour, linewidth=0.8)
-        ends.append((rows["gain"].iloc[-1], str(rule), colour))
+        with_interval = rows[rows["runs"] > 2]  # the interval of two runs would cover the panel
+        ax.vlines(
+            with_interval["traitors"],
+            with_interval["gain_low"],
+            with_interval["gain_high"],
+            color=colour,
+            linewidth=0.8,
+        )
+        line_ends.append((rows["gain"].iloc[-1], str(rule), colour))
 
-    ends.sort()
-    heights = spread_apart([max(gain, bottom) for gain, _, _ in ends], _GAP * (top - bottom))
-    for (gain, rule, colour), height in zip(ends, heights, strict=True):
+    line_ends.sort()
+    heights = spread_apart([max(gain, bottom) for gain, _, _ in line_ends], _LABEL_DISTANCE * (top - bottom))
+    for (gain, rule, colour), height in zip(line_ends, heights, strict=True):
         ax.text(
             1.01, height, f"{rule}: {_format_gain(gain)}".replace(", ", ",\n"),
             transform=ax.get_yaxis_transform(), va="center", fontweight="bold", fontsize=font_size(7.5),
-            color=tuple(0.72 * part for part in to_rgb(colour)),  # darker than the line, so that it is legible
+            color=tuple(0.72 * channel for channel in to_rgb(colour)),  # darker than the line, so that it is legible
         )  # fmt: skip
 
-    if ends:
-        ax.set_title(_title(points), loc="left", fontweight="bold", fontsize=font_size(9.5))
+    if line_ends:
+        ax.set_title(_write_title(points), loc="left", fontweight="bold", fontsize=font_size(9.5))
     ax.plot([], [], linestyle="none", label="Each point is an upper bound: a more harmful attack can exist")
     ax.axhline(0, color=GREY, linewidth=0.5, zorder=0)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True, min_n_ticks=1))

@@ -17,14 +17,16 @@ from . import Overview, figure
 
 __all__ = ["scaling"]
 
-_LOOKS = dict(
-    zip(
-        ("proof-of-work", "snowball", "shards", "pbft", "hotstuff", "raft"),
-        zip((ORANGE, PURPLE, GREEN, VERMILION, BLUE, BLACK), "PvDso^", strict=True),
-        strict=True,
-    )
-)
-_SHOWN = {
+_LOOKS = {
+    "proof-of-work": (ORANGE, "P"),
+    "snowball": (PURPLE, "v"),
+    "shards": (GREEN, "D"),
+    "pbft": (VERMILION, "s"),
+    "hotstuff": (BLUE, "o"),
+    "raft": (BLACK, "^"),
+}
+# the name of each panel, and the column of the measure's table that it shows
+_PANEL_COLUMNS = {
     "transactions_per_round": "throughput",
     "rounds_until_final": "latency",
     "messages_per_transaction": "messages",
@@ -35,16 +37,16 @@ _SHOWN = {
 _LOGARITHMIC = ("throughput", "latency", "messages")
 
 
-def _cases(result: Result) -> DataFrame:
+def _repeat_for_panels(result: Result) -> DataFrame:
     """Return the runs once for each quantity."""
     runs = require_finished_runs(result)
-    return concat([runs.assign(quality=name) for name in _SHOWN], ignore_index=True)
+    return concat([runs.assign(quality=name) for name in _PANEL_COLUMNS], ignore_index=True)
 
 
 @figure(
     theory=("scaling",),
     needs=measured.needs,
-    cases=_cases,
+    cases=_repeat_for_panels,
     columns="quality",
     separates=("ledger", "nodes"),
     shared="x",
@@ -63,15 +65,15 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
         The columns that the measure `scaling` reads. The figure shows the throughput, unless the column `quality` names
         another quantity.
     """
-    shown = str(runs["quality"].iloc[0]) if "quality" in runs.columns else next(iter(_SHOWN))
-    column = _SHOWN[shown]
+    panel_name = str(runs["quality"].iloc[0]) if "quality" in runs.columns else next(iter(_PANEL_COLUMNS))
+    column = _PANEL_COLUMNS[panel_name]
     table = measured(runs)
     for name, label in level_labels(table["ledger"]).items():
-        part = table[table["ledger"] == name].sort_values("nodes")
+        of_ledger = table[table["ledger"] == name].sort_values("nodes")
         colour, marker = _LOOKS[name]
         look: dict[str, Any] = {"color": colour, "marker": marker, "markersize": 3.4, "linewidth": 0.9}
-        ax.plot(part["nodes"], part[column], label=label, **look)
-        mark_range(ax, part["nodes"], part, column, colour)
+        ax.plot(of_ledger["nodes"], of_ledger[column], label=label, **look)
+        mark_range(ax, of_ledger["nodes"], of_ledger, column, colour)
 
     ax.set_xscale("log")
     ax.xaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
@@ -82,4 +84,4 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_xlabel("Nodes")
     note(ax, describe_gaps(table, column))
     if "quality" not in runs.columns:  # otherwise the panel's title names the quantity
-        ax.set_ylabel(heading(shown))
+        ax.set_ylabel(heading(panel_name))

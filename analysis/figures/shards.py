@@ -12,21 +12,21 @@ from . import Overview, figure
 
 __all__ = ["shards"]
 
-_NUMBER = "by_number_of_shards"
-_RISK = "by_risk"
-_LEAST = 1e-6  # smallest probability that the logarithmic axis shows
+_BY_NUMBER = "by_number_of_shards"
+_BY_RISK = "by_risk"
+_LEAST_PROBABILITY = 1e-6  # smallest probability that the logarithmic axis shows
 
 
-def _cases(result: Result) -> DataFrame:
+def _repeat_for_panels(result: Result) -> DataFrame:
     """Return the runs twice, once for each panel."""
     runs = require_finished_runs(result)
-    return concat([runs.assign(against=axis) for axis in (_NUMBER, _RISK)], ignore_index=True)
+    return concat([runs.assign(against=axis) for axis in (_BY_NUMBER, _BY_RISK)], ignore_index=True)
 
 
 @figure(
     theory=("shards",),
     needs=("shards", "traitors", *measured.needs),
-    cases=_cases,
+    cases=_repeat_for_panels,
     columns="against",
     separates=("shards", "traitors"),
     shared="y",
@@ -44,19 +44,28 @@ def shards(runs: DataFrame, *, ax: Axes) -> None:
         `shards`, `traitors` and the columns that the measure `shards` reads. The figure shows the number of shards,
         unless the column `against` names the risk.
     """
-    risk = "against" in runs.columns and runs["against"].iloc[0] == _RISK
+    is_by_risk = "against" in runs.columns and runs["against"].iloc[0] == _BY_RISK
     table = measured(runs)
-    for place, liars in enumerate(sorted(set(table["traitors"]))):
-        part = table[table["traitors"] == liars].sort_values("shards")
-        at = part["any_unsafe_theory"].clip(lower=_LEAST) if risk else part["shards"]
-        colour = colour_of(place)
-        marker = marker_of(place)
-        ax.plot(
-            at, part["throughput"], marker, markersize=3.5, label=plural(int(liars), "liar"), color=colour
+    for index, liars in enumerate(sorted(set(table["traitors"]))):
+        with_liars = table[table["traitors"] == liars].sort_values("shards")
+        x = (
+            with_liars["any_unsafe_theory"].clip(lower=_LEAST_PROBABILITY)
+            if is_by_risk
+            else with_liars["shards"]
         )
-        ax.plot(at, part["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour)
+        colour = colour_of(index)
+        marker = marker_of(index)
+        ax.plot(
+            x,
+            with_liars["throughput"],
+            marker,
+            markersize=3.5,
+            label=plural(int(liars), "liar"),
+            color=colour,
+        )
+        ax.plot(x, with_liars["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour)
 
     ax.set_xscale("log")
     ax.set_yscale("log")
-    ax.set_xlabel("Probability of an unsafe shard" if risk else "Shards")
+    ax.set_xlabel("Probability of an unsafe shard" if is_by_risk else "Shards")
     ax.set_ylabel("Transactions per epoch")

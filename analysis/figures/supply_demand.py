@@ -1,6 +1,7 @@
 """Supply and demand of a market, and the prices of its deals."""
 
 from itertools import pairwise
+from math import ceil
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -21,10 +22,10 @@ if TYPE_CHECKING:
 
 __all__ = ["supply_demand"]
 
-_WIDE: Final = 1.6  # width of the right part (deals), divided by the width of the left part
+_DEALS_WIDTH: Final = 1.6  # width of the right part (deals), divided by the width of the left part
 _GAP: Final = 0.06  # width of the gap between the parts, divided by the width of the left part
 # at most this many periods have a number; if there are more, only every second, third, ... period has one
-_NAMED: Final = 8
+_MAX_NUMBERED_PERIODS: Final = 8
 
 
 @figure(
@@ -56,43 +57,49 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
     model: Market
     with repeat_run(runs.iloc[0].to_dict()) as model:
         model.run()
-    _, prices, kept, closes = DealPrices.of(model)
-    ends = [0, *(closes or ())]
+    _, prices, is_honoured, closes = DealPrices.of(model)
+    ends = [0, *(closes or ())]  # the deals of period k have the indices from ends[k - 1] up to ends[k]
+    deal_count = ends[-1]
 
     schedules = model.schedules
-    markets = [(1, schedules), *((at, schedules.at(at)) for at, _ in schedules.shocks if at <= model.clock)]
+    markets = [(1, schedules)]  # supply and demand in the first period, and after each shock so far
+    for period, _ in schedules.shocks:
+        if period <= model.clock:
+            markets.append((period, schedules.at(period)))
     for period, market in markets:
         curves(ax, market, model.scenario.tax, later=period > 1)
     units = max(len(side) for _, market in markets for side in (market.demand, market.supply))
 
-    stretch = _WIDE * units / max(ends[-1], 1)  # the right part has the same width for any number of deals
-    start = units * (1 + _GAP)
-    at = start + stretch * (np.arange(ends[-1]) + 0.5)
+    # Both parts share one horizontal axis, which counts units. The right part has the same width for any number of
+    # deals.
+    deal_width = _DEALS_WIDTH * units / max(deal_count, 1)
+    deals_start = units * (1 + _GAP)
+    axis_end = deals_start + _DEALS_WIDTH * units
+    x = deals_start + deal_width * (np.arange(deal_count) + 0.5)
     for first, last in pairwise(ends):
-        now = np.arange(first, last)[kept[first:last]]
-        ax.plot(at[now], prices[now], ".-", color=BLACK, linewidth=0.7, markersize=3)
-        ax.axvline(start + stretch * first, color=GREY, linewidth=0.5, linestyle=":", zorder=0)
+        honoured = np.arange(first, last)[is_honoured[first:last]]
+        ax.plot(x[honoured], prices[honoured], ".-", color=BLACK, linewidth=0.7, markersize=3)
+        ax.axvline(deals_start + deal_width * first, color=GREY, linewidth=0.5, linestyle=":", zorder=0)
     ax.plot([], [], ".-", color=BLACK, linewidth=0.7, markersize=3, label="Price of a deal")
-    if not kept.all():
-        ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Broken deal")
+    if not is_honoured.all():
+        ax.plot(
+            x[~is_honoured], prices[~is_honoured], "x", color=VERMILION, markersize=4, label="Broken deal"
+        )
 
-    changes = range(1, model.clock + 1) if schedules.redrawn else [period for period, _ in markets]
-    # the first band also crosses the curves
-    edges = [
-        0,
-        *((start + stretch * ends[period - 1]) / (start + _WIDE * units) for period in changes[1:]),
-        1,
-    ]
-    for period, (left, right) in zip(changes, pairwise(edges), strict=True):
+    band_periods = range(1, model.clock + 1) if schedules.redrawn else [period for period, _ in markets]
+    # The edges of the bands are shares of the axis. The first band also crosses the curves.
+    inner_edges = [(deals_start + deal_width * ends[period - 1]) / axis_end for period in band_periods[1:]]
+    edges = [0, *inner_edges, 1]
+    for period, (left, right) in zip(band_periods, pairwise(edges), strict=True):
         band(ax, schedules, model.predictions[period - 1].equilibrium, left, right)
     controls(ax, model.scenario.interventions)
 
     low, high = ax.get_ylim()
     ax.set_ylim(low, high + 0.08 * (high - low))  # room for the numbers of the periods
-    stride = -(-(len(ends) - 1) // _NAMED)
+    stride = ceil((len(ends) - 1) / _MAX_NUMBERED_PERIODS)
     for number, (first, last) in enumerate(pairwise(ends), 1):
         if (number - 1) % stride == 0:
-            middle = start + stretch * (first + last) / 2
+            middle = deals_start + deal_width * (first + last) / 2
             ax.annotate(
                 str(number),
                 (middle, 0.96),
@@ -104,6 +111,6 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
 
     quantities = MaxNLocator(4, integer=True).tick_values(0, units)
     ax.set_xticks([tick for tick in quantities if 0 <= tick <= units])
-    ax.set_xlim(0, start + _WIDE * units)
+    ax.set_xlim(0, axis_end)
     ax.set_xlabel("Units, then deals by period")
     ax.set_ylabel("Price")

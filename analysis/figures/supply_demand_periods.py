@@ -24,14 +24,14 @@ if TYPE_CHECKING:
 
 __all__ = ["supply_demand_periods"]
 
-_MOST = 12  # largest number of panels
+_MAX_PANELS = 12  # largest number of panels
 
 
-def _cases(result: Result) -> DataFrame:
+def _repeat_for_periods(result: Result) -> DataFrame:
     """Return the first run once for each period that has a panel."""
     run = described(select_finished_runs(result.runs).head(1))
-    last = int(run["steps"].iloc[0])
-    periods = np.linspace(1, last, min(last, _MOST)).round().astype(int)
+    last_period = int(run["steps"].iloc[0])
+    periods = np.linspace(1, last_period, min(last_period, _MAX_PANELS)).round().astype(int)
     titles = [f"Period {period}" for period in periods]
     return run.merge(DataFrame({"period": periods, "panel": titles}), how="cross")
 
@@ -40,7 +40,7 @@ def _cases(result: Result) -> DataFrame:
     features=("deals",),
     theory=(Theory.MARKET,),
     needs=("valuation", "seed", "replicate"),
-    cases=_cases,
+    cases=_repeat_for_periods,
     columns="panel",
     separates=(),
     shared="xy",
@@ -69,15 +69,25 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
 
     schedules = model.schedules.at(period)
     so_far = DealPrices.of(model)
-    first = len(so_far.deals) - len(model.period(period))
-    prices = so_far.prices[first:]
-    kept = so_far.kept[first:]
-    at = np.arange(len(prices)) + 0.5
+    earlier_count = len(so_far.deals) - len(model.period(period))
+    prices = so_far.prices[earlier_count:]
+    is_honoured = so_far.kept[earlier_count:]
+    x = np.arange(len(prices)) + 0.5
 
     curves(ax, schedules, model.scenario.tax)
-    ax.plot(at[kept], prices[kept], ".-", color=BLACK, linewidth=0.7, markersize=4, label="Price of a deal")
-    if not kept.all():
-        ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Broken deal")
+    ax.plot(
+        x[is_honoured],
+        prices[is_honoured],
+        ".-",
+        color=BLACK,
+        linewidth=0.7,
+        markersize=4,
+        label="Price of a deal",
+    )
+    if not is_honoured.all():
+        ax.plot(
+            x[~is_honoured], prices[~is_honoured], "x", color=VERMILION, markersize=4, label="Broken deal"
+        )
     band(ax, schedules, model.equilibrium)
     controls(ax, model.scenario.interventions)
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))

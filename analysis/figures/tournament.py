@@ -19,20 +19,20 @@ from . import Overview, figure
 
 __all__ = ["tournament"]
 
-_ROOM = 16  # largest number of tactics for which the cells show numbers
+_MAX_NUMBERED_TACTICS = 16  # largest number of tactics for which the cells show numbers
 
 
-def _explain(page: Page, drawn: Sequence[Axes]) -> None:
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of utilities, and a legend of the frames."""
     bar = page.colorbar(drawn[0].collections[0], ax=list(drawn), shrink=0.8, aspect=25, pad=0.02)
     bar.set_label("Mean utility of the row's tactic")
     bar.outline.set_visible(False)
     box: dict[str, Any] = {"marker": "s", "linestyle": "none", "markerfacecolor": "none", "markersize": 7}
-    marks = [
+    handles = [
         Line2D([], [], **box, markeredgecolor=BLACK, markeredgewidth=0.9, label="Best response"),
         Line2D([], [], **box, markeredgecolor=VERMILION, markeredgewidth=1.8, label="Equilibrium"),
     ]
-    drawn[0].legend(handles=marks, loc="upper center", bbox_to_anchor=(0.5, -0.1), ncols=2)
+    drawn[0].legend(handles=handles, loc="upper center", bbox_to_anchor=(0.5, -0.1), ncols=2)
 
 
 @figure(
@@ -40,7 +40,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
     separates=("tactic", "rivals"),
     combines=("domain",),
-    key=_explain,
+    key=_add_key,
     aspect=0.62,
     wide=True,
     overview=Overview("utility", columns="rivals", rows="tactic", combined=("domain.opposition",)),
@@ -60,19 +60,20 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
     """
     game = payoffs(encounters(runs))
     means = DataFrame(game.mean).mean(axis=1).to_numpy()
-    order = np.argsort(-means, kind="stable")
-    names = [game.entries[place] for place in order]
+    ranking = np.argsort(-means, kind="stable")
+    names = [game.entries[index] for index in ranking]
     labels = level_labels(game.entries)
-    count = len(order)
+    tactic_count = len(ranking)
 
-    table = np.column_stack([means[order], game.mean[np.ix_(order, order)]])
-    heat_map(table, ax, numbers=table if count <= _ROOM else None, form=".2f")
+    table = np.column_stack([means[ranking], game.mean[np.ix_(ranking, ranking)]])
+    heat_map(table, ax, numbers=table if tactic_count <= _MAX_NUMBERED_TACTICS else None, form=".2f")
     ax.axvline(1, color="white", linewidth=5, zorder=1.5)  # separates the means over all opponents
 
-    best = game.best[np.ix_(order, order)]
-    equilibria = game.equilibria[np.ix_(order, order)]
-    for row, column in np.argwhere(best).tolist():
-        colour, width = (VERMILION, 1.8) if equilibria[row, column] else (BLACK, 0.9)
+    is_best_response = game.best[np.ix_(ranking, ranking)]
+    is_equilibrium = game.equilibria[np.ix_(ranking, ranking)]
+    for row, column in np.argwhere(is_best_response).tolist():
+        colour, width = (VERMILION, 1.8) if is_equilibrium[row, column] else (BLACK, 0.9)
+        # the frame lies just inside its cell; the first column of the map has the means
         ax.add_patch(
             Rectangle(
                 (column + 1.06, row + 0.06),
@@ -86,10 +87,11 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
             )
         )
 
-    ranks = [str(rank) for rank in range(1, count + 1)]
-    ax.set_xticks(np.r_[0.5, np.arange(count) + 1.5], ["All", *ranks])
+    ranks = [str(rank) for rank in range(1, tactic_count + 1)]
+    ax.set_xticks(np.r_[0.5, np.arange(tactic_count) + 1.5], ["All", *ranks])
     ax.set_yticks(
-        np.arange(count) + 0.5, [f"{labels[name]}  {rank}" for name, rank in zip(names, ranks, strict=True)]
+        np.arange(tactic_count) + 0.5,
+        [f"{labels[name]}  {rank}" for name, rank in zip(names, ranks, strict=True)],
     )
     ax.tick_params(axis="both", length=0, labelrotation=0)
     ax.set_xlabel("Opponent, by rank")

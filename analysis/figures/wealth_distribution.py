@@ -12,7 +12,7 @@ from . import figure
 
 __all__ = ["wealth_distribution"]
 
-_LEVELS = 300  # number of points of a curve
+_MAX_POINTS = 300  # of one curve
 _POOREST = 0.01  # smallest wealth that is shown, as a share of the mean
 
 
@@ -38,23 +38,26 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `wealth`, `exchange` and `debt`, one row for each party. Only the last step of each run is used.
         Theory also uses the other settings of the runs.
     """
-    for place, (label, part) in enumerate(economies(select_last_steps(parties))):
-        colour = colour_of(place)
-        held = np.sort((part["wealth"] + part["debt"]).to_numpy(dtype=float))
-        levels = np.unique(held[held >= _POOREST * held.mean()])
-        if len(levels) > _LEVELS:
-            wanted = np.geomspace(levels[0], levels[-1], _LEVELS)
-            levels = levels[np.unique(np.searchsorted(levels, wanted).clip(max=len(levels) - 1))]
-        shares = 1 - np.searchsorted(held, levels) / len(held)
-        draw_curve(ax, levels, shares, place, label, marks_all=len(levels) == 1)
+    for index, (label, economy) in enumerate(economies(select_last_steps(parties))):
+        colour = colour_of(index)
+        sorted_wealth = np.sort((economy["wealth"] + economy["debt"]).to_numpy(dtype=float))
+        levels = np.unique(sorted_wealth[sorted_wealth >= _POOREST * sorted_wealth.mean()])
+        if len(levels) > _MAX_POINTS:
+            # keep levels that occur in the runs and are about evenly spaced on the logarithmic axis
+            spaced = np.geomspace(levels[0], levels[-1], _MAX_POINTS)
+            indices = np.searchsorted(levels, spaced).clip(max=len(levels) - 1)
+            levels = levels[np.unique(indices)]
+        shares = 1 - np.searchsorted(sorted_wealth, levels) / len(sorted_wealth)
+        draw_curve(ax, levels, shares, index, label, marks_all=len(levels) == 1)
 
-        sizes = part.groupby("run")["wealth"].agg(nodes="size", mean_wealth="mean")
-        runs = part.drop_duplicates("run").drop(columns=[*sizes], errors="ignore").join(sizes, on="run")
+        sizes = economy.groupby("run")["wealth"].agg(nodes="size", mean_wealth="mean")
+        runs = economy.drop_duplicates("run").drop(columns=[*sizes], errors="ignore").join(sizes, on="run")
+        # for each run, a function that returns the share with at least each wealth; None if no theory applies
         tails = tail.of(runs).tolist()
         if all(tails):
             theory = np.mean([share_above(levels) for share_above in tails], axis=0)
-            shown = theory >= 0.5 / len(held)  # the runs cannot show smaller shares
-            ax.plot(levels[shown], theory[shown], "--", color=colour, linewidth=0.9)
+            is_visible = theory >= 0.5 / len(sorted_wealth)  # the runs cannot show smaller shares
+            ax.plot(levels[is_visible], theory[is_visible], "--", color=colour, linewidth=0.9)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory, long run")
 
     ax.set_xscale("log")
