@@ -77,7 +77,8 @@ class Measure:
         self.digest = digest or (lambda table: table)
         self._counted = counted or (lambda table: table)
         # name of the second frame that the measure reads; empty if it reads only `runs`
-        self.beside = "".join([*read_signature(take).parameters][1:])
+        parameter_names = list(read_signature(take).parameters)
+        self.beside = "".join(parameter_names[1:])
 
     @property
     def caption(self) -> str:
@@ -89,7 +90,8 @@ class Measure:
     @property
     def title(self) -> str:
         """The line that says what the table compares: the first sentence of `caption`."""
-        return "".join(self.caption.partition(". ")[:2]).strip()
+        first_sentence, full_stop, _ = self.caption.partition(". ")
+        return f"{first_sentence}{full_stop}".strip()
 
     @count_as_one_call
     def of(self, result: "Result", runs: "DataFrame | None" = None, *, named: bool = True) -> "DataFrame":
@@ -112,10 +114,12 @@ class Measure:
         require_model_declarations(result, self.features, self.theory, f"measure {self._name}")
         warn_of_changed_parts(result)
 
-        constant = [name for name in self.needs if name not in result.factors]
-        runs = self._used(add_default_settings(result.runs if runs is None else runs, constant))
+        not_swept = [name for name in self.needs if name not in result.factors]
+        if runs is None:
+            runs = result.runs
+        runs = self._select_runs(add_default_settings(runs, not_swept))
         beside = getattr(result.only(runs["run"]), self.beside) if self.beside else None
-        table = self._table(runs, beside)
+        table = self._compute_table(runs, beside)
         return name_text_columns(result, table) if named else table
 
     @count_as_one_call
@@ -132,14 +136,17 @@ class Measure:
         from ..runs.single import convert_to_result
 
         result = convert_to_result(runs)
-        return self._table(self._used(runs), beside) if result is None else self.of(result)
+        if result is not None:
+            return self.of(result)
+        return self._compute_table(self._select_runs(runs), beside)
 
-    def _table(self, runs: "DataFrame", beside: "DataFrame | None") -> "DataFrame":
+    def _compute_table(self, runs: "DataFrame", beside: "DataFrame | None") -> "DataFrame":
+        """Call the measure's function with the runs, and with the second frame (`beside`) if it reads one."""
         from ...core.errors import InputError
         from ..runs.frames import require_rows_and_columns
         from ..runs.setting_columns import explain_missing_columns
 
-        others = []
+        other_frames = []
         if self.beside:
             if beside is None:
                 raise InputError(
@@ -148,11 +155,11 @@ class Measure:
                 )
             needs = {"steps": self.needs_steps, "parties": self.needs_parties}.get(self.beside, ())
             require_rows_and_columns(beside, needs, f"measure {self._name} (frame of {self.beside})")
-            others = [beside]
+            other_frames = [beside]
         with explain_missing_columns(runs, f"measure {self._name}"):
-            return self._take(runs, *others)
+            return self._take(runs, *other_frames)
 
-    def _used(self, runs: "DataFrame") -> "DataFrame":
+    def _select_runs(self, runs: "DataFrame") -> "DataFrame":
         """Return the runs that the measure uses."""
         from ..runs.frames import require_rows_and_columns
         from ..runs.setting_columns import explain_missing_columns
@@ -202,4 +209,4 @@ def measure(
     is_printed: bool = False,
 ) -> "Callable[[Callable[..., DataFrame]], Measure]":
     """Turn the decorated function into a measure. The parameters are those of `Measure`."""
-    return partial(Measure, **locals())
+    return partial(Measure, **locals())  # the local variables are exactly the parameters

@@ -39,15 +39,18 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     runs = with_seller(described(runs), parties, "measure alternatives")
     by = factors(runs, "buyers", "rival_offers", "conduct", "traitors", named=("network",))
 
-    same = [runs[name] for name in (*by, "replicate") if name not in ATTACK_FACTORS]
+    # compare each run with the runs without lies that have the same replicate and differ only in the attack
+    same_replicate = [runs[name] for name in (*by, "replicate") if name not in ATTACK_FACTORS]
     is_honest = (runs["traitors"] == 0) | (runs["conduct"] == "honest")
-    honest = runs["seller_gain"].where(is_honest).groupby(same, dropna=False).transform("mean")
-    runs = runs.assign(change=runs["seller_gain"] - honest)
+    gain_without_lies = (
+        runs["seller_gain"].where(is_honest).groupby(same_replicate, dropna=False).transform("mean")
+    )
+    runs = runs.assign(change=runs["seller_gain"] - gain_without_lies)
 
-    stable = [name for name in ("least_stable", "most_stable") if name in runs.columns]
+    stable_ends = [name for name in ("least_stable", "most_stable") if name in runs.columns]
     return summarise(
         runs,
         by,
-        means={"gain": "seller_gain", **{name: name for name in ("change", "deals", "caught", *stable)}},
+        means={"gain": "seller_gain", **{name: name for name in ("change", "deals", "caught", *stable_ends)}},
         ranges={"deals": (0, inf), "caught": (0, inf)},
     )

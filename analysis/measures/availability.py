@@ -61,29 +61,31 @@ def availability(runs: DataFrame) -> DataFrame:
     runs = runs.assign(f=to_numeric(runs["f"]))
     by = factors(runs, "protocol", "nodes", "f", pooled=["traitors"])
     shares = {"answered": quantities["all_answered"].of(runs)}
+    # each traitor is a server that is down, and a stratum has the runs with one number of such servers
     strata = summarise(runs, [*by, "traitors"], shares=shares)
 
-    points = [
-        (dict(zip(by, point, strict=True)), _count_runs(stratum))
-        for point, stratum in strata.groupby(by, sort=False, dropna=False)
-    ]
+    points = []
+    for levels, strata_of_point in strata.groupby(by, sort=False, dropna=False):
+        settings = dict(zip(by, levels, strict=True))
+        points.append((settings, _count_runs(strata_of_point)))
 
-    def measured(confidence: float) -> DataFrame:
+    def tabulate_estimates(confidence: float) -> DataFrame:
         estimates = []
-        for point, counts in points:
+        for settings, (totals, answered, trials) in points:
             for p in _PROBABILITIES:
-                estimate = _estimate_availability(*counts, p, confidence)
-                estimates.append({**point, "p": p, **estimate})
+                estimate = _estimate_availability(totals, answered, trials, p, confidence)
+                estimates.append({**settings, "p": p, **estimate})
         return DataFrame(estimates)
 
-    table = measured(0.95)
+    table = tabulate_estimates(0.95)
     rows = table[["protocol", "nodes", "f", "p"]].itertuples(index=False, name=None)
     formula = np.array(
         [quorums.available(protocol, n, None if isna(f) else int(f), p) for protocol, n, f, p in rows],
         dtype=float,
     )
+    # the test looks for the interval in the columns `available_low` and `available_high`
     differs = mark_significant_rows(
-        lambda level: measured(level).add_prefix("available_"), "available", formula, formula
+        lambda level: tabulate_estimates(level).add_prefix("available_"), "available", formula, formula
     )
     return table.assign(formula=formula, within=~differs)
 
@@ -102,11 +104,13 @@ def _estimate_availability(
     totals: dict[str, int], answered: Counts, trials: Counts, p: float, confidence: float
 ) -> dict[str, float]:
     """Return the numbers of runs, the availability and its interval."""
-    available, low, high = combine_strata(answered, trials, _chances(len(trials), p), confidence)
+    available, low, high = combine_strata(
+        answered, trials, _compute_down_probabilities(len(trials), p), confidence
+    )
     return {**totals, "available": available, "low": low, "high": high}
 
 
 @lru_cache(maxsize=1_000)
-def _chances(n: int, p: float) -> Counts:
+def _compute_down_probabilities(n: int, p: float) -> Counts:
     """Return the probability that k of n servers are down, for each k from 0 to n - 1."""
     return np.asarray(binom.pmf(np.arange(n), n, p))

@@ -49,7 +49,7 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     settings = zip(*(read_field_values(runs, name) for name in ("domain", "capacity", "roles")), strict=True)
-    runs = runs.assign(pie=[_size(*setting) for setting in settings]).dropna(subset="pie")
+    runs = runs.assign(pie=[_find_pie_size(*setting) for setting in settings]).dropna(subset="pie")
     if runs.empty:
         raise InputError(
             "measure balanced-outcomes needs runs in which each party can divide one pie; use domain=pie and "
@@ -59,25 +59,34 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     gains = {}
     shares = {}
     for run, rows in select_last_steps(parties[parties["run"].isin(runs["run"])]).groupby("run"):
+        # Each link is one session (`table`) with a row for each of its two parties. After sorting, each pair of
+        # successive nodes is therefore a link.
         nodes = rows.sort_values("table", kind="stable")["party"].to_numpy(dtype=np.intp)
         central = int(np.bincount(nodes).argmax())
         gains[run] = rows["gain"][rows["party"] == central].sum()
-        shares[run] = _compute_balanced_share(np.sort(nodes.reshape(-1, 2)).tobytes(), central)
+        links = np.sort(nodes.reshape(-1, 2))
+        shares[run] = _compute_balanced_share(links.tobytes(), central)
 
     runs = runs.assign(gain=runs["run"].map(gains), balanced=runs["run"].map(shares) * runs["pie"])
     return summarise(runs, factors(runs, "network", "rival_offers"), means=("gain", "balanced"))
 
 
-def _size(domain: Any, capacity: Any, roles: Any) -> float:
+def _find_pie_size(domain: Any, capacity: Any, roles: Any) -> float:
     """Return the size of the pie; NaN if the balanced outcome does not apply to the settings."""
     if not isinstance(domain, Pie) or capacity != 1 or roles is not None:
         return nan
-    return domain.size if domain.powers == (1, 1) and not np.any(domain.reservation) else nan
+    has_linear_utilities = domain.powers == (1, 1)
+    return domain.size if has_linear_utilities and not np.any(domain.reservation) else nan
 
 
 @lru_cache(maxsize=64)
 def _compute_balanced_share(links: bytes, node: int) -> float:
-    """Return a node's share of a pie in the balanced outcome of the network with these pairs of nodes."""
+    """Return a node's share of a pie in the balanced outcome of a network.
+
+    `links` has the pairs of linked nodes, each with the smaller node first. They are bytes, because the cache
+    cannot hash an array.
+    """
     lows, highs = np.frombuffer(links, np.intp).reshape(-1, 2).T
     network = Given(network=Network.from_edges(int(highs.max()) + 1, lows, highs), connected="any")
+    # `dues` returns the theoretical gain of each party
     return float(Matching(network=network, matching="leaving", rng=0).dues()[node])

@@ -35,15 +35,11 @@ _MEANS = (
 _RANGES = {"efficiency": (-inf, 1.0), **dict.fromkeys(_NOT_NEGATIVE, (0.0, inf))}
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     for setting in ("tactic", "rivals", "domain"):
         table = split_into_parameters(table, setting)
-    shown = drop_intervals(
-        select_representative_rows(drop_implied_settings(table, "rivals")),
-        "agreed",
-        "utility",
-        "rival_utility",
-    )
+    rows = select_representative_rows(drop_implied_settings(table, "rivals"))
+    shown = drop_intervals(rows, "agreed", "utility", "rival_utility")
     shown = shown.rename(columns=lambda name: re.sub(r"^efficiency", "efficiency_of_deals", name))
     return build_digest(shown, "agreed", "utility", "rival_utility", "efficiency_of_deals")
 
@@ -51,7 +47,7 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "deals", "tables", *_MEANS),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def bargaining(runs: DataFrame) -> DataFrame:
     """Share of runs in which every session ended with a deal, and mean results, by tactics and other settings.
@@ -81,5 +77,5 @@ def bargaining(runs: DataFrame) -> DataFrame:
         runs, by, shares={"agreed": read_outcome(runs, "settled")}, means=_MEANS, ranges=_RANGES
     )
     deals = runs.groupby(by, sort=False, dropna=False)["deals"].sum().to_numpy(dtype=int)
-    table.insert(len(by) + 2, "deals", deals)
+    table.insert(len(by) + 2, "deals", deals)  # after the settings, `runs` and `failed`
     return table

@@ -1,6 +1,6 @@
 """Bargaining power of the positions in a network, for each institution, compared with centrality and theory."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from functools import lru_cache
 
 import networkx as nx
@@ -26,13 +26,13 @@ __all__ = ["bargaining_power"]
 
 Values = NDArray[np.float64]
 
-_RANKS = ("degree", "betweenness", "eigenvector", "theory")
-_PARTS = ("by_place", "by_institution", "by_both")
-_RANGE = ("greatest", "strongest", "smallest", "weakest")
-_EQUAL = 0.01
+_CORRELATIONS = ("degree", "betweenness", "eigenvector", "theory")
+_VARIANCE_SHARES = ("by_place", "by_institution", "by_both")
+_EXTREMES = ("greatest", "strongest", "smallest", "weakest")
+_GAIN_RESOLUTION = 0.01  # smallest difference between gains that counts, as a share of the greatest gain
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     shown = drop_intervals(table).round(dict.fromkeys(("smallest", "greatest", "degree", "by_place"), 3))
     shown = shown.rename(columns={"degree": "correlation_with_degree", "by_place": "variance_by_place"})
     return build_digest(shown, "smallest", "greatest", "correlation_with_degree", "variance_by_place")
@@ -42,7 +42,7 @@ def _digest(table: DataFrame) -> DataFrame:
     features=("network", "deals"),
     needs=("run", "seed", "replicate", "odd_cycle"),
     needs_parties=("run", "gain", "due"),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Smallest and greatest mean gain of a party, and how gains depend on positions, by network and institution.
@@ -75,61 +75,82 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "network", "matching")
-    last = {
-        run: (rows["gain"].to_numpy(dtype=float), rows["due"].to_numpy(dtype=float))
-        for run, rows in select_last_steps(parties).groupby("run")
-    }
 
-    ended = select_finished_runs(runs)
-    known = ended[ended["run"].isin(last)]
-    models: Iterator[AgreementModel] = rebuild_models(known)
+    # the gain and the theoretical gain (`due`) of each party at the end, by the number of the run
+    gains: dict[Hashable, Values] = {}
+    dues: dict[Hashable, Values] = {}
+    for run, rows in select_last_steps(parties).groupby("run"):
+        gains[run] = rows["gain"].to_numpy(dtype=float)
+        dues[run] = rows["due"].to_numpy(dtype=float)
+
+    finished = select_finished_runs(runs)
+    with_gains = finished[finished["run"].isin(list(gains))]
+    models: Iterator[AgreementModel] = rebuild_models(with_gains)
     networks = {}
-    for run, model in zip(known["run"], models, strict=True):
+    for run, model in zip(with_gains["run"], models, strict=True):
         assert has_network(model)
         networks[run] = model.network
 
-    statistics = [_statistics(networks[run], *last[run]) if run in last else {} for run in ended["run"]]
+    statistics = [
+        _compute_run_statistics(networks[run], gains[run], dues[run]) if run in gains else {}
+        for run in finished["run"]
+    ]
     runs = runs.join(
-        DataFrame(statistics, index=ended.index, columns=[*_RANKS, "gini", "apart"], dtype=float)
+        DataFrame(statistics, index=finished.index, columns=[*_CORRELATIONS, "gini", "apart"], dtype=float)
     )
     table = summarise(
         runs,
         by,
-        shares={"stable": ended["odd_cycle"].fillna("") == ""},
-        means=(*_RANKS, "gini", "apart"),
-        ranges={**dict.fromkeys(_RANKS, (-1, 1)), "gini": (0, 1), "apart": (0, np.inf)},
+        shares={"stable": finished["odd_cycle"].fillna("") == ""},
+        means=(*_CORRELATIONS, "gini", "apart"),
+        ranges={**dict.fromkeys(_CORRELATIONS, (-1, 1)), "gini": (0, 1), "apart": (0, np.inf)},
     )
 
-    places = [name for name in by if name != "matching"]
-    ended = ended[ended["run"].isin(last)]
-    parts = ended.groupby([*places, "replicate"], sort=False, dropna=False)
-    split = {key: _parts([last[run][0] for run in group["run"]]) for key, group in parts}
-    shared = DataFrame(
-        [(*key, *part) for key, part in split.items()], columns=[*places, "replicate", *_PARTS]
+    other_settings = [name for name in by if name != "matching"]
+    variance_shares = _tabulate_variance_shares(with_gains, other_settings, gains)
+
+    extremes = []
+    for levels, group in with_gains.groupby(by, sort=False, dropna=False):
+        group_networks = [networks[run] for run in group["run"]]
+        group_gains = [gains[run] for run in group["run"]]
+        extremes.append((*levels, *_find_extremes(group_networks, group_gains)))
+    table = table.merge(DataFrame(extremes, columns=[*by, *_EXTREMES]), on=by, how="left")
+    return table.merge(variance_shares, on=other_settings, how="left")
+
+
+def _tabulate_variance_shares(
+    runs: DataFrame, settings: list[str], gains: dict[Hashable, Values]
+) -> DataFrame:
+    """Return the shares of the gains' variance for each combination of the `settings`, as means over replicates.
+
+    The runs with the same `settings` and the same replicate differ only in their institution.
+    """
+    keys = [*settings, "replicate"]
+    rows = []
+    for levels, group in runs.groupby(keys, sort=False, dropna=False):
+        shares = _decompose_variance([gains[run] for run in group["run"]])
+        rows.append((*levels, *shares))
+    by_replicate = DataFrame(rows, columns=[*keys, *_VARIANCE_SHARES])
+    return (
+        by_replicate.groupby(settings, sort=False, dropna=False)[list(_VARIANCE_SHARES)].mean().reset_index()
     )
-    means = shared.groupby(places, sort=False, dropna=False)[list(_PARTS)].mean().reset_index()
-
-    ranges = []
-    for key, group in ended.groupby(by, sort=False, dropna=False):
-        of_group = [networks[run] for run in group["run"]]
-        gains = [last[run][0] for run in group["run"]]
-        ranges.append((*key, *_range(of_group, gains)))
-    table = table.merge(DataFrame(ranges, columns=[*by, *_RANGE]), on=by, how="left")
-    return table.merge(means, on=places, how="left")
 
 
-def _range(networks: list[Network], gains: list[Values]) -> tuple[float, str | None, float, str | None]:
+def _find_extremes(
+    networks: list[Network], gains: list[Values]
+) -> tuple[float, str | None, float, str | None]:
     """Return the greatest mean gain, the parties that have it, the smallest mean gain, and the parties that have it."""
+    # if the runs have different networks, a node has a different position in each, and no party is named
     if len({network.digest for network in networks}) > 1:
-        ends = [(of_run.max(), of_run.min()) for of_run in gains]
-        greatest, smallest = np.mean(ends, axis=0).tolist()
+        extremes = [(of_run.max(), of_run.min()) for of_run in gains]
+        greatest, smallest = np.mean(extremes, axis=0).tolist()
         return greatest, None, smallest, None
 
     mean = np.mean(gains, axis=0)
-    near = _EQUAL * max(mean.max(), 0.0)
+    resolution = _GAIN_RESOLUTION * max(mean.max(), 0.0)
     names = np.array([party_name(label) for label in networks[0].node_labels])
-    strongest = names[mean >= mean.max() - near]
-    weakest = names[mean <= mean.min() + near]
+    strongest = names[mean >= mean.max() - resolution]
+    weakest = names[mean <= mean.min() + resolution]
     return (
         float(mean.max()),
         _join_names(strongest.tolist()),
@@ -144,40 +165,47 @@ def _join_names(names: Sequence[str]) -> str:
     return ", ".join(shown)
 
 
-def _statistics(network: Network, gains: Values, dues: Values) -> dict[str, float]:
+def _compute_run_statistics(network: Network, gains: Values, dues: Values) -> dict[str, float]:
     """Return the rank correlations and the Gini coefficient of a run's gains, and their mean distance from theory."""
-    smallest = _EQUAL * max(gains.max(initial=0.0), 0.0)
-    gained = rankdata(np.round(gains / smallest) if smallest else gains)
-    centralities = _centralities(network)
-    ranks = {
-        name: _correlation(gained, rankdata(np.round(values, 9))) for name, values in centralities.items()
-    }
+    resolution = _GAIN_RESOLUTION * max(gains.max(initial=0.0), 0.0)
+    gain_ranks = rankdata(np.round(gains / resolution) if resolution else gains)
+    due_ranks = rankdata(np.round(dues / resolution) if resolution else dues)
+
+    correlations = {}
+    for name, centralities in _find_centralities(network).items():
+        centrality_ranks = rankdata(np.round(centralities, 9))  # rounding errors must not break ties
+        correlations[name] = _correlate(gain_ranks, centrality_ranks)
     return {
-        **ranks,
-        "theory": _correlation(gained, rankdata(np.round(dues / smallest) if smallest else dues)),
+        **correlations,
+        "theory": _correlate(gain_ranks, due_ranks),
         "gini": gini(gains) if gains.sum() > 0 else 0.0,
         "apart": float(np.abs(gains - dues).mean()),
     }
 
 
-def _correlation(one: Values, other: Values) -> float:
+def _correlate(one: Values, other: Values) -> float:
     if np.isnan(other).any() or np.ptp(one) == 0 or np.ptp(other) == 0:
         return np.nan
     return float(np.corrcoef(one, other)[0, 1])
 
 
-def _parts(gains: list[Values]) -> tuple[float, float, float]:
-    """Return the shares of the variance due to positions (columns), institutions (rows) and their interaction."""
+def _decompose_variance(gains: list[Values]) -> tuple[float, float, float]:
+    """Return the shares of the variance due to positions, institutions and their interaction.
+
+    `gains` has one array for each institution, with the gain at each position. The shares are the sums of squares
+    of a two-way analysis of variance, divided by the total sum of squares.
+    """
     table = np.array(gains)
     total = float(((table - table.mean()) ** 2).sum())
     if len(table) < 2 or total == 0:
         return np.nan, np.nan, np.nan
-    place = len(table) * float(((table.mean(axis=0) - table.mean()) ** 2).sum()) / total
-    institution = table.shape[1] * float(((table.mean(axis=1) - table.mean()) ** 2).sum()) / total
-    return place, institution, max(1 - place - institution, 0.0)
+    by_position = len(table) * float(((table.mean(axis=0) - table.mean()) ** 2).sum()) / total
+    by_institution = table.shape[1] * float(((table.mean(axis=1) - table.mean()) ** 2).sum()) / total
+    return by_position, by_institution, max(1 - by_position - by_institution, 0.0)
 
 
-def _centralities(network: Network) -> dict[str, Values]:
+def _find_centralities(network: Network) -> dict[str, Values]:
+    """Return the centralities of a network's nodes. The arrays become bytes, which the cache can hash."""
     weights = b"" if network.edge_weights is None else network.edge_weights.tobytes()
     return _compute_centralities(network.indptr.tobytes(), network.indices.tobytes(), weights)
 
@@ -185,8 +213,8 @@ def _centralities(network: Network) -> dict[str, Values]:
 @lru_cache(maxsize=64)
 def _compute_centralities(indptr: bytes, indices: bytes, weights: bytes) -> dict[str, Values]:
     """Return the centralities of a network's nodes by name, each (n,). They depend on the values of the links."""
-    values = np.frombuffer(weights) if weights else None
-    network = Network(np.frombuffer(indptr, np.int32), np.frombuffer(indices, np.int32), values)
+    link_values = np.frombuffer(weights) if weights else None
+    network = Network(np.frombuffer(indptr, np.int32), np.frombuffer(indices, np.int32), link_values)
     graph = network.to_networkx()
     for _, _, link in graph.edges(data=True):
         link["length"] = 1 / link.get("weight", 1.0)
@@ -194,5 +222,5 @@ def _compute_centralities(indptr: bytes, indices: bytes, weights: bytes) -> dict
     return {
         "degree": np.asarray(network.adjacency.sum(axis=1), dtype=float),
         "betweenness": np.array(list(nx.betweenness_centrality(graph, weight="length").values())),
-        "eigenvector": np.abs(vectors[:, -1]),
+        "eigenvector": np.abs(vectors[:, -1]),  # the last column belongs to the greatest eigenvalue
     }

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import nan
 from statistics import fmean
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from pandas import DataFrame
 
@@ -30,7 +30,7 @@ _NEEDS = ("traitor_gain", "traitor_due", "excess_cost")
 _MEANS = ["traitor_gain", "truth", "excess_cost"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     # the parties stop when they almost agree, so the results are not exact
     shown = table.round({"more": 6, "excess_cost": 6})
     return build_digest(shown, "factor", "gain", "truth", "more", "excess_cost")
@@ -39,7 +39,7 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(
     features=("deals",),
     needs=("traitors", "conduct", *_NEEDS),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def best_lies(runs: DataFrame) -> DataFrame:
     """Most profitable multiple of the true costs that a unit can claim if all others are honest, by payment rule.
@@ -75,26 +75,32 @@ def best_lies(runs: DataFrame) -> DataFrame:
         )
 
     by = factors(runs, "payment", "placement", pooled=["conduct"])
-    cut = is_cut(runs)
+    is_run_cut = is_cut(runs)
     rows = []
-    for key, part in runs.groupby(by, sort=False, dropna=False):
-        done = select_finished_runs(part)
-        row = {**dict(zip(by, key, strict=True)), "runs": len(done), "failed": len(part) - len(done)}
-        if cut.any():
-            row["cut"] = int(cut[part.index].sum())
-        rows.append({**row, **_best(done)} if len(done) else row)
+    for levels, group in runs.groupby(by, sort=False, dropna=False):
+        finished = select_finished_runs(group)
+        row: dict[str, Any] = {
+            **dict(zip(by, levels, strict=True)),
+            "runs": len(finished),
+            "failed": len(group) - len(finished),
+        }
+        if is_run_cut.any():
+            row["cut"] = int(is_run_cut[group.index].sum())
+        if len(finished):
+            row.update(_find_best_lie(finished))
+        rows.append(row)
     return DataFrame(rows)
 
 
-def _best(runs: DataFrame) -> dict[str, float]:
+def _find_best_lie(runs: DataFrame) -> dict[str, float]:
     """Return the best multiple for a unit, with its gains and its excess cost."""
     means = runs.groupby("factor")[_MEANS].mean()
-    place = int(means["traitor_gain"].to_numpy().argmax())
-    factor = float(means.index[place])
-    gain, truth, excess = means.iloc[place]
+    best_row = int(means["traitor_gain"].to_numpy().argmax())
+    factor = float(means.index[best_row])
+    gain, truth, excess_cost = means.iloc[best_row]
 
     models: Iterator[Dispatch] = rebuild_models(runs[runs["factor"] == factor])
-    theory = [
+    theoretical_gains = [
         lie(model.units, int(model.traitors[0]), factor, model.scenario.payment).gain for model in models
     ]
     return {
@@ -102,6 +108,6 @@ def _best(runs: DataFrame) -> dict[str, float]:
         "gain": gain,
         "truth": truth,
         "more": gain / truth - 1 if truth else nan,
-        "excess_cost": excess,
-        "theory": fmean(theory),
+        "excess_cost": excess_cost,
+        "theory": fmean(theoretical_gains),
     }

@@ -16,7 +16,7 @@ _ROLES = ("first", "second")
 _BOTH = "both"
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     best = table[table["best"]].sort_values("opponent", kind="stable")
     return build_digest(best, "utility", "certain", "equilibrium", keep="opponent")
 
@@ -24,7 +24,7 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def best_responses(runs: DataFrame) -> DataFrame:
     """Best responses to each opponent, with their mean utility over all domains.
@@ -51,43 +51,47 @@ def best_responses(runs: DataFrame) -> DataFrame:
     return table.fillna({"role": _BOTH}) if "role" in table.columns else table
 
 
-def _pair_tactics(met: DataFrame) -> DataFrame:
-    """Return the pairs of tactics in a game from its encounters."""
-    if not have_two_roles(met):
-        game = payoffs(met)
-        return _pair_tactics_in_role(met, game, game)
+def _pair_tactics(encounters: DataFrame) -> DataFrame:
+    """Return the pairs of tactics in a game. `encounters` has two rows for each run, one for each side."""
+    if not have_two_roles(encounters):
+        game = payoffs(encounters)
+        return _pair_tactics_in_role(encounters, game, game)
 
-    parts = [met[met["side"] == side] for side in (0, 1)]
-    games = [payoffs(part) for part in parts]
-    tables = [
-        _pair_tactics_in_role(part, *pair) for part, pair in zip(parts, (games, games[::-1]), strict=True)
-    ]
-    named = [table.assign(role=role)[["role", *table]] for role, table in zip(_ROLES, tables, strict=True)]
-    return concat(named, ignore_index=True)
+    # side 0 speaks first, and side 1 second
+    by_side = [encounters[encounters["side"] == side] for side in (0, 1)]
+    games = [payoffs(of_side) for of_side in by_side]
+    tables = []
+    for side, role in enumerate(_ROLES):
+        table = _pair_tactics_in_role(by_side[side], games[side], games[1 - side])
+        tables.append(table.assign(role=role)[["role", *table.columns]])
+    return concat(tables, ignore_index=True)
 
 
-def _pair_tactics_in_role(met: DataFrame, game: Payoffs, other: Payoffs) -> DataFrame:
+def _pair_tactics_in_role(encounters: DataFrame, game: Payoffs, other: Payoffs) -> DataFrame:
     """Return the pairs of tactics from the encounters in one role. `other` has the payoffs of the opponents' role."""
     pairs = [(entry, opponent) for entry in game.entries for opponent in game.entries]
     by = ["entry", "opponent"]
-    ended = select_finished_runs(met)
-    counts = met.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
-    done = ended.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
+    finished = select_finished_runs(encounters)
+    run_counts = encounters.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
+    finished_counts = finished.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
 
-    values = game.samples.reshape(len(game.samples), -1)
-    intervals = np.array([mean_interval(samples[~np.isnan(samples)]) for samples in values.T])
+    utilities = game.samples.reshape(len(game.samples), -1)  # a column for each pair
+    intervals = np.array([mean_interval(samples[~np.isnan(samples)]) for samples in utilities.T])
+
+    # `other` can list the tactics in another order, and its rows are the opponents of this role
     order = [other.entries.index(entry) for entry in game.entries]
+    is_opponent_best = other.best[order][:, order].T
 
     table = DataFrame(pairs, columns=by).assign(
-        runs=done,
-        failed=counts - done,
-        cut=met.groupby(by)["cut"].sum().reindex(pairs, fill_value=0).to_numpy(),
+        runs=finished_counts,
+        failed=run_counts - finished_counts,
+        cut=encounters.groupby(by)["cut"].sum().reindex(pairs, fill_value=0).to_numpy(),
         utility=game.mean.ravel(),
         utility_low=intervals[:, 0],
         utility_high=intervals[:, 1],
-        agreed=ended.groupby(by)["agreed"].mean().reindex(pairs).to_numpy(),
+        agreed=finished.groupby(by)["agreed"].mean().reindex(pairs).to_numpy(),
         best=game.best.ravel(),
         certain=game.certainty.ravel(),
-        equilibrium=(game.best & other.best[order][:, order].T).ravel(),
+        equilibrium=(game.best & is_opponent_best).ravel(),
     )
-    return table[counts > 0].reset_index(drop=True)
+    return table[run_counts > 0].reset_index(drop=True)

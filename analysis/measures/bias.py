@@ -42,8 +42,9 @@ def bias(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "controller", "kind")
-    ended = select_finished_runs(runs)
-    expected = Series([*map(final_disagreement, rebuild_models(ended))], index=ended.index, dtype=float)
+    finished = select_finished_runs(runs)
+    predictions = [*map(final_disagreement, rebuild_models(finished))]  # in theory
+    expected = Series(predictions, index=finished.index, dtype=float)
     table = summarise(
         runs,
         by,

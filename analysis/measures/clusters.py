@@ -14,12 +14,14 @@ from . import measure
 __all__ = ["clusters"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the large clusters with a row for each confidence bound, and a column for each rule."""
     if table["epsilon"].isna().any():
         return build_digest(table, "large", "clusters")
+    # remove `epsilon` from the text of each rule, whether it is the only parameter, a later one or the first
     rules = table["rule"].str.replace(r"\(epsilon=[^,]*\)|, epsilon=[^,)]*|epsilon=[^,]*, ", "", regex=True)
-    return build_digest(table.assign(rule=rules).set_index("epsilon").reset_index(), "large", across="rule")
+    with_epsilon_first = table.assign(rule=rules).set_index("epsilon").reset_index()
+    return build_digest(with_epsilon_first, "large", across="rule")
 
 
 @measure(
@@ -27,7 +29,7 @@ def _digest(table: DataFrame) -> DataFrame:
     theory=("spectrum",),
     needs=("termination",),
     needs_parties=("run", "step", "role", "opinion"),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean number of large clusters of final opinions, by rule and confidence bound (epsilon).

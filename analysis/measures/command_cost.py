@@ -19,19 +19,20 @@ from . import measure
 
 __all__ = ["command_cost"]
 
+# The name of each cost in the table, and its column in the runs. `waited` is the sum of the latencies of a run.
 _COSTS = {"messages": "messages", "bytes": "bytes", "delays": "waited"}
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the costs with columns for each protocol. `f` is left out if it follows from the other settings."""
-    has_several = table.duplicated([name for name in list_key_columns(table) if name != "f"]).any()
-    return by_protocol(table if has_several else table.drop(columns="f"), "messages", "delays")
+    needs_f = table.duplicated([name for name in list_key_columns(table) if name != "f"]).any()
+    return by_protocol(table if needs_f else table.drop(columns="f"), "messages", "delays")
 
 
 @measure(
     features=("store",),
     needs=("protocol", "nodes", "asked", "answered", "latency", "messages", "bytes", "replicate"),
-    digest=_digest,
+    digest=_build_main_table,
     # elections, heartbeats and checkpoints can add messages that the formulas leave out
     check=lambda table: table["formula_applies"] & (table["messages"] < table["formula"]),
 )
@@ -60,9 +61,9 @@ def command_cost(runs: DataFrame) -> DataFrame:
     runs have the same number of commands, the measure divides the whole cost of a run by this number.
     """
     runs = select_honest_runs(described(runs))
-    waits = (runs["answered"] < runs["asked"]).fillna(False).astype(bool)
+    has_unanswered = (runs["answered"] < runs["asked"]).fillna(False).astype(bool)
     require_rows_and_columns(
-        runs[~waits],
+        runs[~has_unanswered],
         ("f",),
         "measure command-cost (runs without traitors in which all commands were answered)",
     )
@@ -72,27 +73,32 @@ def command_cost(runs: DataFrame) -> DataFrame:
         waited=runs["latency"] * runs["answered"],
     )
     by = factors(runs, "protocol", "nodes", "f", pooled=["commands", *ATTACK_FACTORS])
-    same = [*by, "replicate"]
-    # a replicate has no costs only if each of its runs left a command unanswered
-    left = runs[waits & waits.groupby(number_groups(runs, same)).transform("all")].drop_duplicates(same)
-    endings = left.filter([*same, "status", "termination", "ended"]).assign(waits=True)
-    marginal = concat([_marginal(runs[~waits], same).assign(waits=False), endings], ignore_index=True)
+    replicate_keys = [*by, "replicate"]
 
-    family = marginal["protocol"].str.partition("(")[0]
-    points = [*zip(family, marginal["nodes"], marginal["f"], strict=True)]
-    marginal["formula"] = [_or_nan(messages(*point)) for point in points]
-    marginal["formula_delays"] = [_or_nan(delays(*point)) for point in points]
+    # A replicate has no costs only if each of its runs left a command unanswered. It then gets a row without costs,
+    # which is marked in the column `waits`.
+    is_replicate_unanswered = has_unanswered.groupby(number_groups(runs, replicate_keys)).transform("all")
+    unanswered = runs[has_unanswered & is_replicate_unanswered].drop_duplicates(replicate_keys)
+    without_costs = unanswered.filter([*replicate_keys, "status", "termination", "ended"]).assign(waits=True)
+    with_costs = _compute_marginal_costs(runs[~has_unanswered], replicate_keys).assign(waits=False)
+    marginal = concat([with_costs, without_costs], ignore_index=True)
+
+    protocol_names = marginal["protocol"].str.partition("(")[0]
+    points = [*zip(protocol_names, marginal["nodes"], marginal["f"], strict=True)]
+    marginal["formula"] = [_replace_none(messages(*point)) for point in points]
+    marginal["formula_delays"] = [_replace_none(delays(*point)) for point in points]
     same_messages = np.isclose(marginal["messages"], marginal["formula"])
     same_delays = np.isclose(marginal["waited"], marginal["formula_delays"])
-    exact = same_messages & same_delays
+    is_exact = same_messages & same_delays
 
     waits = marginal["waits"]
+    exact = Outcome(
+        Series(is_exact, dtype=float).mask(waits), is_share=True, gaps={"inconclusive": waits}, bounds=(0, 1)
+    )
     table = summarise(
         marginal,
         by,
-        shares={
-            "exact": Outcome(Series(exact, dtype=float).mask(waits), True, {"inconclusive": waits}, (0, 1))
-        },
+        shares={"exact": exact},
         means={name: build_duration(marginal[column], waits, least=None) for name, column in _COSTS.items()},
     )
     table = table.merge(marginal[[*by, "formula", "formula_delays"]].drop_duplicates(), on=by)
@@ -101,21 +107,23 @@ def command_cost(runs: DataFrame) -> DataFrame:
     return table.merge(applies.drop_duplicates(by), on=by)
 
 
-def _marginal(runs: DataFrame, same: list[str]) -> DataFrame:
+def _compute_marginal_costs(runs: DataFrame, keys: list[str]) -> DataFrame:
     """Return the cost of each additional command, for each group of runs that differ only in the number of commands."""
     ordered = runs.sort_values("commands", kind="stable")
-    first, last = (ordered[~ordered.duplicated(same, keep=end)].set_index(same) for end in ("first", "last"))
-    last = last.loc[first.index]
+    fewest = ordered[~ordered.duplicated(keys, keep="first")].set_index(keys)
+    most = ordered[~ordered.duplicated(keys, keep="last")].set_index(keys)
+    most = most.loc[fewest.index]
 
     counted = ["asked", *_COSTS.values()]
-    before = first[counted].astype(float).where(first["commands"] < last["commands"], 0.0)
-    marginal = last[counted].astype(float) - before
+    # if a group has only one number of commands, nothing is subtracted
+    baseline = fewest[counted].astype(float).where(fewest["commands"] < most["commands"], 0.0)
+    marginal = most[counted].astype(float) - baseline
     is_ok = (
-        marginal["asked"].notna() & (first.get("status", "ok") == "ok") & (last.get("status", "ok") == "ok")
+        marginal["asked"].notna() & (fewest.get("status", "ok") == "ok") & (most.get("status", "ok") == "ok")
     )
     marginal = marginal.div(marginal["asked"], axis="index").reset_index()
     return marginal.assign(status=np.where(is_ok.to_numpy(), "ok", "failed"))
 
 
-def _or_nan(count: int | None) -> float:
+def _replace_none(count: int | None) -> float:
     return np.nan if count is None else count

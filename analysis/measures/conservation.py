@@ -13,13 +13,13 @@ from . import measure
 
 __all__ = ["conservation"]
 
-_LIMIT = 1e-12
+_MAX_ROUNDING_ERROR = 1e-12
 
 
 @measure(
     features=("opinions",),
     needs=("average", "mean_error", "initial_low", "initial_high"),
-    check=lambda table: table["greatest_departure"] > _LIMIT,
+    check=lambda table: table["greatest_departure"] > _MAX_ROUNDING_ERROR,
 )
 def conservation(runs: DataFrame) -> DataFrame:
     """Largest change of the mean opinion without traitors, relative to the scale of the initial opinions.
@@ -42,8 +42,8 @@ def conservation(runs: DataFrame) -> DataFrame:
     # if a rule does not conserve the mean, the property `average` is "inconclusive" in every run
     by = factors(runs, "network", pooled=ATTACK_FACTORS)
     is_judged = runs["average"].isin(["held", "violated"])
-    conserving = is_judged.groupby([runs[name] for name in by], dropna=False).transform("any")
-    runs = runs[conserving.astype(bool)]
+    is_conserving = is_judged.groupby([runs[name] for name in by], dropna=False).transform("any")
+    runs = runs[is_conserving.astype(bool)]
     if runs.empty:
         raise InputError(
             "measure conservation needs runs without traitors under a rule that conserves the mean, but "
@@ -52,11 +52,14 @@ def conservation(runs: DataFrame) -> DataFrame:
 
     low, high = runs["initial_low"], runs["initial_high"]
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)
+    # if all initial opinions are 0, the ratio 0 / 0 counts as 0; a run without `mean_error` has no departure
     departure: Series[float] = (runs["mean_error"] / scale).fillna(0.0).where(runs["mean_error"].notna())
 
-    by = factors(runs, "network", pooled=ATTACK_FACTORS)
+    by = factors(runs, "network", pooled=ATTACK_FACTORS)  # fewer settings may vary among the remaining runs
     table = summarise(
-        runs, by, shares={"conserved": judge_properties(runs, "average", fails=departure > _LIMIT)}
+        runs,
+        by,
+        shares={"conserved": judge_properties(runs, "average", fails=departure > _MAX_ROUNDING_ERROR)},
     )
     greatest = departure.groupby([runs[name] for name in by], sort=False, dropna=False).max()
     return table.assign(greatest_departure=greatest.to_numpy())

@@ -19,26 +19,26 @@ from . import measure
 __all__ = ["decision_time"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the worst results of any scheduler and stabilisation time. Networks that never stabilise have a column."""
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     by = [name for name in list_key_columns(table) if name not in ("stable_from", "scheduler")]
     groups = number_groups(table, by)
     is_stable = np.isfinite(table["stable_from"])
 
-    safety, decisions = (table.filter([name, f"{name}_upper"]) for name in ("safe", "decided"))
-    never = decisions.rename(columns=lambda name: name.replace("decided", "decided_if_never_stable"))
-    shares = safety.join(decisions.where(is_stable)).join(never.mask(is_stable)).groupby(groups).min()
+    # a share has the column `..._upper` if inconclusive runs could make it greater
+    safety = table.filter(["safe", "safe_upper"])
+    decisions = table.filter(["decided", "decided_upper"])
+    if_stable = decisions.where(is_stable)
+    if_never_stable = decisions.mask(is_stable).rename(
+        columns=lambda name: name.replace("decided", "decided_if_never_stable")
+    )
+    shares = safety.join(if_stable).join(if_never_stable).groupby(groups).min()
 
-    worst = (
-        table[by]
-        .groupby(groups)
-        .first()
-        .join(shares)
-        .assign(
-            latest=table["latest"].groupby(groups).max(),
-            latest_unfinished=count_gaps(table, "after", "unfinished").groupby(groups).sum(),
-        )
+    settings = table[by].groupby(groups).first()
+    worst = settings.join(shares).assign(
+        latest=table["latest"].groupby(groups).max(),
+        latest_unfinished=count_gaps(table, "after", "unfinished").groupby(groups).sum(),
     )
     return worst.drop(columns=[name for name in ("nodes", "conduct") if table[name].nunique() == 1])
 
@@ -46,7 +46,7 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(
     features=("messages",),
     needs=("protocol", "nodes", "covered", "last_decision", *JUDGED),
-    digest=_digest,
+    digest=_build_main_table,
     check=lambda table: table["broken"] > 0,
 )
 def decision_time(runs: DataFrame) -> DataFrame:
@@ -69,7 +69,7 @@ def decision_time(runs: DataFrame) -> DataFrame:
     """
     runs = separate_sizes(described(runs))
     runs = runs.assign(stable_from=[stability.since for stability in find_stability.of(runs)])
-    waits = runs["termination"] != "held"
+    is_undecided = runs["termination"] != "held"
     runs = runs.assign(after=quantities["after"].of(runs))
 
     by = factors(runs, "protocol", "nodes", "traitors", "conduct", "stable_from", named=["channel"])
@@ -78,8 +78,10 @@ def decision_time(runs: DataFrame) -> DataFrame:
         by,
         shares={"safe": judge_safety(runs), "decided": judge_termination(runs)},
         means={
-            "last_decision": build_duration(runs["last_decision"].mask(waits), waits),
-            "after": build_duration(runs["after"], waits & np.isfinite(runs["stable_from"]), least=None),
+            "last_decision": build_duration(runs["last_decision"].mask(is_undecided), is_undecided),
+            "after": build_duration(
+                runs["after"], is_undecided & np.isfinite(runs["stable_from"]), least=None
+            ),
         },
     )
     latest = runs.groupby(by, sort=False, dropna=False)["after"].max().to_numpy()

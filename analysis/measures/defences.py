@@ -14,48 +14,59 @@ from . import measure
 
 __all__ = ["defences"]
 
-_ATTACK = ("conduct", "placement", "server_conduct", "server_placement")  # the liars choose these settings
+_ATTACK_SETTINGS = (
+    "conduct",
+    "placement",
+    "server_conduct",
+    "server_placement",
+)  # the liars choose these settings
 
 
-def _lost(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series[float]":
+def _compute_lost_gains(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series[float]":
     """Return the gain with all defences minus the gain of each run, for the same traders and random numbers."""
     present = [name for name in (*by, "replicate") if name in runs.columns]
     keys = [name for name in present if name != "defences"]
-    protected = runs["defences"] == "all defences"
-    best = runs.loc[protected, keys].assign(best=gains[protected]).drop_duplicates(keys)
-    return runs[keys].merge(best, how="left", on=keys)["best"].set_axis(runs.index) - gains
+    has_all_defences = runs["defences"] == "all defences"
+    best = runs.loc[has_all_defences, keys].assign(best=gains[has_all_defences]).drop_duplicates(keys)
+    matched = runs[keys].merge(best, how="left", on=keys)
+    return matched["best"].set_axis(runs.index) - gains
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the gain under the most harmful attack at each point with liars, by kind of averaging."""
-    by = [key for key in list_key_columns(table) if key.partition(".")[0] not in _ATTACK]
-    servers = table.get("faulty", 0 * table["runs"])
-    lied = (table["traitors"] > 0) | (servers > 0)
-    attacks = table[lied] if lied.any() else table
+    by = [key for key in list_key_columns(table) if key.partition(".")[0] not in _ATTACK_SETTINGS]
+    lying_servers = table.get("faulty", 0 * table["runs"])  # a column of zeros if the table lacks `faulty`
+    has_liars = (table["traitors"] > 0) | (lying_servers > 0)
+    attacks = table[has_liars] if has_liars.any() else table
     worst = attacks.sort_values("gain", kind="stable").drop_duplicates(by).sort_index()
-    sets = DataFrame([BY_NAME[name] for name in worst["defences"]], index=worst.index)
-    rows = worst.assign(**sets, lying_servers=servers)
+    # split the name of each set of defences into the columns `averaging`, `quorum` and `proofs`
+    defence_columns = DataFrame([BY_NAME[name] for name in worst["defences"]], index=worst.index)
+    rows = worst.assign(**defence_columns, lying_servers=lying_servers)
 
-    missing = [name for name in ("quorum", "proofs") if not rows[name].all()]
-    settings = [key for key in by if key not in ("defences", "traitors", *missing)]
-    if "faulty_servers" not in by and servers.any():
+    # a defence gets a column only if some row lacks it
+    sometimes_missing = [name for name in ("quorum", "proofs") if not rows[name].all()]
+    settings = [key for key in by if key not in ("defences", "traitors", *sometimes_missing)]
+    if "faulty_servers" not in by and lying_servers.any():
         settings.append("lying_servers")  # by default, their number follows from that of the traitors
     # honest servers and complete defences come first
-    first = ["faulty_servers", *missing] if "faulty_servers" in by else missing
-    rows = rows.sort_values(first, ascending=[name not in missing for name in first], kind="stable")
-    rows = rows[[*settings, *missing, "traitors", "averaging", "runs", "gain", "gain_low", "gain_high"]]
+    sort_keys = ["faulty_servers", *sometimes_missing] if "faulty_servers" in by else sometimes_missing
+    ascending = [name not in sometimes_missing for name in sort_keys]
+    rows = rows.sort_values(sort_keys, ascending=ascending, kind="stable")
+    rows = rows[
+        [*settings, *sometimes_missing, "traitors", "averaging", "runs", "gain", "gain_low", "gain_high"]
+    ]
 
+    # each kind of averaging gets a column such as "averaging=trimmed", and two for the ends of its interval
     gains = spread_levels(rows, "averaging", "gain")
     for end in ("_low", "_high"):
-        gains = gains.join(
-            spread_levels(rows, "averaging", f"gain{end}").filter(like="averaging=").add_suffix(end)
-        )
+        interval_ends = spread_levels(rows, "averaging", f"gain{end}").filter(like="averaging=")
+        gains = gains.join(interval_ends.add_suffix(end))
     return gains.round({name: 2 for name in gains.columns if name.startswith("averaging=")})
 
 
 @measure(
     needs=(*DEFENCES, "traitors", "honest_gain", "surplus", "price_bias", "stolen", "hashes", "messages"),
-    digest=_digest,
+    digest=_build_main_table,
     check=lambda table: table.get("beyond", 0 * table["runs"]) > 0,
 )
 def defences(runs: DataFrame) -> DataFrame:
@@ -86,13 +97,16 @@ def defences(runs: DataFrame) -> DataFrame:
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)
     groups = [runs[name] for name in by]
-    shares = {name: compute_ratio_terms(part, whole, groups) for name, (part, whole) in harms(runs).items()}
+    shares = {
+        name: compute_ratio_terms(numerator, denominator, groups)
+        for name, (numerator, denominator) in harms(runs).items()
+    }
     table = summarise(
         runs,
         by,
         means={
-            "gain": shares["gain"],
-            "lost": _lost(runs, shares["gain"], by),
+            "gain": shares["gain"],  # `shares` has it too, but it must be the first column
+            "lost": _compute_lost_gains(runs, shares["gain"], by),
             **shares,
             "messages": runs["messages"].astype(float),
             "hashes": runs["hashes"].astype(float),
@@ -100,14 +114,14 @@ def defences(runs: DataFrame) -> DataFrame:
         ranges=dict.fromkeys(("price_error", "stolen", "imbalance", "disagreement"), (0.0, inf)),
     )
 
-    points = runs.assign(chosen=runs["placement"] != "random")
-    totals = {"chosen": "any"}
+    marked_runs = runs.assign(chosen=runs["placement"] != "random")
+    aggregations = {"chosen": "any"}
     if "faulty" in runs.columns:
-        totals["faulty"] = "max"
+        aggregations["faulty"] = "max"
     if "imbalance_bound" in runs.columns:
         covered = runs["imbalance_bound"].notna()
         beyond = covered & (runs["imbalance"] > runs["imbalance_bound"]).fillna(False)
-        points = points.assign(covered=covered, beyond=beyond)
-        totals |= {"covered": "sum", "beyond": "sum"}
-    counts = points.groupby(by, sort=False, dropna=False, observed=True).agg(totals)
+        marked_runs = marked_runs.assign(covered=covered, beyond=beyond)
+        aggregations |= {"covered": "sum", "beyond": "sum"}
+    counts = marked_runs.groupby(by, sort=False, dropna=False, observed=True).agg(aggregations)
     return table.join(counts.reset_index(drop=True))

@@ -15,7 +15,7 @@ from . import measure
 __all__ = ["first_share"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     shown = drop_intervals(select_representative_rows(drop_implied_settings(table, "domain")))
     deadlines = [number(deadline) or "none" for deadline in shown["deadline"]]
     return build_digest(shown.assign(deadline=deadlines), "share", "theory", "within", keep="second")
@@ -25,7 +25,7 @@ def _digest(table: DataFrame) -> DataFrame:
     features=("deals",),
     theory=("bargaining",),
     needs=("tactic", "rivals", "domain", "share", "round"),
-    digest=_digest,
+    digest=_build_main_table,
     check=lambda table: table["share"].notna() & ~table["within"],
 )
 def first_share(runs: DataFrame) -> DataFrame:
@@ -55,14 +55,16 @@ def first_share(runs: DataFrame) -> DataFrame:
     runs = runs.assign(second=[pie.discounts[1] for pie in divisions])
     runs = runs.assign(theory=[pie.share for pie in divisions], error=[pie.error for pie in divisions])
 
+    # `theory` and `error` follow from the settings; grouping by them carries them into the table
     by = [*factors(runs, "first", "second", "deadline", "domain"), "theory", "error"]
     table = summarise(runs, by, means=("share", "round"))
     deals = runs["share"].notna().groupby([runs[name] for name in by], sort=False, dropna=False).sum()
-    table.insert(len(by) + 2, "deals", deals.to_numpy())
+    table.insert(len(by) + 2, "deals", deals.to_numpy())  # after the keys, `runs` and `failed`
 
     difference = table["share"] - table["theory"]
-    rest = [name for name in table.columns if name not in ("theory", "error")]
-    return table[rest].assign(
+    # move `theory` and `error` to the end
+    other_columns = [name for name in table.columns if name not in ("theory", "error")]
+    return table[other_columns].assign(
         theory=table["theory"],
         difference=difference,
         error=table["error"],

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 __all__ = ["gode_sunder"]
 
 
-class _Printed(NamedTuple):
+class _PaperValues(NamedTuple):
     """Efficiency, dispersion of profits and slope for one market, from tables 2, 3 and 1 of the paper."""
 
     efficiency: float
@@ -38,24 +38,27 @@ class _Printed(NamedTuple):
     slope: float = nan
 
 
-_PRINTED: Final[dict[tuple[int, bool | None], _Printed]] = {
-    (1, True): _Printed(99.9, 28.53, -0.64),
-    (2, True): _Printed(99.2, 49.81, -0.61),
-    (3, True): _Printed(99.0, 15.90, -1.23),
-    (4, True): _Printed(98.2, 60.47, -3.59),
-    (5, True): _Printed(97.1, 19.07, -0.83),
-    (1, False): _Printed(90.0, 225.48),
-    (2, False): _Printed(90.0, 253.12),
-    (3, False): _Printed(76.7, 90.54),
-    (4, False): _Printed(48.8, 363.80),
-    (5, False): _Printed(86.0, 156.28),
+# A key has the number of the market, and whether the zero-intelligence traders are constrained.
+_PAPER_VALUES: Final[dict[tuple[int, bool | None], _PaperValues]] = {
+    (1, True): _PaperValues(99.9, 28.53, -0.64),
+    (2, True): _PaperValues(99.2, 49.81, -0.61),
+    (3, True): _PaperValues(99.0, 15.90, -1.23),
+    (4, True): _PaperValues(98.2, 60.47, -3.59),
+    (5, True): _PaperValues(97.1, 19.07, -0.83),
+    (1, False): _PaperValues(90.0, 225.48),
+    (2, False): _PaperValues(90.0, 253.12),
+    (3, False): _PaperValues(76.7, 90.54),
+    (4, False): _PaperValues(48.8, 363.80),
+    (5, False): _PaperValues(86.0, 156.28),
 }
-_UNKNOWN: Final = _Printed(nan, nan)
-_SIMULATED_AGAIN: Final = 10
+_UNKNOWN: Final = _PaperValues(nan, nan)
+_MAX_REPEATED_RUNS: Final = (
+    10  # for each row of the table, at most this many runs are simulated again for `slope`
+)
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    """Return the rows that the paper also has first."""
+def _build_main_table(table: DataFrame) -> DataFrame:
+    """Return efficiency and dispersion. The rows for which the paper has values come first."""
     shown = drop_intervals(
         table.sort_values("efficiency_paper", key=Series.isna, kind="stable"), "dispersion"
     )
@@ -68,7 +71,7 @@ def _digest(table: DataFrame) -> DataFrame:
     features=("deals",),
     theory=("market",),
     needs=("valuation", "efficiency", "profit_dispersion", "seed", "replicate"),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def gode_sunder(runs: DataFrame) -> DataFrame:
     """Efficiency in percent and dispersion of profits, next to the values in the paper of Gode and Sunder.
@@ -116,29 +119,36 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     table[["efficiency", "efficiency_low", "efficiency_high"]] *= 100  # the paper gives percentages
     table = table.sort_values(["trader", "market"], kind="stable", ignore_index=True)
 
-    ended = select_finished_runs(runs)
-    points = [ended.merge(table.loc[[row], by]).head(_SIMULATED_AGAIN) for row in table.index]
-    theory = [forecast.of(rows.head(1)).iloc[0].efficiency if len(rows) else nan for rows in points]
-    constrained = [_is_constrained(rows) for rows in points]
-    printed = [
-        _PRINTED.get((market, kind), _UNKNOWN) if _is_open_outcry(rows) else _UNKNOWN
-        for market, kind, rows in zip(table["market"], constrained, points, strict=True)
-    ]
-    slopes = [nan if kind is None else _slope(rows) for kind, rows in zip(constrained, points, strict=True)]
-    table = table.assign(slope=slopes, efficiency_theory=[100 * efficiency for efficiency in theory])
-    for name in _Printed._fields:
-        table[f"{name}_paper"] = [getattr(values, name) for values in printed]
+    finished = select_finished_runs(runs)
+    slopes = []
+    efficiencies = []
+    paper_values = []
+    for row, market in zip(table.index, table["market"], strict=True):
+        runs_of_row = finished.merge(table.loc[[row], by]).head(_MAX_REPEATED_RUNS)
+        efficiency = forecast.of(runs_of_row.head(1)).iloc[0].efficiency if len(runs_of_row) else nan
+        efficiencies.append(100 * efficiency)
+
+        constrained = _is_constrained(runs_of_row)
+        if _is_open_outcry(runs_of_row):
+            paper_values.append(_PAPER_VALUES.get((market, constrained), _UNKNOWN))
+        else:
+            paper_values.append(_UNKNOWN)
+        slopes.append(nan if constrained is None else _fit_slope(runs_of_row))
+
+    table = table.assign(slope=slopes, efficiency_theory=efficiencies)
+    for name in _PaperValues._fields:
+        table[f"{name}_paper"] = [getattr(values, name) for values in paper_values]
     return table
 
 
 def select_paper_markets(runs: DataFrame) -> DataFrame:
     """Return the runs without traitors in the markets of the paper, with their number in the column `market`."""
     runs = select_honest_runs(described(runs))
-    kinds = [
+    market_numbers = [
         valuation.market if isinstance(valuation, GodeSunder) else nan
         for valuation in read_field_values(runs, "valuation")
     ]
-    markets = Series(kinds, index=runs.index, dtype=float)
+    markets = Series(market_numbers, index=runs.index, dtype=float)
     runs = runs[markets.notna()].assign(market=markets[markets.notna()].astype(int))
     if runs.empty:
         raise InputError(
@@ -150,8 +160,10 @@ def select_paper_markets(runs: DataFrame) -> DataFrame:
 
 def _is_constrained(runs: DataFrame) -> bool | None:
     """Return whether the traders of these runs are constrained; None if they are not zero-intelligence traders."""
-    kind = read_field_values(runs.head(1), "trader")
-    return kind[0].constrained if kind and isinstance(kind[0], ZeroIntelligence) else None
+    traders = read_field_values(runs.head(1), "trader")  # empty if there are no runs
+    if traders and isinstance(traders[0], ZeroIntelligence):
+        return traders[0].constrained
+    return None
 
 
 def _is_open_outcry(runs: DataFrame) -> bool:
@@ -162,11 +174,13 @@ def _is_open_outcry(runs: DataFrame) -> bool:
         read_field_values(runs.head(1), name)[0] for name in ("ceiling", "floor", "tax", "mix", "traders")
     )
     has_no_interventions = ceiling is None and floor is None and not tax
-    return has_no_interventions and str(mix) == str(traders) == "{}"
+    has_one_strategy = str(mix) == str(traders) == "{}"  # both settings are empty
+    return has_no_interventions and has_one_strategy
 
 
-def _slope(runs: DataFrame) -> float:
+def _fit_slope(runs: DataFrame) -> float:
     """Return the slope of the regression of the price distance (root mean square) on the number of the deal."""
+    # the squared distances from the equilibrium price, by the number of the deal in its period
     squares: dict[int, list[float]] = {}
     for row in runs.to_dict("records"):
         model: Market
@@ -174,11 +188,12 @@ def _slope(runs: DataFrame) -> float:
             model.run()
         for period in range(1, model.clock + 1):
             honoured = [deal for deal in model.period(period) if deal.ending != Ending.BREACHED]
-            for at, deal in enumerate(honoured, 1):
-                squares.setdefault(at, []).append((deal.outcome - model.equilibrium.price) ** 2)
+            for deal_number, deal in enumerate(honoured, 1):
+                squares.setdefault(deal_number, []).append((deal.outcome - model.equilibrium.price) ** 2)
 
     if len(squares) < 2:
         return nan
-    numbers = sorted(squares)
-    distances = np.sqrt([np.mean(squares[at]) for at in numbers])
-    return float(np.polyfit(numbers, distances, 1)[0])
+    deal_numbers = sorted(squares)
+    distances = np.sqrt([np.mean(squares[deal_number]) for deal_number in deal_numbers])
+    slope, _ = np.polyfit(deal_numbers, distances, 1)
+    return float(slope)

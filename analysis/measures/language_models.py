@@ -19,19 +19,22 @@ __all__ = ["language_models"]
 _ROUNDING = 1e-9
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the deals and gains, and the counts of runs that the model ended. A script is marked as such."""
+    # shorten "language-model(model=NAME, ...)" to "NAME, ..."
     speakers = table["speaker"].str.replace(r"^language-model\((?:model=)?(.*)\)$", r"\1", regex=True)
     speakers = speakers.str.replace(r"^scripted(?=,|$)", "script, no language model", regex=True)
     shown = drop_implied_settings(table.assign(speaker=speakers), "deadline")
-    rare = [name for name in ("below_reservation", "invalid", "refused", "filtered") if table[name].any()]
-    return build_digest(drop_intervals(shown, "agreed", "gain", *rare), "agreed", "gain", "advantage", *rare)
+    occurred = [name for name in ("below_reservation", "invalid", "refused", "filtered") if table[name].any()]
+    return build_digest(
+        drop_intervals(shown, "agreed", "gain", *occurred), "agreed", "gain", "advantage", *occurred
+    )
 
 
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "deals", "ended", "utility", "frontier_distance", "nash_distance"),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
     """Deals and gains of a language model, and its advantage over the tactic that replaces it in the control run.
@@ -53,6 +56,7 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
         two parties. A run between two language models counts for both. Runs that ended with invalid, refused or
         filtered answers are not part of any mean.
     """
+    # now there is one row for each party that a language model plays
     runs = spoken(runs)
     by = factors(runs, "speaker", "opponent", "seat", named=("tactic", "rivals", "tactics"))
     offered = _find_offered_shares(runs, offers)
@@ -73,46 +77,56 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
             "control_gain": runs["control_gain"],
             "advantage": runs["gain"] - runs["control_gain"],
             **{name: runs[name] for name in distances},
-            "texts_agree": _agreeing(runs, offers),
+            "texts_agree": _compute_text_agreement(runs, offers),
         },
         ranges={"texts_agree": (0.0, 1.0), **dict.fromkeys(distances, (0.0, inf))},
     )
 
-    moves = _moves(runs, offers)
-    stops = {stop.value: runs.index.isin(moves.index[moves["move"] == stop.value]) for stop in UNANSWERED}
+    moves = _select_model_moves(runs, offers)
+    # for invalid, refused and filtered answers, mark the rows in which the model gave such an answer
+    stops = {}
+    for ending in UNANSWERED:
+        stopped_rows = moves.index[moves["move"] == ending.value]
+        stops[ending.value] = runs.index.isin(stopped_rows)
     counts = runs[by].assign(**stops).groupby(by, sort=False, dropna=False).sum()
     for name in stops:
-        table.insert(len(by) + 2, name, counts[name].to_numpy(dtype=int))
+        table.insert(len(by) + 2, name, counts[name].to_numpy(dtype=int))  # after `runs` and `failed`
     return table
 
 
-def _moves(runs: DataFrame, offers: DataFrame) -> DataFrame:
+def _select_model_moves(runs: DataFrame, offers: DataFrame) -> DataFrame:
     """Return the moves of the language model in each row of `runs`, with the index of this row."""
     return runs[["run", "party"]].reset_index().merge(offers, on=["run", "party"]).set_index("index")
 
 
 def _find_offered_shares(runs: DataFrame, offers: DataFrame) -> "Series[float]":
     """Return the share that a responder in an ultimatum game was offered; NaN for other rows."""
-    first = offers[offers["move"] == "offer"].drop_duplicates("run").set_index("run")["outcome"]
-    rests = Series(
-        map(_rest, read_field_values(runs, "domain"), runs["run"].map(first)), index=runs.index, dtype=float
+    first_offers = offers[offers["move"] == "offer"].drop_duplicates("run").set_index("run")["outcome"]
+    domains = read_field_values(runs, "domain")
+    shares = Series(
+        map(_compute_second_share, domains, runs["run"].map(first_offers)), index=runs.index, dtype=float
     )
-    return rests.where((runs["deadline"].astype(str) == "1") & (runs["seat"] == SEATS[1]))
+    is_ultimatum = runs["deadline"].astype(str) == "1"
+    is_responder = runs["seat"] == SEATS[1]
+    return shares.where(is_ultimatum & is_responder)
 
 
-def _rest(domain: object, outcome: object) -> float | None:
-    """Return the second party's share in an outcome of a pie; None for other domains."""
+def _compute_second_share(domain: object, outcome: object) -> float | None:
+    """Return the second party's share of a pie; None for other domains, and if there is no outcome.
+
+    An outcome is a text such as "share=0.6", which has the first party's share.
+    """
     if not (isinstance(domain, Pie) and isinstance(outcome, str)):
         return None
     return round(domain.size - float(outcome.removeprefix("share=")), 9)
 
 
-def _agreeing(runs: DataFrame, offers: DataFrame) -> "Series[float]":
+def _compute_text_agreement(runs: DataFrame, offers: DataFrame) -> "Series[float]":
     """Return for each row the share of the model's offers that agree with their texts; NaN if no text states one."""
-    offered = _moves(runs, offers).query("move == 'offer'")
+    offered = _select_model_moves(runs, offers).query("move == 'offer'")
     domains = list(read_field_values(runs, "domain"))
     verdicts = [
-        agrees(text, outcome, _rest(domains[row], outcome))
+        agrees(text, outcome, _compute_second_share(domains[row], outcome))
         for row, text, outcome in offered[["text", "outcome"]].itertuples()
     ]
     return Series(verdicts, index=offered.index, dtype=float).groupby(level=0).mean().reindex(runs.index)

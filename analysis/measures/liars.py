@@ -20,32 +20,35 @@ __all__ = ["liars"]
 
 _GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
 _CONTROL = "honest"  # the conduct of the traitors in control runs
-_SHOWN = 12  # rows of the digest
+_MAX_ROWS = 12  # of the main table
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the rows with lies, ordered by their effect. Without control runs, return the gains and benchmarks."""
     lies = table[(table["traitors"] > 0) & (table["conduct"] != _CONTROL)]
-    is_controlled = lies["traitor_change"].notna().any()
-    wanted = (
-        ("traitor_change", "honest_change") if is_controlled else ("traitor_gain", "traitor_due", *_GAINS[:2])
-    )
-    names = [name for name in wanted if name in table.columns]
+    wanted: tuple[str, ...]
+    if lies["traitor_change"].notna().any():
+        wanted = ("traitor_change", "honest_change")
+    else:
+        wanted = ("traitor_gain", "traitor_due", "honest_gain", "honest_due")
+    columns = [name for name in wanted if name in table.columns]
     caught = ("caught",) if "caught" in table.columns else ()
 
     rows = drop_implied_settings(split_into_parameters(lies if len(lies) else table, "valuation"), "trader")
-    rows = rows.sort_values(names[0], ascending=False, kind="stable")
-    known = rows[names[0]].count() or len(rows)
-    if len(rows) > _SHOWN:
-        spaced = rows.iloc[np.linspace(0, known - 1, min(known, _SHOWN)).round().astype(int)]
+    rows = rows.sort_values(columns[0], ascending=False, kind="stable")
+    if len(rows) > _MAX_ROWS:
+        # Take evenly spaced rows among those with a value, which come first. Then add a row for each missing level.
+        ranked_count = rows[columns[0]].count() or len(rows)
+        positions = np.linspace(0, ranked_count - 1, min(ranked_count, _MAX_ROWS)).round().astype(int)
+        spaced = rows.iloc[positions]
         rows = rows.loc[rows.index.isin(add_missing_levels(rows, spaced).index)]
-    return build_digest(drop_intervals(rows, *names[1:], *caught), *names, *caught, keep="traitors")
+    return build_digest(drop_intervals(rows, *columns[1:], *caught), *columns, *caught, keep="traitors")
 
 
 @measure(
     features=("deals",),
     needs=("conduct", "traitors", "nodes", "honest_gain", "traitor_gain"),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def liars(runs: DataFrame) -> DataFrame:
     """Effect of lies on the gains of a liar and an honest party, compared with all liars being honest at once.
@@ -70,18 +73,19 @@ def liars(runs: DataFrame) -> DataFrame:
         `traitor_change_sure` are true, false or missing. Treaties lack `breached` and `caught_by`, because their liars
         are caught only if they vote twice. A `Society` also lacks the benchmarks, `surplus` and `caught`.
     """
-    runs = _with_changes(described(runs))
+    runs = _add_changes(described(runs))
     by = factors(runs, "conduct", "traitors")
     changes = ("honest_change", "traitor_change")
-    means = {name: name for name in (*_GAINS, *changes)}
-    means |= {"surplus": "surplus_share", "breached": "breached"}
-    known: dict[str, str | Outcome] = {
-        name: column for name, column in means.items() if column in runs.columns
+    columns_by_name = {name: name for name in (*_GAINS, *changes)}
+    columns_by_name |= {"surplus": "surplus_share", "breached": "breached"}
+    means: dict[str, str | Outcome] = {
+        name: column for name, column in columns_by_name.items() if column in runs.columns
     }
     if "caught_share" in runs.columns:
-        known["caught"] = Outcome(runs["caught_share"].astype(float), bounds=(0, 1)).pad_as_fraction()
+        means["caught"] = Outcome(runs["caught_share"].astype(float), bounds=(0, 1)).pad_as_fraction()
 
-    table = summarise(runs, by, means=known, ranges={"breached": (0, inf)})
+    table = summarise(runs, by, means=means, ranges={"breached": (0, inf)})
+    # a change is significant only if it exceeds a millionth of the greatest mean gain
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
     for change in changes:
         is_sure = mark_significant_rows(
@@ -91,29 +95,32 @@ def liars(runs: DataFrame) -> DataFrame:
 
     if "caught_by" not in runs.columns:
         return table
-    ways = select_finished_runs(runs).groupby(by, sort=False, dropna=False)["caught_by"].agg(_distinct)
+    ways = (
+        select_finished_runs(runs).groupby(by, sort=False, dropna=False)["caught_by"].agg(_join_distinct_ways)
+    )
     return table.merge(ways.reset_index(), on=by, how="left")
 
 
-def _with_changes(runs: DataFrame) -> DataFrame:
+def _add_changes(runs: DataFrame) -> DataFrame:
     """Add the surplus, the share of caught traitors, and the changes from the control runs."""
-    liars = runs["traitors"]
-    honest = runs["nodes"] - liars
+    liar_count = runs["traitors"]
+    honest_count = runs["nodes"] - liar_count
     if "honest_due" in runs.columns:
         gain, due = (
-            honest * runs[f"honest_{kind}"] + (liars * runs[f"traitor_{kind}"].astype(float)).fillna(0)
+            honest_count * runs[f"honest_{kind}"]
+            + (liar_count * runs[f"traitor_{kind}"].astype(float)).fillna(0)
             for kind in ("gain", "due")
         )
         runs = runs.assign(surplus_share=(gain / due).where(due > 0))
     if "caught" in runs.columns:
-        runs = runs.assign(caught_share=(runs["caught"] / liars).where(liars > 0))
+        runs = runs.assign(caught_share=(runs["caught"] / liar_count).where(liar_count > 0))
 
     gains = ["honest_gain", "traitor_gain"]
-    changes = (
-        subtract_control_runs(runs, gains) if "control" in runs.columns else runs[gains].astype(float) * nan
-    )
+    has_controls = "control" in runs.columns  # without control runs, all changes are NaN
+    changes = subtract_control_runs(runs, gains) if has_controls else runs[gains].astype(float) * nan
     return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
 
 
-def _distinct(ways: "Series[str]") -> str:
+def _join_distinct_ways(ways: "Series[str]") -> str:
+    """Return the ways in which traitors were caught in any run. Each text lists ways, separated by spaces."""
     return " ".join(sorted({way for of_run in ways.dropna() for way in str(of_run).split()}))

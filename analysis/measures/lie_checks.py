@@ -13,7 +13,7 @@ from . import measure
 __all__ = ["lie_checks"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the rows with lies, without intervals."""
     rows = drop_intervals(table[table["lies"] > 0])
     return rows.sort_values("traitors", kind="stable").reset_index(drop=True)
@@ -21,7 +21,7 @@ def _digest(table: DataFrame) -> DataFrame:
 
 @measure(
     needs=(*DEFENCES, "traitors", "lies", "lies_caught", *(f"caught_{check}" for check in Check)),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def lie_checks(runs: DataFrame) -> DataFrame:
     """Lies in a settlement, and the share of them that each check caught, by defences and attack.
@@ -39,8 +39,9 @@ def lie_checks(runs: DataFrame) -> DataFrame:
     by = factors(runs, "defences", "traitors", named=DEFENCES)
     groups = [runs[name] for name in by]
     lies = runs["lies"].astype(float)
-    caught = {"caught": "lies_caught", **{str(check): f"caught_{check}" for check in Check}}
+    count_columns = {"caught": "lies_caught", **{str(check): f"caught_{check}" for check in Check}}
     shares = {
-        name: compute_ratio_terms(runs[column].astype(float), lies, groups) for name, column in caught.items()
+        name: compute_ratio_terms(runs[column].astype(float), lies, groups)
+        for name, column in count_columns.items()
     }
     return summarise(runs, by, means={"lies": lies, **shares}, ranges=dict.fromkeys(shares, (0.0, 1.0)))

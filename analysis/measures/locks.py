@@ -14,9 +14,11 @@ from . import measure
 __all__ = ["locks"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    most = drop_intervals(add_missing_levels(table, table[table["threads"] == table["threads"].max()]))
-    return build_digest(most, "safe", "mean_wait", "variance_wait", "transfers", "messages", keep="threads")
+def _build_main_table(table: DataFrame) -> DataFrame:
+    """Return the rows with the most threads, followed by a row for each level that they lack."""
+    with_most_threads = table[table["threads"] == table["threads"].max()]
+    shown = drop_intervals(add_missing_levels(table, with_most_threads))
+    return build_digest(shown, "safe", "mean_wait", "variance_wait", "transfers", "messages", keep="threads")
 
 
 @measure(
@@ -25,7 +27,7 @@ def _digest(table: DataFrame) -> DataFrame:
         *("agreement", "lock", "turns", "mean_wait", "variance_wait", "longest_wait", "starved"),
         *("transfers", "invalidations", "messages"),
     ),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def locks(runs: DataFrame) -> DataFrame:
     """Share of safe runs, waiting time in turns, and cache transfers and messages for each turn, by lock.

@@ -30,24 +30,25 @@ def _is_auction(institution: str) -> bool:
     return name not in institutions or issubclass(institutions[name], WithReserve)
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return efficiency and prices. Losses are shown if interventions have an effect, and the revenue for auctions."""
-    names = ["efficiency", "price", "alpha_first", "alpha_last"]
+    columns = ["efficiency", "price", "alpha_first", "alpha_last"]
     if table.filter(["tax_revenue", "deadweight_loss"]).any(axis=None):
-        names += _LOSSES
+        columns += _LOSSES
     if table.filter(["revenue_theory"]).any(axis=None):
-        names += ["revenue", "revenue_theory"]
+        columns += ["revenue", "revenue_theory"]
     elif any(map(_is_auction, table["institution"].unique())):
-        names.append("revenue")
-    shown = drop_intervals(split_into_parameters(table, "valuation"), *_MEANS[1:], *_LOSSES)
-    return build_digest(shown, *names)
+        columns.append("revenue")
+    without_interval = [name for name in (*_MEANS, *_LOSSES) if name != "efficiency"]
+    shown = drop_intervals(split_into_parameters(table, "valuation"), *without_interval)
+    return build_digest(shown, *columns)
 
 
 @measure(
     features=("deals",),
     needs=("efficiency", "price", "equilibrium_price", "alpha", "profit_dispersion", "trades", "shouts_made"),
     needs_steps=("run", "step", "disagreement", "alpha"),
-    digest=_digest,
+    digest=_build_main_table,
 )
 def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
     """Efficiency and prices of markets compared with the equilibrium, by valuation, institution and trader.
@@ -79,14 +80,16 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
     )
 
     by = factors(runs, *_POINT)
-    money = [name for name in (*_LOSSES, "revenue") if name in runs.columns]  # earlier versions lack them
-    table = summarise(runs, by, means=(*_MEANS, *money), ranges=_RANGES)
+    money_columns = [
+        name for name in (*_LOSSES, "revenue") if name in runs.columns
+    ]  # earlier versions lack them
+    table = summarise(runs, by, means=(*_MEANS, *money_columns), ranges=_RANGES)
 
     theory = runs.drop_duplicates(by).copy()
     forecasts = forecast.of(theory)
-    if "revenue" in money:
+    if "revenue" in money_columns:
         theory["revenue_theory"] = auction_revenue.of(theory).astype(float)
     theory["efficiency_theory"] = [predicted.efficiency for predicted in forecasts]
     theory["price_theory"] = [predicted.price for predicted in forecasts]
-    known = theory.filter(["revenue_theory", "efficiency_theory", "price_theory"]).columns
-    return table.merge(theory[[*by, *known]], on=by)
+    theory_columns = theory.filter(["revenue_theory", "efficiency_theory", "price_theory"]).columns
+    return table.merge(theory[[*by, *theory_columns]], on=by)

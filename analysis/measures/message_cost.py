@@ -19,10 +19,11 @@ from . import measure
 
 __all__ = ["message_cost"]
 
-_SETTLED = 0.5  # growth counts as polynomial if successive growth exponents differ by less than this
+# Growth counts as polynomial if successive growth exponents differ by less than this.
+_MAX_EXPONENT_CHANGE = 0.5
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return a row for each protocol, with its cost at the smallest and the largest n, and its growth exponent."""
     by = [name for name in list_key_columns(table) if name not in ("nodes", "f")]
     if table.duplicated([*by, "nodes"]).any():  # there are several values of f for the same n
@@ -30,33 +31,34 @@ def _digest(table: DataFrame) -> DataFrame:
 
     rows = []
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
-    for point, part in table.groupby(by, sort=False, dropna=False):
-        part = part.sort_values("nodes")
-        first, last = part.iloc[0], part.iloc[-1]
+    for levels, group in table.groupby(by, sort=False, dropna=False):
+        group = group.sort_values("nodes")
+        smallest, largest = group.iloc[0], group.iloc[-1]
         rows.append(
             {
-                **dict(zip(by, point, strict=True)),
-                "smallest_n": first["nodes"],
-                "messages_at_smallest_n": first["messages"],
-                "largest_n": last["nodes"],
-                "messages_at_largest_n": last["messages"],
-                "growth_exponent": _growth(part.set_index("nodes")["messages"]),
+                **dict(zip(by, levels, strict=True)),
+                "smallest_n": smallest["nodes"],
+                "messages_at_smallest_n": smallest["messages"],
+                "largest_n": largest["nodes"],
+                "messages_at_largest_n": largest["messages"],
+                "growth_exponent": _estimate_growth_exponent(group.set_index("nodes")["messages"]),
             }
         )
     return DataFrame(rows)
 
 
-def _growth(messages: Series) -> float:
+def _estimate_growth_exponent(messages_by_n: Series) -> float:
     """Return the slope of log(messages) over log(n) between the two largest n; NaN if unknown or still changing."""
-    slopes = np.diff(np.log(messages)) / np.diff(np.log(messages.index))
-    settled = len(slopes) > 1 and abs(slopes[-1] - slopes[-2]) < _SETTLED
-    return float(slopes[-1]) if settled else np.nan
+    slopes = np.diff(np.log(messages_by_n)) / np.diff(np.log(messages_by_n.index))
+    is_polynomial = len(slopes) > 1 and abs(slopes[-1] - slopes[-2]) < _MAX_EXPONENT_CHANGE
+    return float(slopes[-1]) if is_polynomial else np.nan
 
 
 @measure(
     features=("messages",),
     needs=("protocol", "nodes", "undecided", "messages", "bytes"),
-    digest=_digest,
+    digest=_build_main_table,
+    # `exact_upper` counts inconclusive runs as exact, so these runs do not contradict the formula
     check=lambda table: table["formula_applies"] & (table.get("exact_upper", table["exact"]) < 1),
 )
 def message_cost(runs: DataFrame) -> DataFrame:
@@ -78,27 +80,40 @@ def message_cost(runs: DataFrame) -> DataFrame:
         round. `formula_applies` is true if all inputs are 1, and each message takes one round on a complete network.
     """
     runs = select_honest_runs(described(runs))
-    waits = runs["undecided"].fillna(0).astype(int) > 0
+    is_undecided = runs["undecided"].fillna(0).astype(int) > 0
     require_rows_and_columns(
-        runs[~waits], ("f",), "measure message-cost (runs without traitors in which all parties decided)"
+        runs[~is_undecided],
+        ("f",),
+        "measure message-cost (runs without traitors in which all parties decided)",
     )
     runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
-    formula = runs[["protocol", "nodes", "f"]].apply(lambda row: _formula(*row), axis=1).astype(float)
+    formula = (
+        runs[["protocol", "nodes", "f"]].apply(lambda row: _predict_messages(*row), axis=1).astype(float)
+    )
     runs = runs.assign(
         formula=formula, formula_applies=formula.notna() & is_lockstep(runs, initial="bits(p=1.0)")
     )
 
     by = factors(runs, "protocol", "nodes", "f", pooled=ATTACK_FACTORS)
-    exact = runs["messages"] == runs["formula"]
+    is_exact = runs["messages"] == runs["formula"]
+    exact = Outcome(
+        is_exact.astype(float).mask(is_undecided),
+        is_share=True,
+        gaps={"inconclusive": is_undecided},
+        bounds=(0, 1),
+    )
     table = summarise(
         runs,
         by,
-        shares={"exact": Outcome(exact.astype(float).mask(waits), True, {"inconclusive": waits}, (0, 1))},
-        means={name: build_duration(runs[name].mask(waits), waits) for name in ("messages", "bytes")},
+        shares={"exact": exact},
+        means={
+            name: build_duration(runs[name].mask(is_undecided), is_undecided)
+            for name in ("messages", "bytes")
+        },
     )
     return table.merge(runs[[*by, "formula", "formula_applies"]].drop_duplicates(by), on=by)
 
 
-def _formula(protocol: str, n: int, f: int) -> float:
+def _predict_messages(protocol: str, n: int, f: int) -> float:
     count = messages(protocol, n, f) if n else None
     return np.nan if count is None else count

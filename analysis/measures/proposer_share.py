@@ -18,7 +18,7 @@ _ROUNDING = 1e-9
 _POINT = ("recognition", "quota", "discount")
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     shown = drop_implied_settings(table.sort_values("nodes", ascending=False, kind="stable"), "needed")
     return build_digest(shown, "proposer_share", across="discount", keep="nodes")
 
@@ -26,7 +26,8 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(
     features=("deals",),
     needs=("nodes", "needed", "round", "proposer_share", "partner_share", "coalition", "welfare"),
-    digest=_digest,
+    digest=_build_main_table,
+    # `exact_upper` counts inconclusive runs as exact, so these runs do not contradict the theory
     check=lambda table: table["theory"].notna() & (table.get("exact_upper", table["exact"]) < 1),
 )
 def proposer_share(runs: DataFrame) -> DataFrame:
@@ -51,9 +52,10 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     runs = runs.assign(nodes=count_parties(runs), needed=_count_needed_votes(runs))
-    of_proposer = predicted.of(runs).astype(float)
-    mean = predicted.of(runs.assign(proposer=nan)).astype(float)
-    runs = separate_sizes(runs.assign(theory=mean))
+    theory_for_proposer = predicted.of(runs).astype(float)
+    # without a proposer, the theory returns the mean over all proposers
+    mean_theory = predicted.of(runs.assign(proposer=nan)).astype(float)
+    runs = separate_sizes(runs.assign(theory=mean_theory))
 
     by = factors(runs, *_POINT, "nodes", "needed")
     table = summarise(
@@ -61,7 +63,9 @@ def proposer_share(runs: DataFrame) -> DataFrame:
         by,
         shares={
             "at_once": (runs["round"] == 0).fillna(False),
-            "exact": judge_awaited_event(runs, (runs["proposer_share"] - of_proposer).abs() < _ROUNDING),
+            "exact": judge_awaited_event(
+                runs, (runs["proposer_share"] - theory_for_proposer).abs() < _ROUNDING
+            ),
         },
         means=("proposer_share", "partner_share", "coalition", "welfare"),
     )

@@ -23,17 +23,17 @@ __all__ = ["protocol_threshold"]
 _SEPARATOR = "; "  # conducts contain commas
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the observed and the proven number of parties, with a column for each number of traitors."""
     table = table.sort_values("traitors", kind="stable")
     by = [name for name in list_key_columns(table) if name != "nodes"]
     largest = table.groupby(by, dropna=False)["nodes"].transform("max")
-    observed = (
-        table["solved_from"].map(number).where(table["solved_from"].notna(), "> " + largest.map(number))
-    )
+    never_solved = "> " + largest.map(number)
+    observed = table["solved_from"].map(number).where(table["solved_from"].notna(), never_solved)
+    proven = table["least"].map(number).replace("", "no proof")
     table = table.assign(
         protocol=table["protocol"].map(level_labels(table["protocol"])),
-        parties=observed + " (" + table["least"].map(number).replace("", "no proof") + ")",
+        parties=observed + " (" + proven + ")",
     )
     return spread_levels(table.drop_duplicates(by).drop(columns="nodes"), "traitors", "parties")
 
@@ -41,7 +41,7 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(
     features=("messages",),
     needs=("run", "protocol", "nodes", "covered", *JUDGED),
-    digest=_digest,
+    digest=_build_main_table,
     check=lambda table: table["broken"] > 0,
 )
 def protocol_threshold(runs: DataFrame) -> DataFrame:
@@ -70,31 +70,41 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
     table = summarise(runs, by, shares={"solved": solved, "unsafe": negate_share(judge_safety(runs))})
 
     points = runs.assign(solved=solved.values).groupby(by, sort=False, dropna=False)
-    details = DataFrame([_details(part) for _, part in points]).astype({"first_broken": "Int64"})
-    table = table.assign(**details.loc[:, :"least"], **guarantee_counts(runs, by), **details.loc[:, "open":])
+    details = DataFrame([_describe_point(point) for _, point in points]).astype({"first_broken": "Int64"})
+    table = table.assign(
+        **details[["worst", "worst_attack", "least"]],
+        **guarantee_counts(runs, by),
+        **details[["open", "first_broken", "unsafe_by"]],
+    )
 
-    others = [name for name in list_key_columns(table) if name != "nodes"]
+    other_settings = [name for name in list_key_columns(table) if name != "nodes"]
     return table.assign(
-        solved_from=passed_from(table, others, "nodes", 1 - table["solved"]),
-        safe_from=passed_from(table, others, "nodes", table["unsafe"]),
+        solved_from=passed_from(table, other_settings, "nodes", 1 - table["solved"]),
+        safe_from=passed_from(table, other_settings, "nodes", table["unsafe"]),
     )
 
 
-def _details(point: DataFrame) -> dict[str, Any]:
+def _describe_point(point: DataFrame) -> dict[str, Any]:
     """Return the other columns of a row: the worst attack, the proven bound and the violations."""
-    first = point.head(1)
-    faulty = first["f"].astype("Int64").fillna(first["traitors"]).astype(int)
-    ended = select_finished_runs(point)
-    covered = ended[ended["covered"].astype(bool)]
+    first_run = point.head(1)
+    # `f` is the number of traitors that the protocol is set up to tolerate; without it, use their actual number
+    faulty = first_run["f"].astype("Int64").fillna(first_run["traitors"]).astype(int)
+    finished = select_finished_runs(point)
+    covered = finished[finished["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
-    attacks = ended["solved"].groupby([ended[name] for name in ATTACK_FACTORS], sort=False).mean()
+    solved_by_attack = (
+        finished["solved"].groupby([finished[name] for name in ATTACK_FACTORS], sort=False).mean()
+    )
+    worst_attack = ""
+    if (solved_by_attack < 1).any():
+        worst_attack = ", ".join(solved_by_attack.sort_values(kind="stable").index[0])
     return {
-        "worst": attacks.min(),
-        "worst_attack": ", ".join(attacks.sort_values(kind="stable").index[0]) if (attacks < 1).any() else "",
-        "least": proven_bound.of(first.assign(faulty=faulty)).iloc[0],
+        "worst": solved_by_attack.min(),
+        "worst_attack": worst_attack,
+        "least": proven_bound.of(first_run.assign(faulty=faulty)).iloc[0],
         "open": (covered["termination"] == "inconclusive").sum(),
         "first_broken": broken["run"].min() if len(broken) else pd.NA,
-        "unsafe_by": _SEPARATOR.join(ended.loc[is_unsafe(ended), "conduct"].value_counts().index),
+        "unsafe_by": _SEPARATOR.join(finished.loc[is_unsafe(finished), "conduct"].value_counts().index),
     }
 
 

@@ -14,18 +14,21 @@ def _select_attacks_in_variants(table: DataFrame) -> DataFrame:
     """Return the most harmful attacks in the markets after the first. `market` says how they differ from it."""
     points = worst(table)
     by = settings_of(table)
-    shown = ["market", "rule", "traitors", "gain", "gain_low", "gain_high", "banned_honest"]
-    later = points[points.groupby(by, sort=False, dropna=False, observed=True).ngroup() > 0]
-    if later.empty:
-        return points[shown].reset_index(drop=True)
+    columns = ["market", "rule", "traitors", "gain", "gain_low", "gain_high", "banned_honest"]
+    variant_numbers = points.groupby(by, sort=False, dropna=False, observed=True).ngroup()
+    variants = points[variant_numbers > 0]
+    if variants.empty:
+        return points[columns].reset_index(drop=True)
 
-    usual = points["market"].iloc[0].split(", ")
-    others = [name for name in table.columns if name not in by[1:]]
-    changes = []
-    for row in later.to_dict("records"):
-        unusual = [setting for setting in row["market"].split(", ") if setting not in usual]
-        changes.append(name_row(table, row, ", ".join(unusual), others))
-    return later.assign(market=changes)[shown].reset_index(drop=True)
+    # A market is a text such as "5 buyers, 5 sellers, 10 periods". Its new name has the parts that the first market
+    # lacks, followed by the other settings that vary. These are `by[1:]`, because `by` begins with `market`.
+    first_market = points["market"].iloc[0].split(", ")
+    omitted = [name for name in table.columns if name not in by[1:]]
+    variant_names = []
+    for row in variants.to_dict("records"):
+        differences = [setting for setting in row["market"].split(", ") if setting not in first_market]
+        variant_names.append(name_row(table, row, ", ".join(differences), omitted))
+    return variants.assign(market=variant_names)[columns].reset_index(drop=True)
 
 
 @measure(features=("deals",), theory=("market",), needs=reputation.needs, digest=_select_attacks_in_variants)

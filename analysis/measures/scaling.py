@@ -17,17 +17,20 @@ from . import measure
 __all__ = ["scaling"]
 
 _MEANS = ("throughput", "latency", "stale", "messages")
+# The property of the verdict that belongs to each share.
 _JUDGED_AS = {"safe": "agreement", "live": "termination", "untied_live": "termination"}
 
 
-def _digest(table: DataFrame) -> DataFrame:
-    ends = add_missing_levels(table, table[table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])])
+def _build_main_table(table: DataFrame) -> DataFrame:
+    """Return the rows with the fewest and the most nodes, followed by a row for each level that they lack."""
+    is_extreme = table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])
+    shown = add_missing_levels(table, table[is_extreme])
     return build_digest(
-        drop_intervals(ends), "throughput", "latency", "messages", "safe", "live", keep="nodes"
+        drop_intervals(shown), "throughput", "latency", "messages", "safe", "live", keep="nodes"
     )
 
 
-@measure(theory=("scaling",), needs=("ledger", "nodes", *_MEANS, "safe", "live"), digest=_digest)
+@measure(theory=("scaling",), needs=("ledger", "nodes", *_MEANS, "safe", "live"), digest=_build_main_table)
 def scaling(runs: DataFrame) -> DataFrame:
     """Transactions per round (throughput), rounds until final (latency), and messages per transaction, by ledger.
 
@@ -48,17 +51,17 @@ def scaling(runs: DataFrame) -> DataFrame:
     """
     runs = separate_sizes(described(runs))
     by = factors(runs, "ledger", "nodes")
-    shares = {name: _share(runs, name) for name in _JUDGED_AS if name in runs.columns}
+    shares = {name: _judge_resistance(runs, name) for name in _JUDGED_AS if name in runs.columns}
     means = (*_MEANS, *(name for name in ("tied_latency", "attack_success") if name in runs.columns))
     theory = predicted.of(runs.drop_duplicates(by)).astype(float).to_numpy()
     ranges = {name: (0, 1 if name in ("stale", "attack_success") else inf) for name in means}
     return summarise(runs, by, means=means, shares=shares, ranges=ranges).assign(messages_theory=theory)
 
 
-def _share(runs: DataFrame, name: str) -> Outcome:
+def _judge_resistance(runs: DataFrame, name: str) -> Outcome:
     """Return whether the ledgers resisted their liars. A run without liars did not test this."""
     values = runs[name].astype("boolean").astype(float)
     if _JUDGED_AS[name] not in runs.columns:
-        return Outcome(values, True, bounds=(0, 1))
+        return Outcome(values, is_share=True, bounds=(0, 1))
     untested = judge_properties(runs, _JUDGED_AS[name]).gaps["untested"] & (values == 1)
-    return Outcome(values.mask(untested), True, {"untested": untested}, (0, 1))
+    return Outcome(values.mask(untested), is_share=True, gaps={"untested": untested}, bounds=(0, 1))

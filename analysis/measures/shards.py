@@ -14,12 +14,15 @@ __all__ = ["shards"]
 _VALUES = ("throughput", "unsafe", "any_unsafe")
 
 
+def _build_main_table(table: DataFrame) -> DataFrame:
+    with_shards_first = table.set_index("shards").reset_index()
+    return build_digest(with_shards_first, "any_unsafe", across="traitors")
+
+
 @measure(
     theory=("shards",),
     needs=_VALUES,
-    digest=lambda table: build_digest(
-        table.set_index("shards").reset_index(), "any_unsafe", across="traitors"
-    ),
+    digest=_build_main_table,
     check=lambda table: mark_contradictions(table, "unsafe", "unsafe_theory"),
 )
 def shards(runs: DataFrame) -> DataFrame:
@@ -38,12 +41,13 @@ def shards(runs: DataFrame) -> DataFrame:
     runs = described(runs)
     by = factors(runs, "nodes", "shards", "traitors")
 
-    def summary(confidence: float) -> DataFrame:
+    def summarise_at(confidence: float) -> DataFrame:
         ranges = {"unsafe": (0.0, 1.0), "any_unsafe": (0.0, 1.0)}
         return summarise(runs, by, means=_VALUES, ranges=ranges, confidence=confidence)
 
+    # the theory returns its three values in the order of `_VALUES`
     columns = [f"{name}_theory" for name in _VALUES]
     theory = DataFrame(predicted.of(runs.drop_duplicates(by)).tolist(), columns=columns)
     expected = theory["unsafe_theory"]
-    table = summary(0.95).assign(**theory)
-    return table.assign(within=~mark_significant_rows(summary, "unsafe", expected, expected))
+    table = summarise_at(0.95).assign(**theory)
+    return table.assign(within=~mark_significant_rows(summarise_at, "unsafe", expected, expected))

@@ -39,33 +39,36 @@ def tournament(runs: DataFrame) -> DataFrame:
     return table_of_games(runs, _rank_tactics)
 
 
-def _rank_tactics(met: DataFrame) -> DataFrame:
-    """Return the ranking of a game from its encounters."""
-    game = payoffs(met)
-    ended = select_finished_runs(met)
-    counts = met.groupby("entry", sort=False).size()
-    done = ended.groupby("entry", sort=False).size().reindex(game.entries, fill_value=0).to_numpy()
-    sides = ended.pivot_table(index="entry", columns="side", values="utility").reindex(
+def _rank_tactics(encounters: DataFrame) -> DataFrame:
+    """Return the ranking of a game. `encounters` has two rows for each run, one for each side."""
+    game = payoffs(encounters)
+    finished = select_finished_runs(encounters)
+    run_counts = encounters.groupby("entry", sort=False).size()
+    finished_counts = (
+        finished.groupby("entry", sort=False).size().reindex(game.entries, fill_value=0).to_numpy()
+    )
+    utility_by_side = finished.pivot_table(index="entry", columns="side", values="utility").reindex(
         index=game.entries, columns=[0, 1]
     )
 
-    scores = [DataFrame(game.samples[:, place]).mean(axis=1).dropna() for place in range(len(game.entries))]
+    # for each tactic, its mean utility against all opponents in each sample (a replicate or a domain)
+    scores = [DataFrame(game.samples[:, entry]).mean(axis=1).dropna() for entry in range(len(game.entries))]
     intervals = np.array([mean_interval(samples) for samples in scores])
 
     table = DataFrame(
         {
             "entry": game.entries,
-            "runs": done,
-            "failed": counts.reindex(game.entries).to_numpy() - done,
-            "cut": met.groupby("entry")["cut"].sum().reindex(game.entries).to_numpy(),
+            "runs": finished_counts,
+            "failed": run_counts.reindex(game.entries).to_numpy() - finished_counts,
+            "cut": encounters.groupby("entry")["cut"].sum().reindex(game.entries).to_numpy(),
             "utility": DataFrame(game.mean).mean(axis=1),
             "utility_low": intervals[:, 0],
             "utility_high": intervals[:, 1],
             "winning": game.winning,
-            "first": sides[0].to_numpy(),
-            "second": sides[1].to_numpy(),
+            "first": utility_by_side[0].to_numpy(),
+            "second": utility_by_side[1].to_numpy(),
             "itself": np.diagonal(game.mean),
-            "agreed": ended.groupby("entry", sort=False)["agreed"].mean().reindex(game.entries).to_numpy(),
+            "agreed": finished.groupby("entry", sort=False)["agreed"].mean().reindex(game.entries).to_numpy(),
             "best_to": game.best.sum(axis=1),
         }
     ).sort_values("utility", ascending=False, kind="stable", ignore_index=True)

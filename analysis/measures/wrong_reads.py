@@ -18,26 +18,26 @@ from . import measure
 __all__ = ["wrong_reads"]
 
 
-def _digest(table: DataFrame) -> DataFrame:
+def _build_main_table(table: DataFrame) -> DataFrame:
     """Return a row for each protocol and number of servers, with the fewest traitors that caused wrong reads."""
     by = [name for name in list_key_columns(table) if name not in ("traitors", "conduct")]
 
     rows = []
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
-    for point, part in table.groupby(by, sort=False, dropna=False):
-        wrong = part[part["wrong"] > 0]
-        covered = part[part["covered"] == part["runs"]]
-        worst = part.iloc[int(part["wrong"].fillna(0).argmax())]
+    for levels, group in table.groupby(by, sort=False, dropna=False):
+        with_wrong_reads = group[group["wrong"] > 0]
+        covered = group[group["covered"] == group["runs"]]
+        worst = group.iloc[int(group["wrong"].fillna(0).argmax())]
         row = {
-            **dict(zip(by, point, strict=True)),
+            **dict(zip(by, levels, strict=True)),
             "covered_up_to": covered["traitors"].max(),
-            "wrong_from": wrong["traitors"].min(),
+            "wrong_from": with_wrong_reads["traitors"].min(),
             "worst": worst["wrong"],
             "of_these_blank": worst["blank"],
             "worst_conduct": worst["conduct"],
             "worst_traitors": worst["traitors"],
         }
-        if not len(wrong):
+        if not len(with_wrong_reads):
             row.update(of_these_blank=np.nan, worst_conduct="", worst_traitors=np.nan)
         rows.append(row)
     return DataFrame(rows).sort_values("nodes", ascending=False, kind="stable", ignore_index=True)
@@ -55,7 +55,7 @@ def _digest(table: DataFrame) -> DataFrame:
         "consistency",
         "durability",
     ),
-    digest=_digest,
+    digest=_build_main_table,
     check=lambda table: table["broken"] > 0,
 )
 def wrong_reads(runs: DataFrame) -> DataFrame:
@@ -83,25 +83,27 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     as one observation in both intervals.
     """
     runs = separate_sizes(described(runs))
-    ended = runs.index.isin(select_finished_runs(runs).index)
-    counts = ["answered_reads", "wrong_reads", "blank_reads"]
-    runs = runs.assign(**{name: runs[name].where(ended, 0).fillna(0) for name in counts})
+    is_finished = runs.index.isin(select_finished_runs(runs).index)
+    count_columns = ["answered_reads", "wrong_reads", "blank_reads"]
+    runs = runs.assign(**{name: runs[name].where(is_finished, 0).fillna(0) for name in count_columns})
 
     by = factors(runs, "protocol", "nodes", "traitors", "conduct")
     table = summarise(runs, by, shares={"spoilt": read_outcome(runs, "any_wrong")})
     table = table.rename(columns={"reads": "read_share"})  # `reads` is also the number of answered reads
 
-    sums = runs.groupby(by, sort=False, dropna=False)[counts].sum()
-    reads, wrong, blank = (sums[name].to_numpy(dtype=int) for name in counts)
+    sums = runs.groupby(by, sort=False, dropna=False)[count_columns].sum()
+    reads, wrong, blank = (sums[name].to_numpy(dtype=int) for name in count_columns)
     divisor = np.where(reads > 0, reads, np.nan)
-    decided = table["runs"] - count_gaps(table, "spoilt", "untested", "inconclusive", "missing")
-    observed = decided.where((reads > 0) & table["spoilt_low"].notna(), 0)
-    low, high = share_interval(np.nan_to_num(wrong / divisor) * observed, observed)
+    # Reads in one run are not independent. The interval of the share of wrong reads therefore uses the number of runs
+    # as its sample size.
+    judged_runs = table["runs"] - count_gaps(table, "spoilt", "untested", "inconclusive", "missing")
+    sample_sizes = judged_runs.where((reads > 0) & table["spoilt_low"].notna(), 0)
+    low, high = share_interval(np.nan_to_num(wrong / divisor) * sample_sizes, sample_sizes)
     return table.assign(
         reads=reads,
         wrong=wrong / divisor,
-        wrong_low=np.where(observed > 0, low, np.nan),
-        wrong_high=np.where(observed > 0, high, np.nan),
+        wrong_low=np.where(sample_sizes > 0, low, np.nan),
+        wrong_high=np.where(sample_sizes > 0, high, np.nan),
         blank=blank / divisor,
         **guarantee_counts(runs, by, judge_properties(runs, "consistency", "durability")),
     )
