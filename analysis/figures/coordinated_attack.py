@@ -18,9 +18,7 @@ __all__ = ["coordinated_attack"]
 
 _SHADES = (1.0, 0.6, 0.35)  # opacity of the marks for few, more and many copies
 _MARKERS = "osD"
-_MARK_DISTANCE = (
-    1.06  # between marks with the same number of rounds; a factor, because the axis is logarithmic
-)
+_MARK_DISTANCE = 1.06  # between marks with equal rounds; a factor, because the axis is logarithmic
 # in the order of the two probabilities that the theory returns
 _QUANTITIES = {"together": (BLUE, "Both attack"), "alone": (VERMILION, "One attacks alone")}
 

@@ -16,9 +16,8 @@ __all__ = ["locks"]
 
 _VARIANCE = "variance_of_waiting_time"
 _TRAFFIC = "transfers_or_messages_per_turn"
-_MARK_DISTANCE = (
-    1.07  # a factor on the logarithmic axis; locks with equal results would otherwise hide each other
-)
+# Locks with equal results would hide each other. Their distance is a factor, because the axis is logarithmic.
+_MARK_DISTANCE = 1.07
 
 
 def _repeat_for_panels(result: Result) -> DataFrame:

@@ -64,9 +64,8 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
         # the probability that a traitor pays a coin; None if the theory does not apply
         probability = pays.of(economy.nlargest(1, "traitors")).iloc[0]
         if probability is not None:
-            traitor_share = float(economy["traitors"].mean()) / float(
-                np.mean([len(wealth) for wealth in wealth_by_run])
-            )
+            mean_party_count = float(np.mean([len(wealth) for wealth in wealth_by_run]))
+            traitor_share = float(economy["traitors"].mean()) / mean_party_count
             mean = float(economy["wealth"].mean())
             theory = geometric_lorenz(mean + debt, _SHARES, defaulters=traitor_share, pays=probability)
             theory += debt / mean * (theory - _SHARES)  # subtract the debt limit from each party's wealth

@@ -117,9 +117,8 @@ def _label_lines(ax: Axes, ends: list[tuple[float, float, str, Any]]) -> None:
         at_last_n = [(n, count, label, colour) for n, count, label, colour in ends if n == last_n]
         group = sorted(at_last_n, key=itemgetter(1))  # by the number of messages
         heights = [(np.log(count) - low) / (high - low) for _, count, _, _ in group]
-        for (n, count, label, colour), height in zip(
-            group, spread_apart(heights, _LABEL_DISTANCE), strict=True
-        ):
+        label_heights = spread_apart(heights, _LABEL_DISTANCE)
+        for (n, count, label, colour), height in zip(group, label_heights, strict=True):
             font: dict[str, Any] = {"fontsize": 6.5}
             if n == greatest_n:
                 pointer = {

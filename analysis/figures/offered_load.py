@@ -73,9 +73,8 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
             label=label,
         )
 
-        is_complete_by_rate = (
-            (of_protocol["answered"] == of_protocol["asked"]).groupby(of_protocol["rate"]).all()
-        )
+        is_complete = of_protocol["answered"] == of_protocol["asked"]
+        is_complete_by_rate = is_complete.groupby(of_protocol["rate"]).all()
         incomplete = means[~means["rate"].map(is_complete_by_rate)]
         ax.plot(
             incomplete["rate"],

@@ -20,9 +20,7 @@ __all__ = ["proposer_share"]
 _MAX_PANELS = 4  # largest number of quotas, and of discount factors, that have their own panels
 _ALL = "all"
 _SYMBOLS = {"discount": "d", "nodes": "n", "needed": "q"}
-_MARK_DISTANCE = (
-    1.08  # horizontal distance between marks with the same n; a factor, because the axis is logarithmic
-)
+_MARK_DISTANCE = 1.08  # between marks with the same n; a factor, because the axis is logarithmic
 
 
 def _select_runs(result: Result) -> DataFrame:
@@ -108,9 +106,8 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
         marker = marker_of(index)
         first_run = line.iloc[0]
         words = [f"{_SYMBOLS[name]} = {number(first_run[name])}" for name in varied]
-        if (
-            len(rule_labels) > 1 or len(lines) <= _MAX_PANELS
-        ):  # long labels of many lines would cover the marks
+        # long labels of many lines would cover the marks
+        if len(rule_labels) > 1 or len(lines) <= _MAX_PANELS:
             words.insert(0, f"{rule_labels[first_run['recognition']]} proposer")
         label = ", ".join(words)
 

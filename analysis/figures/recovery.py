@@ -16,9 +16,8 @@ from . import Overview, figure
 
 __all__ = ["recovery"]
 
-_MARK_DISTANCE = (
-    1.05  # between marks with the same number of processes; a factor, because the axis is logarithmic
-)
+# between marks with the same number of processes; a factor, because the axis is logarithmic
+_MARK_DISTANCE = 1.05
 
 
 def _find_greatest_failure_share(runs: DataFrame) -> float:

@@ -14,7 +14,7 @@ __all__ = ["shards"]
 
 _BY_NUMBER = "by_number_of_shards"
 _BY_RISK = "by_risk"
-_LEAST_PROBABILITY = 1e-6  # smallest probability that the logarithmic axis shows
+_LEAST_RISK = 1e-6  # smallest probability that the logarithmic axis shows
 
 
 def _repeat_for_panels(result: Result) -> DataFrame:
@@ -47,23 +47,19 @@ def shards(runs: DataFrame, *, ax: Axes) -> None:
     is_by_risk = "against" in runs.columns and runs["against"].iloc[0] == _BY_RISK
     table = measured(runs)
     for index, liars in enumerate(sorted(set(table["traitors"]))):
-        with_liars = table[table["traitors"] == liars].sort_values("shards")
-        x = (
-            with_liars["any_unsafe_theory"].clip(lower=_LEAST_PROBABILITY)
-            if is_by_risk
-            else with_liars["shards"]
-        )
+        rows = table[table["traitors"] == liars].sort_values("shards")
+        x = rows["any_unsafe_theory"].clip(lower=_LEAST_RISK) if is_by_risk else rows["shards"]
         colour = colour_of(index)
         marker = marker_of(index)
         ax.plot(
             x,
-            with_liars["throughput"],
+            rows["throughput"],
             marker,
             markersize=3.5,
             label=plural(int(liars), "liar"),
             color=colour,
         )
-        ax.plot(x, with_liars["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour)
+        ax.plot(x, rows["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour)
 
     ax.set_xscale("log")
     ax.set_yscale("log")

@@ -14,12 +14,8 @@ from . import measure
 
 __all__ = ["defences"]
 
-_ATTACK_SETTINGS = (
-    "conduct",
-    "placement",
-    "server_conduct",
-    "server_placement",
-)  # the liars choose these settings
+# the settings that the liars choose
+_ATTACK_SETTINGS = ("conduct", "placement", "server_conduct", "server_placement")
 
 
 def _compute_lost_gains(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series[float]":

@@ -52,9 +52,7 @@ _PAPER_VALUES: Final[dict[tuple[int, bool | None], _PaperValues]] = {
     (5, False): _PaperValues(86.0, 156.28),
 }
 _UNKNOWN: Final = _PaperValues(nan, nan)
-_MAX_REPEATED_RUNS: Final = (
-    10  # for each row of the table, at most this many runs are simulated again for `slope`
-)
+_MAX_REPEATED_RUNS: Final = 10  # runs of each row of the table that are simulated again for `slope`
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:

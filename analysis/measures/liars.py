@@ -95,9 +95,8 @@ def liars(runs: DataFrame) -> DataFrame:
 
     if "caught_by" not in runs.columns:
         return table
-    ways = (
-        select_finished_runs(runs).groupby(by, sort=False, dropna=False)["caught_by"].agg(_join_distinct_ways)
-    )
+    points = select_finished_runs(runs).groupby(by, sort=False, dropna=False)
+    ways = points["caught_by"].agg(_join_distinct_ways)
     return table.merge(ways.reset_index(), on=by, how="left")
 
 

@@ -87,9 +87,8 @@ def message_cost(runs: DataFrame) -> DataFrame:
         "measure message-cost (runs without traitors in which all parties decided)",
     )
     runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
-    formula = (
-        runs[["protocol", "nodes", "f"]].apply(lambda row: _predict_messages(*row), axis=1).astype(float)
-    )
+    arguments = runs[["protocol", "nodes", "f"]]
+    formula = arguments.apply(lambda row: _predict_messages(*row), axis=1).astype(float)
     runs = runs.assign(
         formula=formula, formula_applies=formula.notna() & is_lockstep(runs, initial="bits(p=1.0)")
     )

@@ -92,9 +92,8 @@ def _describe_point(point: DataFrame) -> dict[str, Any]:
     finished = select_finished_runs(point)
     covered = finished[finished["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
-    solved_by_attack = (
-        finished["solved"].groupby([finished[name] for name in ATTACK_FACTORS], sort=False).mean()
-    )
+    attacks = [finished[name] for name in ATTACK_FACTORS]
+    solved_by_attack = finished["solved"].groupby(attacks, sort=False).mean()
     worst_attack = ""
     if (solved_by_attack < 1).any():
         worst_attack = ", ".join(solved_by_attack.sort_values(kind="stable").index[0])

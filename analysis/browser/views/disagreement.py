@@ -28,9 +28,7 @@ from . import HEIGHT, Chart, view
 __all__ = ["disagreement"]
 
 _MAX_LOG_TOLERANCE = 1e-3  # a run with a tolerance up to this value gets a logarithmic axis
-_MAX_PARTIES = (
-    5_000  # no prediction for more parties, because the computation of the spectrum would take too long
-)
+_MAX_PARTIES = 5_000  # with more parties, the spectrum for a prediction would take too long to compute
 _MAX_EVENT_STEP = 200  # the axis is not extended to predicted events after this step
 # settings with which each message takes one round
 _ONE_ROUND_SETTINGS = {"channel": "constant", "scheduler": "earliest", "pace": "1.0"}

@@ -105,9 +105,8 @@ def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
 
     series = []
     for node in parties:
-        is_named = (
-            are_few and has_points[node]
-        )  # ECharts raises an error for the label of a line without points
+        # ECharts raises an error for the label of a line without points
+        is_named = are_few and has_points[node]
         line = {
             "type": "line",
             "name": model.label(node),
