@@ -30,7 +30,7 @@ from .market_lies import STARTS, Options, market_options
 
 __all__ = ["ConductSpace", "is_continuous"]
 
-_FAR = 10.0
+_REACH = 10.0
 """Without a close bound, a parameter is searched up to this multiple of its default, and at least up to this value."""
 _MAX_SEARCHED_VALUES = 101  # for each attribute of a society
 _RANGE = re.compile(r"(.+)\.\.(.+)")
@@ -54,48 +54,52 @@ class ConductSpace:
     """
 
     def __init__(self, level: Any, ranges: Mapping[str, str] | None = None) -> None:
-        level = conducts.choose(level) if isinstance(level, type) else level
+        if isinstance(level, type):
+            level = conducts.choose(level)
         if isinstance(level, Mapping) and "name" in level:  # a factor such as "conduct.share" changed a text
-            level = f"{level['name']}({', '.join(f'{key}={level[key]}' for key in level if key != 'name')})"
+            arguments = ", ".join(f"{key}={level[key]}" for key in level if key != "name")
+            level = f"{level['name']}({arguments})"
         joined = level.joined if isinstance(level, Parameters) else split_outside_brackets(str(level), "+")
-        self._parts = [_Part.read(piece) for piece in joined]
+        self._spaces = [_SingleSpace.read(single) for single in joined]
         for field, text in (ranges or {}).items():
-            known = [name for part in self._parts for name in part.kind.model_fields]
-            if field not in known:
-                raise UnknownNameError(f"parameter of {level}:", field, known)
-            self._parts = [part.within(field, text) for part in self._parts]
-        self.default: Conduct = reduce(add, [part.made() for part in self._parts])
+            fields = [name for space in self._spaces for name in space.conduct_class.model_fields]
+            if field not in fields:
+                raise UnknownNameError(f"parameter of {level}:", field, fields)
+            self._spaces = [space.with_range(field, text) for space in self._spaces]
+        # Adding conducts joins them.
+        self.default: Conduct = reduce(add, [space.build_conduct() for space in self._spaces])
         """The conduct with the default of each parameter, or the start of its range if this excludes the default."""
 
     def suit(self, scenario: Scenario) -> None:
         """Add the parameters that can act only in some scenarios, if they can act in this one."""
         options = market_options(scenario, self.default)
-        self._parts = [part.having(options) for part in self._parts]
+        self._spaces = [space.with_options(options) for space in self._spaces]
         self.offer_statements(find_says_declaration(getattr(scenario, "_society", None)))
 
     def offer_statements(self, says: Says | None) -> None:
         """Let `stubborn` choose among the values that a society has declared, if there are any."""
         if says is not None:
             options: Options = {(Stubborn, "value"): _list_named_values(says)}
-            self._parts = [part.having(options) for part in self._parts]
+            self._spaces = [space.with_options(options) for space in self._spaces]
 
     def suggest(self, trial: Any, name: str) -> Conduct:
         """Return the conduct that an Optuna trial suggests. `name` precedes the names of its parameters."""
-        return reduce(add, [part.suggest(trial, prefix) for prefix, part in self._named(name)])
+        return reduce(add, [space.suggest(trial, prefix) for prefix, space in self._pair_with_prefixes(name)])
 
     def starts(self, name: str) -> list[dict[str, Any]]:
         """Return the parameters of Optuna trials with known attacks; usually none. See `suggest` for `name`."""
         trials: list[dict[str, Any]] = []
         for start in STARTS:
-            planned: dict[str, Any] = {}
-            for prefix, part in self._named(name):
-                planned |= part.planned(start, prefix)
-            if any(planned.values()) and planned not in trials:
-                trials.append(planned)
+            parameters: dict[str, Any] = {}
+            for prefix, space in self._pair_with_prefixes(name):
+                parameters |= space.encode_start(start, prefix)
+            if any(parameters.values()) and parameters not in trials:
+                trials.append(parameters)
         return trials
 
-    def _named(self, name: str) -> list[tuple[str, "_Part"]]:
-        return [(f"{name}.{place}" if place else name, part) for place, part in enumerate(self._parts)]
+    def _pair_with_prefixes(self, name: str) -> list[tuple[str, "_SingleSpace"]]:
+        """Return each space with the prefix of its parameters in a trial: "name", "name.1", "name.2" and so on."""
+        return [(f"{name}.{index}" if index else name, space) for index, space in enumerate(self._spaces)]
 
     def beyond(self, conduct: Conduct) -> list[str]:
         """Return conducts with a wider range, such as "drift(rate=0..100)", that are worth a search.
@@ -103,21 +107,20 @@ class ConductSpace:
         There is one for each parameter of `conduct` that has no bound, but is close to the end of the searched range.
         Ranges that the user chose do not count.
         """
-        pairs = zip(self._parts, conduct.joined, strict=False)
         wider: list[str] = []
-        for part, piece in pairs:
-            if part.kind is type(piece):
-                wider += part.beyond(piece)
+        for space, single in zip(self._spaces, conduct.joined, strict=False):
+            if space.conduct_class is type(single):
+                wider += space.widen_ranges(single)
         return wider
 
 
 @dataclass(frozen=True)
-class _Part:
+class _SingleSpace:
     """The space of a single conduct, which is not joined to another.
 
     Parameters
     ----------
-    kind
+    conduct_class
         The class of the conduct.
     fixed
         The fixed parameters.
@@ -127,7 +130,7 @@ class _Part:
         The values other than the default, for parameters whose values depend on the scenario.
     """
 
-    kind: type[Conduct]
+    conduct_class: type[Conduct]
     fixed: Mapping[str, Any]
     ranges: Mapping[str, tuple[float, float]]
     listed: Mapping[str, Sequence[Any]]
@@ -139,83 +142,99 @@ class _Part:
             changed = {name: getattr(level, name) for name in list_changed_parameters(level)}
             return cls(type(level), changed, {}, {})
 
-        name, values, named = parse_text_form(level)
-        kind: Any = OWN[name] if name in OWN else conducts[name]
-        named |= dict(zip(kind.model_fields, values, strict=False))
+        name, positional, arguments = parse_text_form(level)
+        # `OWN` has the classes from the user's own files, and `conducts` is the catalogue of accord.
+        conduct_class: Any = OWN[name] if name in OWN else conducts[name]
+        arguments |= dict(zip(conduct_class.model_fields, positional, strict=False))
         fixed = {}
         ranges = {}
-        for field, value in named.items():
-            ends = _range(kind, field, value, named)
+        for field, value in arguments.items():
+            ends = _parse_range(conduct_class, field, value, arguments)
             if ends is None:
                 fixed[field] = value
             else:
                 ranges[field] = ends
-        return cls(kind, fixed, ranges, {})
+        return cls(conduct_class, fixed, ranges, {})
 
-    def within(self, field: str, text: str) -> Self:
+    def with_range(self, field: str, text: str) -> Self:
         """Return the space in which a parameter has a range, if the conduct has this parameter."""
-        if field not in self.kind.model_fields:
+        if field not in self.conduct_class.model_fields:
             return self
         if field in self.fixed or field in self.ranges:
             raise InputError(f"conduct.{field} is given twice; give it once")
-        ends: Any = _range(self.kind, field, text, self.fixed)
+        ends: Any = _parse_range(self.conduct_class, field, text, self.fixed)
         return replace(self, ranges={**self.ranges, field: ends})
 
-    def having(self, options: Options) -> Self:
-        """Return the space in which the options of this conduct have the given values."""
-        listed = {field: values for (kind, field), values in options.items() if issubclass(self.kind, kind)}
+    def with_options(self, options: Options) -> Self:
+        """Return the space in which the listed values are those that `options` has for this conduct."""
+        listed = {
+            field: values
+            for (owner, field), values in options.items()
+            if issubclass(self.conduct_class, owner)
+        }
         return replace(self, listed=listed)
 
-    def planned(self, start: Mapping[str, float], name: str) -> Iterator[tuple[str, Any]]:
-        """Yield the parameters of a trial in which `_among` returns the values of a start, and otherwise defaults."""
+    def encode_start(self, start: Mapping[str, float], prefix: str) -> Iterator[tuple[str, Any]]:
+        """Yield the parameters of the trial for which `_suggest_listed_value` returns the values of a known attack.
+
+        For each parameter that the attack sets, `start` has a position among the listed values, from 0 for the first
+        to 1 for the last. The other listed parameters keep their defaults.
+        """
         for field, values in self.listed.items():
             if values and field not in self.fixed and field not in self.ranges:
-                yield f"{name}.{field} is set", field in start
+                yield f"{prefix}.{field} is set", field in start
                 if field in start:
-                    yield f"place of {name}.{field}", round(start[field] * (len(values) - 1))
+                    yield f"place of {prefix}.{field}", round(start[field] * (len(values) - 1))
 
     def _is_listed(self, field: str) -> bool:
-        return field not in self.ranges and (field in self.listed or field in self.kind.in_markets_only)
+        """Return whether a parameter can have only its default and its listed values, of which there may be none."""
+        if field in self.ranges:
+            return False
+        return field in self.listed or field in self.conduct_class.in_markets_only
 
-    def made(self, **chosen: Any) -> Conduct:
-        """Return the conduct with the chosen parameters."""
-        within = {}
+    def build_conduct(self, **suggested: Any) -> Conduct:
+        """Return the conduct with the suggested parameters. The start of a range replaces a default outside it."""
+        range_starts = {}
         for field, (low, high) in self.ranges.items():
-            default = self.kind.model_fields[field].get_default(call_default_factory=True)
-            if field not in chosen and default is not None and not low <= default <= high:
-                within[field] = low
-        return self.kind(**self.fixed, **within, **chosen)
+            default = self.conduct_class.model_fields[field].get_default(call_default_factory=True)
+            if field not in suggested and default is not None and not low <= default <= high:
+                range_starts[field] = low
+        return self.conduct_class(**self.fixed, **range_starts, **suggested)
 
-    def suggest(self, trial: Any, name: str) -> Conduct:
+    def suggest(self, trial: Any, prefix: str) -> Conduct:
         """Return the conduct with the parameters that an Optuna trial suggests."""
-        chosen = {}
-        for field, info in self.kind.model_fields.items():
-            # a server may refuse high temperatures, so these parameters are searched only in a given range
-            is_free = field in self.ranges or not self.kind.needs_briefing
-            if is_free and field not in self.fixed:
-                if self._is_listed(field):
-                    value = _among(trial, f"{name}.{field}", self.listed.get(field, ()), info.default)
-                else:
-                    value = _suggest_value(trial, f"{name}.{field}", info, self.ranges.get(field), self.kind)
-                if value != info.default:
-                    chosen[field] = value
-        return self.made(**chosen)
-
-    def beyond(self, conduct: Parameters) -> Iterator[str]:
-        """Yield the conduct with a wider range for each parameter that is close to the end of the searched range."""
-        for field, info in self.kind.model_fields.items():
-            value = getattr(conduct, field)
-            is_given = field in self.fixed or field in self.ranges or self._is_listed(field)
-            if is_given or not isinstance(value, int | float):
+        suggested = {}
+        for field, info in self.conduct_class.model_fields.items():
+            # A conduct that needs a briefing asks a language model, whose server may refuse values such as a high
+            # temperature. Its parameters are therefore searched only if the user gives a range.
+            is_searchable = field in self.ranges or not self.conduct_class.needs_briefing
+            if field in self.fixed or not is_searchable:
                 continue
 
-            far = _far(info)
-            low, high = _bounds(info)
-            is_near_top = value > 0.9 * far and far < high
-            is_near_bottom = -value > 0.9 * far and far < -low
+            name = f"{prefix}.{field}"
+            if self._is_listed(field):
+                value = _suggest_listed_value(trial, name, self.listed.get(field, ()), info.default)
+            else:
+                value = _suggest_value(trial, name, info, self.ranges.get(field), self.conduct_class)
+            if value != info.default:
+                suggested[field] = value
+        return self.build_conduct(**suggested)
+
+    def widen_ranges(self, conduct: Parameters) -> Iterator[str]:
+        """Yield the conduct with a range ten times as wide, for each value in the last tenth of its searched range."""
+        for field, info in self.conduct_class.model_fields.items():
+            value = getattr(conduct, field)
+            is_restricted = field in self.fixed or field in self.ranges or self._is_listed(field)
+            if is_restricted or not isinstance(value, int | float):
+                continue
+
+            reach = _find_reach(info)
+            lower_bound, upper_bound = _read_bounds(info)
+            is_near_top = value > 0.9 * reach and reach < upper_bound
+            is_near_bottom = -value > 0.9 * reach and reach < -lower_bound
             if is_near_top or is_near_bottom:
-                wider = f"0..{10 * far:g}" if value > 0 else f"{-10 * far:g}..0"
-                yield f"{get_public_name(self.kind)}({field}={wider})"
+                wider = f"0..{10 * reach:g}" if value > 0 else f"{-10 * reach:g}..0"
+                yield f"{get_public_name(self.conduct_class)}({field}={wider})"
 
 
 def is_continuous(given: Any) -> bool:
@@ -228,30 +247,31 @@ def is_continuous(given: Any) -> bool:
     )
 
 
-def _range(
-    kind: type[Conduct], field: str, value: Any, named: Mapping[str, Any]
+def _parse_range(
+    conduct_class: type[Conduct], field: str, value: Any, arguments: Mapping[str, Any]
 ) -> tuple[float, float] | None:
-    """Return the ends of a range such as "0..50"; None for any other value. `named` has all given parameters."""
+    """Return the ends of a range such as "0..50"; None for any other value. `arguments` has all given parameters."""
     match = _RANGE.fullmatch(value) if isinstance(value, str) else None
     if match is None:
         return None
     try:
         low, high = float(match[1]), float(match[2])
     except ValueError:
-        low = high = 0.0
+        low = high = 0.0  # the next check refuses these
     if not -np.inf < low < high < np.inf:
         raise InputError(
-            f"{get_public_name(kind)}: {field}={value} must be two numbers, the smaller one first, such as {field}=0..5"
+            f"{get_public_name(conduct_class)}: {field}={value} must be two numbers, the smaller one first, "
+            f"such as {field}=0..5"
         )
 
-    names = [name for name, info in kind.model_fields.items() if info.is_required()]
-    required = {name: named[name] for name in names if name in named}
+    required_names = [name for name, info in conduct_class.model_fields.items() if info.is_required()]
+    required = {name: arguments[name] for name in required_names if name in arguments}
     for end in (low, high):  # an end outside the field's bounds raises an error
-        kind(**required | {field: int(end) if end.is_integer() else end})
+        conduct_class(**required | {field: int(end) if end.is_integer() else end})
     return low, high
 
 
-def _among(trial: Any, name: str, values: Sequence[Any], default: Any) -> Any:
+def _suggest_listed_value(trial: Any, name: str, values: Sequence[Any], default: Any) -> Any:
     """Return the default or one of the values. The default is a separate choice, because it is often the best."""
     if not values or not trial.suggest_categorical(f"{name} is set", [False, True]):
         return default
@@ -264,79 +284,83 @@ def _suggest_value(
     """Return a value for a parameter. A parameter that is neither a number nor a choice keeps its default."""
     default = info.get_default(call_default_factory=True)
     if info.annotation is Conduct:
-        inner = [entry for entry in list_entry_names(info) if _can_be_inner(conducts[entry], owner)]
-        chosen = trial.suggest_categorical(name, inner)
-        return _Part.read(chosen).suggest(trial, f"{name}.{chosen}")
+        candidates = [entry for entry in list_entry_names(info) if _can_be_inner(conducts[entry], owner)]
+        inner_name = trial.suggest_categorical(name, candidates)
+        return _SingleSpace.read(inner_name).suggest(trial, f"{name}.{inner_name}")
 
-    forms = set(_forms(info.annotation))
-    options = [form for form in forms if not isinstance(form, type)]
-    if options:
-        return trial.suggest_categorical(name, sorted(options, key=str))
+    forms = set(
+        _list_accepted_forms(info.annotation)
+    )  # types such as `int`, and single values such as "low" or True
+    choices = [form for form in forms if not isinstance(form, type)]
+    if choices:
+        return trial.suggest_categorical(name, sorted(choices, key=str))
     if not forms & {int, float}:
         return default
     may_be_unset = NoneType in forms and limits is None
     if may_be_unset and not trial.suggest_categorical(f"{name} is set", [False, True]):
         return None
 
-    low, high = _limits(info) if limits is None else limits
+    low, high = _find_searched_range(info) if limits is None else limits
     if float not in forms:
         return trial.suggest_int(name, ceil(low), floor(high))
     # short numbers are enough, and easier to read
     return float(f"{trial.suggest_float(name, low, high):.3g}")
 
 
-def _can_be_inner(kind: type[Conduct], owner: type[Conduct]) -> bool:
-    """Return whether the search tries a conduct as a parameter of another one."""
-    return kind is not owner and not kind.needs_briefing and not kind.defines("accuses")
+def _can_be_inner(candidate: type[Conduct], owner: type[Conduct]) -> bool:
+    """Return whether the search tries a conduct as the value of a parameter of the conduct `owner`."""
+    return candidate is not owner and not candidate.needs_briefing and not candidate.defines("accuses")
 
 
-def _forms(annotation: Any) -> Collection[Any]:
+def _list_accepted_forms(annotation: Any) -> Collection[Any]:
     """Return the types that an annotation accepts. Choices are returned as values."""
-    origin, inner = get_origin(annotation), get_args(annotation)
+    origin, arguments = get_origin(annotation), get_args(annotation)
     if origin in (Union, UnionType):
-        return [form for member in inner for form in _forms(member)]
+        return [form for member in arguments for form in _list_accepted_forms(member)]
     if origin is Annotated:
-        return _forms(inner[0])
+        return _list_accepted_forms(arguments[0])
     if origin is Literal:
-        return inner
+        return arguments
     return (False, True) if annotation is bool else (origin or annotation,)
 
 
-def _limits(info: FieldInfo) -> tuple[float, float]:
+def _find_searched_range(info: FieldInfo) -> tuple[float, float]:
     """Return the smallest and the largest value that is searched for a number."""
-    least, most = _bounds(info)
-    far = _far(info)
-    low = float(max(least, -far))
-    high = float(min(most, far))
+    lower_bound, upper_bound = _read_bounds(info)
+    reach = _find_reach(info)
+    low = float(max(lower_bound, -reach))
+    high = float(min(upper_bound, reach))
 
-    step = (high - low) / 1000  # from bounds that are not allowed themselves
-    rules = _collect_bounds(info)
-    if "gt" in rules and low == least:
-        low += step
-    if "lt" in rules and high == most:
-        high -= step
+    # The search keeps a small distance from a strict bound ("gt" or "lt"), which is not allowed itself.
+    margin = (high - low) / 1000
+    bounds = _collect_bounds(info)
+    if "gt" in bounds and low == lower_bound:
+        low += margin
+    if "lt" in bounds and high == upper_bound:
+        high -= margin
     return low, high
 
 
 def _collect_bounds(info: FieldInfo) -> dict[str, Any]:
     """Return the bounds that a field declares, by names such as "ge"."""
-    rules = {}
-    for rule in info.metadata:
-        rules.update({name: getattr(rule, name) for name in BOUNDS if hasattr(rule, name)})
-    return rules
+    bounds = {}
+    for constraint in info.metadata:
+        bounds.update({name: getattr(constraint, name) for name in BOUNDS if hasattr(constraint, name)})
+    return bounds
 
 
-def _bounds(info: FieldInfo) -> tuple[float, float]:
-    """Return the bounds of a number."""
-    rules = _collect_bounds(info)
-    low = max(rules.get("ge", -np.inf), rules.get("gt", -np.inf))
-    return low, min(rules.get("le", np.inf), rules.get("lt", np.inf))
+def _read_bounds(info: FieldInfo) -> tuple[float, float]:
+    """Return the lower and the upper bound that a field declares. A missing bound is infinite."""
+    bounds = _collect_bounds(info)
+    low = max(bounds.get("ge", -np.inf), bounds.get("gt", -np.inf))
+    high = min(bounds.get("le", np.inf), bounds.get("lt", np.inf))
+    return low, high
 
 
-def _far(info: FieldInfo) -> float:
+def _find_reach(info: FieldInfo) -> float:
     """Return the greatest absolute value that is searched for a number without a closer bound."""
     default = info.get_default(call_default_factory=True)
-    return _FAR * max(1.0, abs(default) if isinstance(default, int | float) else 0.0)
+    return _REACH * max(1.0, abs(default) if isinstance(default, int | float) else 0.0)
 
 
 def _list_named_values(says: Says) -> list[float | str]:
@@ -346,6 +370,7 @@ def _list_named_values(says: Says) -> list[float | str]:
         if isinstance(space, Choices) and len(space.values) <= _MAX_SEARCHED_VALUES:
             values += map(name_choice, space.values)
         else:
+            # Twelve digits remove the rounding errors of the spacing, as in 0.30000000000000004.
             numbers = np.linspace(*space.ends, _MAX_SEARCHED_VALUES)
             values += [name_choice(space.decode(float(f"{number:.12g}"))) for number in numbers]
     return [*dict.fromkeys(values)]

@@ -39,12 +39,13 @@ from scipy.special import entr, expit, logit, rel_entr
 
 __all__ = ["Crossing"]
 
-_THRESHOLDS, _SLOPES = 60, 5  # largest numbers of thresholds and slopes in the Bayesian model
-_STEEPEST = 0.1  # width of the steepest curve, in levels
-_SURPRISE = 0.01  # smallest share of successes, and of failures, in the Bayesian model
-_TRUST = 1.0  # weight of the Bayesian model in a prediction, as a number of runs at the same level
-_EXPLORATION = 20  # number of choices that also consider the information about the curve
-_CHECK = 8  # every eighth choice, from the 16th on, checks the assumption
+_MAX_THRESHOLDS = 60  # of the curves in the Bayesian model
+_SLOPES = 5  # number of slopes for each threshold and direction
+_MIN_WIDTH = 0.1  # width of the steepest curve, in levels
+_MIN_SHARE = 0.01  # smallest share of successes, and of failures, in the Bayesian model
+_MODEL_WEIGHT = 1.0  # weight of the Bayesian model in a prediction, as a number of runs at the same level
+_EARLY_CHOICES = 20  # number of choices that also consider the information about the curve
+_CHECK_INTERVAL = 8  # every eighth choice, from the 16th on, checks the assumption
 _PATIENCE = 5  # a level is given up after so many runs, if none has a result
 
 
@@ -87,24 +88,30 @@ class Crossing:
         self.runs = np.zeros(levels)
         self.skipped = np.zeros(levels)
         self.target = target
-        self._limit = -log(1 - confidence)
-        self._choices = 0
+        self._log_capital_limit = -log(
+            1 - confidence
+        )  # a capital of 20 excludes an answer at the confidence 0.95
+        self._choice_count = 0
 
         # logarithm of the capital against each place, if the share falls (row 0) or rises (row 1) with the level
         self._capital = np.zeros((2, levels + 1))
         # an answer against which the capital has reached the limit never returns
         self._remaining = np.ones((2, levels + 1), dtype=bool)
 
-        thresholds = np.linspace(-1, levels, min(2 * levels + 3, _THRESHOLDS))
-        widths = np.geomspace(_STEEPEST, max(levels / 2, 1), _SLOPES)
+        # The Bayesian model has a logistic curve for each pair of a threshold and a width. A curve with a positive
+        # width falls. The thresholds are half a level apart if their number allows it.
+        thresholds = np.linspace(-1, levels, min(2 * levels + 3, _MAX_THRESHOLDS))
+        widths = np.geomspace(_MIN_WIDTH, max(levels / 2, 1), _SLOPES)
         grids = np.meshgrid(thresholds, [*widths, *-widths], indexing="ij")
         threshold, width = (grid.ravel() for grid in grids)
         curves = expit((threshold[:, None] - np.arange(levels)) / width[:, None] + logit(target))
-        self._curves = _SURPRISE + (1 - 2 * _SURPRISE) * curves
+        # the share of successes, with a row for each curve and a column for each level
+        self._curves = _MIN_SHARE + (1 - 2 * _MIN_SHARE) * curves
         self._threshold = threshold
-        self._falling = width > 0
-        self._evidence = np.zeros(len(threshold))
-        self._entropies = _entropy(self._curves)
+        self._is_falling = width > 0
+        self._log_likelihoods = np.zeros(len(threshold))
+        self._entropies = _compute_entropy(self._curves)
+        # If a curve is true, a bet against a wrong claim adds this to the logarithm of the capital, on average.
         gain = rel_entr(self._curves, target) + rel_entr(1 - self._curves, 1 - target)
         self._gain_above = np.where(self._curves > target, gain, 0)
         self._gain_below = np.where(self._curves < target, gain, 0)
@@ -118,19 +125,20 @@ class Crossing:
         places = self.places()
         given_up = self._given_up
         if len(places) and given_up.any():
-            above, below = (claims.sum(axis=0) for claims in self._claims())
+            above, below = (claims.sum(axis=0) for claims in self._count_claims())
             is_disputed = (above > 0) & (below > 0) & ~given_up
-            return not is_disputed.any() and not self._doubtful().any()
-        return len(places) == 0 or (len(places) == 1 and not self._doubtful().any())
+            return not is_disputed.any() and not self._mark_doubtful_levels().any()
+        return len(places) == 0 or (len(places) == 1 and not self._mark_doubtful_levels().any())
 
     def choose(self) -> int:
         """Return the level at which the next run should take place."""
-        self._choices += 1
-        if self._choices == 1:
+        self._choice_count += 1
+        if self._choice_count == 1:
             return 0
-        is_check = self._choices % _CHECK == 0 and self._choices > _CHECK
+        # Test the assumption of a single crossing: repeat a doubtful level, or try the one farthest from all runs.
+        is_check = self._choice_count % _CHECK_INTERVAL == 0 and self._choice_count > _CHECK_INTERVAL
         if is_check or len(self.places()) < 2:
-            doubtful = self._doubtful()
+            doubtful = self._mark_doubtful_levels()
             if doubtful.any():
                 return int(np.where(doubtful, self.runs, np.inf).argmin())
             tried = np.flatnonzero(self.runs + self.skipped)
@@ -138,19 +146,26 @@ class Crossing:
             if distance.any():
                 return int(distance.argmax())
 
-        above, below = self._claims()
+        return int(self._rate_levels().argmax())
+
+    def _rate_levels(self) -> NDArray[np.float64]:
+        """Return how useful a run at each level would be, mainly by the expected gain of its bets."""
+        above, below = self._count_claims()
         belief = self._belief
-        is_early = self._choices <= _EXPLORATION
-        # at first, only refute answers with the probable direction, because the same runs refute most others too
-        beliefs = belief * np.array([self._falling, ~self._falling]) if is_early else np.array([belief] * 2)
-        gain = (beliefs @ self._gain_above) * below + (beliefs @ self._gain_below) * above
-        worth = gain.sum(axis=0)
+        is_early = self._choice_count <= _EARLY_CHOICES
+        # `beliefs` has the weights of the curves, with one row for the falling answers and one for the rising ones.
+        beliefs = np.array([belief, belief])
         if is_early:
-            information = _entropy(belief @ self._curves) - belief @ self._entropies
+            # Refute only answers with the probable direction, because the same runs refute most others too.
+            beliefs = belief * np.array([self._is_falling, ~self._is_falling])
+        gain = (beliefs @ self._gain_above) * below + (beliefs @ self._gain_below) * above
+        worth: NDArray[np.float64] = gain.sum(axis=0)
+        if is_early:
+            information = _compute_entropy(belief @ self._curves) - belief @ self._entropies
             worth += information * (above + below).sum(axis=0)
         if self.skipped.any():
-            worth = np.where(self._given_up, -np.inf, worth * self._chance_of_result())
-        return int(worth.argmax())
+            worth = np.where(self._given_up, -np.inf, worth * self._estimate_chance_of_result())
+        return worth
 
     def skip(self, level: int) -> None:
         """Count a run that has no result."""
@@ -158,19 +173,22 @@ class Crossing:
 
     def add(self, level: int, success: bool) -> None:
         """Add the outcome of a run."""
-        at_level = self._curves[:, level]
-        expected = _TRUST * (self._belief @ at_level) + self.successes[level]
-        expected /= _TRUST + self.runs[level]
+        curve_shares = self._curves[:, level]
+        # The expected share combines the prediction of the Bayesian model with the earlier runs at this level.
+        expected = _MODEL_WEIGHT * (self._belief @ curve_shares) + self.successes[level]
+        expected /= _MODEL_WEIGHT + self.runs[level]
         target = self.target
-        won = log(expected / target) if success else log((1 - expected) / (1 - target))
-        # bet against all answers that claim the opposite: a share above the target although a smaller one is expected
-        before, after = slice(None, level + 1), slice(level + 1, None)
-        falls, rises = (after, before) if expected < target else (before, after)
-        self._capital[0, falls] += won
-        self._capital[1, rises] += won
+        log_gain = log(expected / target) if success else log((1 - expected) / (1 - target))
 
-        self._remaining &= self._capital < self._limit
-        self._evidence += np.log(at_level if success else 1 - at_level)
+        # Bet against all answers that claim the opposite of the expectation. An answer claims a share above the target
+        # if the share falls at a place after this level, or if it rises at a place before it.
+        before, after = slice(None, level + 1), slice(level + 1, None)
+        falling_places, rising_places = (after, before) if expected < target else (before, after)
+        self._capital[0, falling_places] += log_gain
+        self._capital[1, rising_places] += log_gain
+
+        self._remaining &= self._capital < self._log_capital_limit
+        self._log_likelihoods += np.log(curve_shares if success else 1 - curve_shares)
         if success:
             self.successes[level] += 1
         self.runs[level] += 1
@@ -178,6 +196,7 @@ class Crossing:
     @property
     def falls(self) -> bool | None:
         """Whether the share falls with the level; None if the confidence set has both directions, or no crossing."""
+        # The first and the last place stand for no crossing, so they have no direction.
         falls, rises = (bool(answers.any()) for answers in self._remaining[:, 1:-1])
         return None if falls == rises else falls
 
@@ -200,46 +219,51 @@ class Crossing:
         model in the probable direction, moved into the confidence set. It is NaN if probably no level is beyond the
         crossing, or all levels are.
         """
-        falls = self._belief @ self._falling > 0.5
-        likely = self._belief * (self._falling == falls)
+        falls = self._belief @ self._is_falling > 0.5
+        likely = self._belief * (self._is_falling == falls)
         position = float(likely @ self._threshold / likely.sum())
         places = self.places()
         if len(places):
             position = min(max(position, float(places[0]) - 0.5), float(places[-1]) - 0.5)
         return position if 0 <= position <= len(self.runs) - 1 else np.nan
 
-    def _claims(self) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
+    def _count_claims(self) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
         """Return how many remaining answers claim a share above the target, and how many a share below it.
 
         Both arrays have a row for each direction and a column for each level.
         """
+        # Count the answers whose crossing is before each level, and those whose crossing is after it.
         before = np.cumsum(self._remaining, axis=1)[:, :-1]
         after = self._remaining.sum(axis=1, keepdims=True) - before
-        return np.array([after[0], before[1]]), np.array([before[0], after[1]])
+        falls_before, rises_before = before
+        falls_after, rises_after = after
+        return np.array([falls_after, rises_before]), np.array([falls_before, rises_after])
 
-    def _doubtful(self) -> NDArray[np.bool_]:
+    def _mark_doubtful_levels(self) -> NDArray[np.bool_]:
         """Mark the levels at which most runs so far contradict all remaining answers."""
-        above, below = (claims.sum(axis=0) for claims in self._claims())
+        above, below = (claims.sum(axis=0) for claims in self._count_claims())
         surplus = self.successes - self.target * self.runs
         return np.asarray(((above == 0) & (surplus > 0)) | ((below == 0) & (surplus < 0)))
 
-    def _chance_of_result(self) -> NDArray[np.float64]:
+    def _estimate_chance_of_result(self) -> NDArray[np.float64]:
         """Estimate how probably a run at each level has a result. Levels without runs are like their neighbours."""
         tried = np.flatnonzero(self.runs + self.skipped)
+        # Half a run with a result is added, so that no level has the chance 0.
         shares = (self.runs + 0.5) / (self.runs + self.skipped + 0.5)
         return np.asarray(np.interp(np.arange(len(self.runs)), tried, shares[tried]))
 
     @property
     def _given_up(self) -> NDArray[np.bool_]:
+        """Whether each level has had so many runs without any result that the search no longer tries it."""
         return np.asarray((self.runs == 0) & (self.skipped >= _PATIENCE))
 
     @property
     def _belief(self) -> NDArray[np.float64]:
         """The probability of each curve in the Bayesian model."""
-        weights = np.exp(self._evidence - self._evidence.max())
+        weights = np.exp(self._log_likelihoods - self._log_likelihoods.max())
         return np.asarray(weights / weights.sum())
 
 
-def _entropy(shares: NDArray[np.float64]) -> NDArray[np.float64]:
+def _compute_entropy(shares: NDArray[np.float64]) -> NDArray[np.float64]:
     """Return the entropy of an outcome that has the given probability of success."""
     return np.asarray(entr(shares) + entr(1 - shares))

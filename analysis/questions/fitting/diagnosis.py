@@ -23,26 +23,30 @@ UNBIASED = 0.04
 UNDETERMINED = 0.3
 """The data do not determine a parameter if its interval excludes less than this share of its range."""
 
-_FREEDOM = 40  # of the scatter of the runs near a place, which is an estimate
-_ENDS = (0.025, 0.975)
+# In this file, a place is a point of the unit cube, with a coordinate from 0 to 1 for each free parameter.
+
+_FREEDOM = 40  # degrees of freedom in the test of bias, because the scatter of the runs is only an estimate
+_ENDS = (0.025, 0.975)  # quantiles at the ends of a 95 % interval
 _TRADE_OFF = 0.5  # least rank correlation of two parameters that trade off
 _EDGE = 0.025  # share of a range that counts as its end
 _PLAUSIBLE = 0.15  # density at the ends of a normal 95 % interval, as a share of the greatest density
-_ROUNDING = 1e-10  # simulated values below this share of the observed one are zero, which has no unit
+_ROUNDING = 1e-10  # simulated values below this share of the observed one count as zero in any unit
 _EXCESS = 1.5  # least ratio between the scatter of groups and that of runs that is reported
 
 
 def table_of(setting: Setting, draws: Floats) -> pd.DataFrame:
     """Return the median and the 95 % interval of each free parameter, for places that are drawn from the posterior."""
-    marks = np.quantile(draws, (0.5, *_ENDS), axis=0).reshape(3, -1)
+    quantiles = np.quantile(draws, (0.5, *_ENDS), axis=0).reshape(3, -1)
     rows = []
-    for (name, span), places in zip(setting.free.items(), marks.T, strict=True):
+    for (name, span), places in zip(setting.free.items(), quantiles.T, strict=True):
         median, low, high = span.at(places)
+        # A range either lists its values, or is continuous and has `numbers`.
         if span.numbers is None:
-            inside = sum(low <= value <= high for value in span.values) / len(span.values)
+            covered_share = sum(low <= value <= high for value in span.values) / len(span.values)
         else:
-            inside = places[2] - places[1]
-        rows.append((name, median, low, high, 1 - inside))
+            _, low_place, high_place = places
+            covered_share = high_place - low_place
+        rows.append((name, median, low, high, 1 - covered_share))
     return pd.DataFrame(rows, columns=["parameter", "median", "low", "high", "determined"])
 
 
@@ -57,7 +61,9 @@ def check_of(
     simulated = np.concatenate([wave.values for wave in found.waves], axis=1)
     places = found.setting.nearest(draws)
     likelihoods = found.likelihoods
-    means = np.hstack([likelihood.marginals(places)[0].mean(axis=0) for likelihood in likelihoods])
+    # The next arrays have a column for each row of the result.
+    marginals = (likelihood.marginals(places) for likelihood in likelihoods)
+    means = np.hstack([mean.mean(axis=0) for mean, _ in marginals])
     samples = (likelihood.draws(places, rng) for likelihood in likelihoods)
     ends = np.hstack([np.quantile(sample, _ENDS, axis=0) for sample in samples])
     counts, observed = np.hstack([[likelihood.counts, likelihood.observed] for likelihood in likelihoods])
@@ -66,19 +72,19 @@ def check_of(
     for condition, values in zip(conditions, simulated, strict=True):
         for column in np.flatnonzero(condition.known):
             runs = values[..., column]
-            place = len(rows)
+            row = len(rows)
             # the prediction must not leave the possible values, such as those of a share
             possible = np.concatenate([runs.ravel(), condition.groups[:, column]])
-            numbers = [means[place], *ends[:, place]]
+            numbers = [means[row], *ends[:, row]]
             predicted, low, high = np.clip(numbers, np.nanmin(possible), np.nanmax(possible))
-            if found.measurement.error:  # but a measured value can
-                low, high = ends[:, place]
+            if found.measurement.error:  # an error of measurement can take a value beyond the possible ones
+                low, high = ends[:, row]
             rows.append(
                 {
                     **condition.parameters,
                     "statistic": names[int(column)],
-                    "groups": int(counts[place]),
-                    "observed": observed[place],
+                    "groups": int(counts[row]),
+                    "observed": observed[row],
                     "predicted": predicted,
                     "low": low,
                     "high": high,
@@ -91,10 +97,14 @@ def check_of(
 
 def p_value(found: Explored) -> float:
     """Return the probability that data from the setting itself are at least as far from their best prediction."""
-    best = found.setting.nearest(found.posterior.places[np.argsort(found.posterior.log_likelihood)[-256:]])
-    misfit = np.sum([likelihood.misfit(best) for likelihood in found.likelihoods], axis=0).min()
-    means = sum(len(likelihood.observed) for likelihood in found.likelihoods)
-    return float(chdtrc(max(means - len(found.setting.free), 1), misfit))
+    # The least misfit is searched among the 256 places with the greatest likelihood.
+    most_likely = np.argsort(found.posterior.log_likelihood)[-256:]
+    places = found.setting.nearest(found.posterior.places[most_likely])
+    misfit = np.sum([likelihood.misfit(places) for likelihood in found.likelihoods], axis=0).min()
+
+    mean_count = sum(len(likelihood.observed) for likelihood in found.likelihoods)
+    freedom = max(mean_count - len(found.setting.free), 1)
+    return float(chdtrc(freedom, misfit))  # the upper tail of the chi-squared distribution
 
 
 def bias_of(found: Explored, names: Sequence[str]) -> tuple[float, str]:
@@ -103,26 +113,31 @@ def bias_of(found: Explored, names: Sequence[str]) -> tuple[float, str]:
     `names` has the statistic of each observed mean. The test sums the errors of a column over its steps and conditions.
     It allows for their correlations, because the steps of a true model often err in the same direction, too.
     """
-    owners = [*map(_column, names)]
-    columns = [column for column, count in Counter(owners).items() if count > 1]
+    column_of_mean = [*map(_get_data_column, names)]
+    columns = [column for column, count in Counter(column_of_mean).items() if count > 1]
     if not columns:
         return 1.0, ""
 
-    members = np.array(columns)[:, None] == owners
+    # This mask has a row for each tested column of the data, and marks the observed means that belong to it.
+    is_member = np.array(columns)[:, None] == column_of_mean
     best = found.setting.nearest(found.posterior.best[None])
     sums, variances = np.zeros((2, len(columns)))
 
     for likelihood in found.likelihoods:
         (mean,), (variance,) = likelihood.marginals(best)
-        weights = members[:, : len(mean)] / np.sqrt(variance)
-        members = members[:, len(mean) :]
+        # Each likelihood covers the next `len(mean)` observed means, which are then removed from the mask.
+        weights = is_member[:, : len(mean)] / np.sqrt(variance)
+        is_member = is_member[:, len(mean) :]
         sums += weights @ (likelihood.observed - mean)
         variances += likelihood.sum_variances(best, weights)
+
+    # Each column gets a two-sided t test. The least p-value is multiplied by the number of tests (Bonferroni).
     p_values = 2 * stdtr(_FREEDOM, -np.abs(sums) / np.sqrt(variances))
     return min(float(p_values.min()) * len(columns), 1), columns[int(p_values.argmin())]
 
 
-def _column(statistic: str) -> str:
+def _get_data_column(statistic: str) -> str:
+    """Return the column of the data for a statistic, such as "opinion" for "opinion[Ann]@2"."""
     return statistic.partition("@")[0].partition("[")[0]
 
 
@@ -139,10 +154,10 @@ def warnings_of(
 
     warnings: list[str] = []
     if not fits.any():  # a setting that fits shows that the units are right
-        warnings += _wrong_units(rows)
-    warnings += _parameters(found, table, draws) if does_fit else _no_fit(found, rows)
-    warnings += _excess(found, rows, draws)
-    warnings += _gaps(found)
+        warnings += _warn_of_wrong_units(rows)
+    warnings += _warn_of_parameters(found, table, draws) if does_fit else _explain_misfit(found, rows)
+    warnings += _warn_of_excess_scatter(found, rows, draws)
+    warnings += _warn_of_gaps(found)
     errors = [error for wave in found.waves for error in wave.errors]
     if errors:
         warnings.append(f"{len(errors)} runs failed and were left out. The first error was: {errors[0]}")
@@ -151,31 +166,35 @@ def warnings_of(
     return tuple(warnings)
 
 
-def _gaps(explored: Explored) -> Iterator[str]:
+def _warn_of_gaps(explored: Explored) -> Iterator[str]:
     """Yield how many runs lack each statistic, or have only a lower bound. Equal counts share a text."""
-    names: dict[str, list[str]] = {}
+    statistics_by_caution: dict[str, list[str]] = {}
     for name in explored.waves[0].tallies:
         tally = sum((wave.tallies[name] for wave in explored.waves), Counter[str]())
         if has_gaps(tally):
-            names.setdefault(describe_tally(tally), []).append(name)
-    for caution, statistics in names.items():
+            statistics_by_caution.setdefault(describe_tally(tally), []).append(name)
+    for caution, statistics in statistics_by_caution.items():
         yield f"Some runs have no clear result for {', '.join(statistics)}. {caution}"
 
 
 def _name_statistic(row: Mapping[str, Any]) -> str:
     """Return the statistic of a row of the check, with its conditions."""
-    conditions = list(row)[: list(row).index("statistic")]
+    columns = list(row)
+    conditions = columns[: columns.index("statistic")]
     where = ", ".join(f"{name}={row[name]}" for name in conditions)
     return f"{row['statistic']} ({where})" if where else str(row["statistic"])
 
 
-def _wrong_units(rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+def _warn_of_wrong_units(rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield a warning for each statistic whose observed mean has another magnitude than all simulated values."""
     reported = set()
     for row in rows:
         observed, low, high = row["observed"], row["simulated_low"], row["simulated_high"]
-        # a value that is merely outside the simulated ones is a misfit; another unit changes its magnitude
+        # A mean just outside the simulated values is only a misfit. It suggests another unit if it is over three times
+        # the largest of them, or under a fifth of the smallest.
         too_large = _ROUNDING * abs(observed) < 3 * max(abs(low), abs(high)) < abs(observed)
-        too_small = low * high > 0 and 0 < 5 * abs(observed) < min(abs(low), abs(high))
+        have_same_sign = low * high > 0
+        too_small = have_same_sign and 0 < 5 * abs(observed) < min(abs(low), abs(high))
         name = row["statistic"].partition("[")[0]  # the answers of a panel share their unit
         if (too_large or too_small) and name not in reported:
             reported.add(name)
@@ -186,82 +205,91 @@ def _wrong_units(rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
             )
 
 
-def _closest(explored: Explored) -> tuple[Floats, Floats, Floats]:
+def _find_closest_place(explored: Explored) -> tuple[Floats, Floats, Floats]:
     """Return the place whose means are closest to the data, these means, and their distances from the data.
 
     Far from the data, the likelihood favours places at which runs differ much. Here, all places have the same scale.
     """
     places = explored.setting.nearest(explored.posterior.places)
     means = []
-    gaps = []
+    distances = []
     for likelihood in explored.likelihoods:
         mean, variance = likelihood.marginals(places)
         means.append(mean)
-        gaps.append((mean - likelihood.observed) ** 2 / np.median(variance, axis=0))
-    best = np.hstack(gaps).sum(axis=1).argmin()
-    return places[best], np.hstack(means)[best], np.hstack(gaps)[best]
+        distances.append((mean - likelihood.observed) ** 2 / np.median(variance, axis=0))
+    best = np.hstack(distances).sum(axis=1).argmin()
+    return places[best], np.hstack(means)[best], np.hstack(distances)[best]
 
 
-def _no_fit(explored: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    place, means, gaps = _closest(explored)
-    row = rows[int(gaps.argmax())]
-    closest = np.clip(means[gaps.argmax()], row["simulated_low"], row["simulated_high"])
+def _explain_misfit(explored: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the warnings about a setting that does not fit: its worst statistic, and ranges that may be too narrow."""
+    place, means, distances = _find_closest_place(explored)
+    worst_row = rows[int(distances.argmax())]
+    closest_mean = np.clip(means[distances.argmax()], worst_row["simulated_low"], worst_row["simulated_high"])
     verdict = (
         "No value of the parameters reproduces the data, so their intervals are not reliable."
         if explored.setting.free
         else "This setting does not reproduce the data."
     )
-    p_bias, column = bias_of(explored, [row["statistic"] for row in rows])
+    p_bias, column = bias_of(explored, [worst_row["statistic"] for worst_row in rows])
     if p_bias < UNBIASED:
-        errors = [at["observed"] - at["predicted"] for at in rows if _column(at["statistic"]) == column]
+        errors = [
+            checked["observed"] - checked["predicted"]
+            for checked in rows
+            if _get_data_column(checked["statistic"]) == column
+        ]
         side, sign = ("above", 1) if sum(errors) > 0 else ("below", -1)
         verdict += (
             f" The errors of {column} share a sign: {sum(np.sign(errors) == sign)} of {len(errors)} observed means "
             f"are {side} the prediction, and the mean error is {np.mean(errors):+.3g}."
         )
     yield (
-        f"{verdict} The worst statistic is {_name_statistic(row)}: "
-        f"the observed mean is {row['observed']:.3g}, and the closest "
-        f"prediction is {closest:.3g}."
+        f"{verdict} The worst statistic is {_name_statistic(worst_row)}: "
+        f"the observed mean is {worst_row['observed']:.3g}, and the closest "
+        f"prediction is {closest_mean:.3g}."
     )
 
-    for (name, span), best in zip(explored.setting.free.items(), place, strict=True):
-        yield from _at_end(name, span, best)
+    for (name, span), coordinate in zip(explored.setting.free.items(), place, strict=True):
+        yield from _warn_of_best_at_end(name, span, coordinate)
 
 
-def _at_end(name: str, span: Range, best: float) -> Iterator[str]:
-    if min(best, 1 - best) < _EDGE:
-        end, value = ("upper", span.values[-1]) if best > 0.5 else ("lower", span.values[0])
+def _warn_of_best_at_end(name: str, span: Range, best_place: float) -> Iterator[str]:
+    """Yield a warning if the best value is at an end of its range. `best_place` runs from 0 to 1 over the range."""
+    if min(best_place, 1 - best_place) < _EDGE:
+        end, value = ("upper", span.values[-1]) if best_place > 0.5 else ("lower", span.values[0])
         yield (
             f"The best value of {name} is at the {end} end of its range, {value:g}. Widen the range if the model "
             "allows it."
         )
 
 
-def _parameters(explored: Explored, table: pd.DataFrame, draws: Floats) -> Iterator[str]:
+def _warn_of_parameters(explored: Explored, table: pd.DataFrame, draws: Floats) -> Iterator[str]:
+    """Yield a warning for each parameter that the data do not determine, or that may be at an end of its range."""
     free = explored.setting.free
-    related = pd.DataFrame(draws, columns=list(free)).corr(method="spearman")
+    correlations = pd.DataFrame(draws, columns=list(free)).corr(method="spearman")
     best = explored.setting.nearest(explored.posterior.best[None])[0]
-    for place, (name, span) in enumerate(free.items()):
-        row = table.iloc[place]
+    for index, (name, span) in enumerate(free.items()):
+        row = table.iloc[index]
         if row["determined"] < UNDETERMINED:
-            others = related[name].drop(name).abs()
-            partner = f" It trades off with {others.idxmax()}." if others.max() >= _TRADE_OFF else ""
+            with_others = correlations[name].drop(name).abs()
+            partner = (
+                f" It trades off with {with_others.idxmax()}." if with_others.max() >= _TRADE_OFF else ""
+            )
             yield (
                 f"The data do not determine {name}: its interval covers {100 * (1 - row['determined']):.0f} % of its "
                 f"range.{partner} Add other statistics or more groups, or give it a fixed value."
             )
         else:
-            sentences = [*_at_end(name, span, best[place])]
+            sentences = [*_warn_of_best_at_end(name, span, best[index])]
             if span.numbers is not None:
-                sentences += _allows_end(name, span, draws[:, place])
+                sentences += _warn_of_plausible_ends(name, span, draws[:, index])
             if sentences:
                 yield " ".join(sentences)
 
 
-def _allows_end(name: str, span: Range, draws: Floats) -> Iterator[str]:
+def _warn_of_plausible_ends(name: str, span: Range, draws: Floats) -> Iterator[str]:
     """Yield a warning for each end of a range that is almost as likely as the best value."""
-    counts, _ = np.histogram(draws, round(1 / _EDGE), (0, 1))
+    counts, _ = np.histogram(draws, bins=round(1 / _EDGE), range=(0, 1))
     for count, side, value in (
         (counts[0], "above", span.values[0]),
         (counts[-1], "below", span.values[-1]),
@@ -273,7 +301,10 @@ def _allows_end(name: str, span: Range, draws: Floats) -> Iterator[str]:
             )
 
 
-def _excess(explored: Explored, rows: Sequence[Mapping[str, Any]], draws: Floats) -> Iterator[str]:
+def _warn_of_excess_scatter(
+    explored: Explored, rows: Sequence[Mapping[str, Any]], draws: Floats
+) -> Iterator[str]:
+    """Yield a warning if the observed groups differ clearly more from each other than the runs do."""
     places = explored.setting.nearest(draws[:100])
     factors = np.concatenate([likelihood.excess(places) for likelihood in explored.likelihoods])
     if factors.max() > _EXCESS:

@@ -46,42 +46,47 @@ def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table
             return page
 
         grid = page.add_gridspec(size, size)
-        places = {name: _places(posterior[name], ranges[name]) for name in names}
-        for down, name in enumerate(names):
-            for across, other in enumerate(names[: down + 1]):
-                ax = page.add_subplot(grid[down, across])
+        positions = {name: _locate_on_axis(posterior[name], ranges[name]) for name in names}
+        for grid_row, name in enumerate(names):
+            for grid_column, other in enumerate(names[: grid_row + 1]):
+                ax = page.add_subplot(grid[grid_row, grid_column])
+                # The diagonal shows single parameters, and the panels below it show pairs.
                 if other == name:
-                    _single(ax, places[name], ranges[name], rows[down])
+                    _draw_one_parameter(ax, positions[name], ranges[name], rows[grid_row])
                 else:
-                    edges = _edges(ranges[other]), _edges(ranges[name])
-                    counts = np.histogram2d(places[other], places[name], edges)[0]
+                    edges = _compute_bin_edges(ranges[other]), _compute_bin_edges(ranges[name])
+                    counts, _, _ = np.histogram2d(positions[other], positions[name], edges)
                     ax.pcolormesh(*edges, counts.T, cmap=_DENSITY, vmin=0, rasterized=True)
-                    _scale(ax, "y", ranges[name])
-                    ax.set_ylabel(name if across == 0 else "")
-                    ax.tick_params(labelleft=across == 0)
-                _scale(ax, "x", ranges[other])
-                ax.set_xlabel(other if down == size - 1 else "")
-                ax.tick_params(labelbottom=down == size - 1)
+                    _set_up_axis(ax, "y", ranges[name])
+                    ax.set_ylabel(name if grid_column == 0 else "")
+                    ax.tick_params(labelleft=grid_column == 0)
+                _set_up_axis(ax, "x", ranges[other])
+                ax.set_xlabel(other if grid_row == size - 1 else "")
+                ax.tick_params(labelbottom=grid_row == size - 1)
 
-        keys = [
+        handles = [
             Patch(color=_PALE, label="Prior"),
             Patch(color=BLUE, label="Posterior"),
             Line2D([], [], color=BLACK, marker="o", markersize=3, label="Median, 95 % interval"),
         ]
-        page.legend(handles=keys, loc="outside upper center", ncols=3, columnspacing=1)
+        page.legend(handles=handles, loc="outside upper center", ncols=3, columnspacing=1)
         keep_as_text(page)
     return page
 
 
-def _places(values: "pd.Series[Any]", span: Range) -> NDArray[np.float64]:
-    """Return the places of values on their axis. Listed values have the places 0, 1, 2 and so on."""
+def _locate_on_axis(values: "pd.Series[Any]", span: Range) -> NDArray[np.float64]:
+    """Return the positions of values on their axis.
+
+    A continuous range has `numbers`, and each value is its own position. Any other range lists its values, which get
+    the positions 0, 1, 2 and so on.
+    """
     if span.numbers is not None:
         return values.to_numpy(dtype=float)
-    places = {level_to_label(value): place for place, value in enumerate(span.values)}
-    return np.array([places.get(level_to_label(value), np.nan) for value in values], dtype=float)
+    positions = {level_to_label(value): position for position, value in enumerate(span.values)}
+    return np.array([positions.get(level_to_label(value), np.nan) for value in values], dtype=float)
 
 
-def _edges(span: Range, bins: int = _BINS) -> NDArray[np.float64]:
+def _compute_bin_edges(span: Range, bins: int = _BINS) -> NDArray[np.float64]:
     """Return the edges of the bins of a range."""
     if span.numbers is None:
         count = len(span.values)
@@ -90,52 +95,64 @@ def _edges(span: Range, bins: int = _BINS) -> NDArray[np.float64]:
     if not span.numbers.is_log:
         return np.linspace(low, high, bins + 1)
     edges = np.geomspace(low, high, bins + 1)
-    return np.unique(np.append(edges.round() - 0.5, high + 0.5)) if span.numbers.is_whole else edges
+    if span.numbers.is_whole:  # each edge must lie between two whole numbers
+        return np.unique(np.append(edges.round() - 0.5, high + 0.5))
+    return edges
 
 
-def _scale(ax: Axes, which: str, span: Range) -> None:
+def _set_up_axis(ax: Axes, axis_name: str, span: Range) -> None:
     """Let an axis show a whole range."""
-    axis = ax.xaxis if which == "x" else ax.yaxis
+    axis = ax.xaxis if axis_name == "x" else ax.yaxis
     if span.numbers is None:
-        ticks = range(0, len(span.values), ceil(len(span.values) / 5) if span.is_numeric else 1)
+        stride = ceil(len(span.values) / 5) if span.is_numeric else 1  # numbers get at most five ticks
+        ticks = range(0, len(span.values), stride)
         labels = [shortened(number(level_to_label(span.values[tick])), 16) for tick in ticks]
         axis.set_ticks(ticks, labels)
-        if which == "x" and not span.is_numeric:
+        if axis_name == "x" and not span.is_numeric:
             ax.tick_params(axis="x", labelrotation=30)
     elif span.numbers.is_log:
-        ax.set(**{f"{which}scale": "log"})
-        axis.set_major_locator(LogLocator(subs=(1,) if span.values[1] > 50 * span.values[0] else (1, 2, 5)))
+        ax.set(**{f"{axis_name}scale": "log"})
+        low, high = span.values
+        ticks_in_decade = (1,) if high > 50 * low else (1, 2, 5)
+        axis.set_major_locator(LogLocator(subs=ticks_in_decade))
         axis.set_major_formatter(StrMethodFormatter("{x:g}"))
         axis.set_minor_formatter(NullFormatter())
     else:
         axis.set_major_locator(MaxNLocator(4, steps=[1, 2, 5, 10], min_n_ticks=3))
-    ax.set(**{f"{which}lim": _edges(span)[[0, -1]]})
+    ax.set(**{f"{axis_name}lim": _compute_bin_edges(span)[[0, -1]]})
 
 
-def _single(ax: Axes, places: NDArray[np.float64], span: Range, row: Mapping[Any, Any]) -> None:
+def _draw_one_parameter(
+    ax: Axes, positions: NDArray[np.float64], span: Range, row: Mapping[Any, Any]
+) -> None:
     """Draw the prior and the posterior of one parameter, with its interval above them."""
     # a narrow posterior needs finer bins to show its shape
-    filled = np.count_nonzero(np.histogram(places, _edges(span))[0])
+    counts, _ = np.histogram(positions, _compute_bin_edges(span))
+    filled_bins = np.count_nonzero(counts)
     bin_count = _BINS
-    if filled <= 6:
+    if filled_bins <= 6:
         bin_count *= 5
-    elif filled <= 12:
+    elif filled_bins <= 12:
         bin_count *= 2
-    edges = _edges(span, bin_count)
+    edges = _compute_bin_edges(span, bin_count)
 
-    even = _places(pd.Series(span.at((np.arange(4000) + 0.5) / 4000), dtype=object), span)
-    prior, shares = (np.histogram(sample, edges)[0] / len(sample) for sample in (even, places))
+    # The prior is the histogram of values that are spread evenly over the range.
+    prior_values = span.at((np.arange(4000) + 0.5) / 4000)
+    prior_positions = _locate_on_axis(pd.Series(prior_values, dtype=object), span)
+    prior, posterior = (
+        np.histogram(sample, edges)[0] / len(sample) for sample in (prior_positions, positions)
+    )
     ax.stairs(prior, edges, fill=True, color=_PALE)
-    ax.stairs(shares, edges, fill=True, color=BLUE, alpha=0.85)
+    ax.stairs(posterior, edges, fill=True, color=BLUE, alpha=0.85)
     ax.stairs(prior, edges, color=GREY, linewidth=0.5, baseline=None)
 
-    top = 1.08 * max(shares.max(), prior.max())
+    top = 1.08 * max(posterior.max(), prior.max())
     if span.is_numeric:
-        ends = [row[column] for column in ("low", "median", "high")]
-        if span.numbers is None:
+        interval = [row[column] for column in ("low", "median", "high")]
+        if span.numbers is None:  # turn the values into positions in the list
             order = np.argsort(span.values)
-            ends = list(np.interp(ends, np.array(span.values)[order], order))
-        ax.plot(ends, [top] * 3, color=BLACK, marker="o", markersize=3, markevery=[1], clip_on=False)
+            interval = list(np.interp(interval, np.array(span.values)[order], order))
+        ax.plot(interval, [top] * 3, color=BLACK, marker="o", markersize=3, markevery=[1], clip_on=False)
     ax.set(ylim=(0, 1.05 * top), yticks=[])
     ax.spines["left"].set_visible(False)
 
@@ -149,49 +166,71 @@ def check_figure(check: pd.DataFrame, observed: Observed) -> Figure:
     `check` has one row for each condition and `statistic`, with the `observed` mean, the `predicted` value, and the
     ends `low` and `high` of its 95 % range. The groups of the data are drawn as dots.
     """
-    parts = check["statistic"].str.extract(r"^(.*?)(?:@(\d+))?$")
     varying = [name for name in observed.conditions if observed.frame[name].nunique() > 1]
-    check = check.assign(
-        _column=parts[0], _step=parts[1].astype(float), _condition=_label_conditions(check, varying)
-    )
-    check["_panel"] = check["_condition"].where(check["_step"].notna(), "")
+    panels = _split_into_panels(check, varying)
     groups = observed.frame.assign(_condition=_label_conditions(observed.frame, varying))
 
-    check["_order"] = check.groupby(["_column", check["_step"].isna()], sort=False).ngroup()
-    check = check.sort_values("_order", kind="stable")
-    panels = [rows for _, rows in check.groupby(["_order", "_panel"], sort=False)]
-    across = min(len(panels), 2 if len(panels) == 4 else 3)
-    down = ceil(len(panels) / across)
+    grid_columns = min(len(panels), 2 if len(panels) == 4 else 3)
+    grid_rows = ceil(len(panels) / grid_columns)
     with style():
-        page = Page(figsize=(max(COLUMN, PAGE * across / 3), 0.5 + 1.9 * down), layout="constrained")
-        for place, rows in enumerate(panels):
-            ax = page.add_subplot(down, across, place + 1)
-            _compare(ax, rows, groups, varying)
-        entries = {
-            text: key for ax in page.axes for key, text in zip(*ax.get_legend_handles_labels(), strict=True)
+        page = Page(
+            figsize=(max(COLUMN, PAGE * grid_columns / 3), 0.5 + 1.9 * grid_rows), layout="constrained"
+        )
+        for index, rows in enumerate(panels):
+            ax = page.add_subplot(grid_rows, grid_columns, index + 1)
+            _draw_comparison(ax, rows, groups, varying)
+        handles = {
+            text: handle
+            for ax in page.axes
+            for handle, text in zip(*ax.get_legend_handles_labels(), strict=True)
         }
-        page.legend(entries.values(), entries, loc="outside upper center", ncols=3 if across > 1 else 2)
+        page.legend(handles.values(), handles, loc="outside upper center", ncols=3 if grid_columns > 1 else 2)
         keep_as_text(page)
     return page
 
 
+def _split_into_panels(check: pd.DataFrame, conditions: list[str]) -> list[pd.DataFrame]:
+    """Return the rows of each panel, with further columns whose names begin with an underscore.
+
+    The statistic "range@4" has the `_column` "range" and the `_step` 4. `_condition` has the levels of the conditions
+    as a text. `_panel` has the same text for a statistic with a step, and is otherwise empty.
+    """
+    column_and_step = check["statistic"].str.extract(r"^(.*?)(?:@(\d+))?$")
+    check = check.assign(
+        _column=column_and_step[0],
+        _step=column_and_step[1].astype(float),
+        _condition=_label_conditions(check, conditions),
+    )
+    check["_panel"] = check["_condition"].where(check["_step"].notna(), "")
+
+    # The panels of one column follow each other, and the columns keep the order in which they first appear.
+    check["_order"] = check.groupby(["_column", check["_step"].isna()], sort=False).ngroup()
+    check = check.sort_values("_order", kind="stable")
+    return [rows for _, rows in check.groupby(["_order", "_panel"], sort=False)]
+
+
 def persons_figure(persons: pd.DataFrame) -> Figure:
     """Draw each answer in `Fit.persons` against the model's prediction, and against the person's first answer."""
-    rivals = {
+    predictors = {
         "predicted": ("Fitted model", "Predicted opinion"),
         "first": ("Nobody changes", "Opinion in the first wave"),
     }
-    values = persons[["observed", *rivals]]
+    values = persons[["observed", *predictors]]
     ends = values.min().min(), values.max().max()
     with style():
         page = Page(figsize=(0.8 * PAGE, 0.43 * PAGE), layout="constrained")
         axes = page.subplots(1, 2, sharex=True, sharey=True)
-        for ax, (column, (title, name)), error in zip(axes, rivals.items(), errors_of(persons), strict=True):
+        for ax, (column, (title, axis_label)), error in zip(
+            axes, predictors.items(), errors_of(persons), strict=True
+        ):
+            # Equal answers share a dot. Its area grows with their number, up to 25 times the basic area of 10.
             counts = persons[[column, "observed"]].value_counts()
             areas = 10 * counts.to_numpy() / max(counts.to_numpy().max(initial=1) / 25, 1)
             ax.plot(ends, ends, color=GREY, linewidth=0.6)
-            ax.scatter(*counts.index.to_frame().to_numpy().T, s=areas, color=BLUE, alpha=0.6, linewidths=0)
-            ax.set(xlabel=name, title=f"{title}: error {error:.3g}" if error >= 0 else title)
+            predictions, answers = counts.index.to_frame().to_numpy().T
+            ax.scatter(predictions, answers, s=areas, color=BLUE, alpha=0.6, linewidths=0)
+            # The error is NaN if no answer has an earlier one in the first wave.
+            ax.set(xlabel=axis_label, title=f"{title}: error {error:.3g}" if error >= 0 else title)
         axes[0].set_ylabel("Observed opinion")
     return page
 
@@ -202,39 +241,42 @@ def _label_conditions(frame: pd.DataFrame, conditions: list[str]) -> list[str]:
     return [", ".join(labels) for labels in zip(*levels, strict=True)] or [""] * len(frame)
 
 
-def _compare(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditions: list[str]) -> None:
-    """Draw one panel of predicted and observed values."""
-    first = rows.iloc[0]
+def _draw_comparison(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditions: list[str]) -> None:
+    """Draw one panel of predicted and observed values. `rows` comes from `_split_into_panels`."""
+    first_row = rows.iloc[0]
     names = ", ".join(conditions)
     if rows["_step"].notna().all():
-        at = rows["_step"].to_numpy()
-        ax.set(xlabel="Step", title=first["_panel"] and f"{names} = {shortened(first['_panel'], 30)}")
+        positions = rows["_step"].to_numpy()
+        title = f"{names} = {shortened(first_row['_panel'], 30)}" if first_row["_panel"] else ""
+        ax.set(xlabel="Step", title=title)
         ax.xaxis.set_major_locator(MaxNLocator(6, integer=True, min_n_ticks=1))
-        if len(at) <= 6:
-            ax.set_xticks(at)
+        if len(positions) <= 6:
+            ax.set_xticks(positions)
     else:
-        at = np.arange(len(rows), dtype=float)
+        positions = np.arange(len(rows), dtype=float)
         texts = [shortened(condition, 20) for condition in rows["_condition"]]
-        ax.set_xticks(at if conditions else [], texts if conditions else [])
+        ax.set_xticks(positions if conditions else [], texts if conditions else [])
         ax.set_xlabel(names)
         if sum(map(len, texts)) > 24:
-            ax.set_xticks(at, texts, rotation=40, ha="right")
+            ax.set_xticks(positions, texts, rotation=40, ha="right")
 
-    gap = max(np.ptp(at), 2) / 25  # between the observed and the predicted values
-    for place, row in zip(at, rows.to_dict("records"), strict=True):
+    gap = max(np.ptp(positions), 2) / 25  # between the observed and the predicted values
+    for position, row in zip(positions, rows.to_dict("records"), strict=True):
         values = groups.loc[groups["_condition"] == row["_condition"], row["statistic"]].dropna()
         if len(values) > 1:
-            dots = np.full(len(values), place - gap / 2)
+            dots = np.full(len(values), position - gap / 2)
             ax.plot(dots, values, ".", color=GREY, markersize=3, alpha=0.6, label="Observed group")
-    ax.plot(at - gap / 2, rows["observed"], "D", color=VERMILION, markersize=3.5, label="Observed mean")
-    ends = np.array([rows["predicted"] - rows["low"], rows["high"] - rows["predicted"]]).clip(min=0)
+    ax.plot(
+        positions - gap / 2, rows["observed"], "D", color=VERMILION, markersize=3.5, label="Observed mean"
+    )
+    bar_lengths = np.array([rows["predicted"] - rows["low"], rows["high"] - rows["predicted"]]).clip(min=0)
     ax.errorbar(
-        at + gap / 2,
+        positions + gap / 2,
         rows["predicted"],
-        ends,
+        bar_lengths,
         fmt="o",
         color=BLUE,
         markersize=3,
         label="Predicted, 95 % range",
     )
-    ax.set(xlim=(at.min() - 4 * gap, at.max() + 4 * gap), ylabel=heading(first["_column"]))
+    ax.set(xlim=(positions.min() - 4 * gap, positions.max() + 4 * gap), ylabel=heading(first_row["_column"]))

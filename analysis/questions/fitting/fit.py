@@ -43,7 +43,7 @@ from .own_statistics import OwnStatistics
 from .panel import panel_values, read_panel
 from .panel_waves import PanelWaves
 from .reader import reading
-from .settings import settings_of
+from .settings import Setting, settings_of
 from .surface import Floats
 from .waves import LEAST_RUNS, Condition, Explored, Waves
 
@@ -52,7 +52,7 @@ __all__ = ["Fit", "fit"]
 MOST_STATISTICS = 2_000
 """The time of a fit grows with the cube of the number of statistics."""
 
-_DRAWS = 2000
+_DRAWS = 2000  # from the posterior of each setting
 
 
 @count_as_one_call
@@ -137,41 +137,34 @@ def fit(
     >>> fit("averaging", {**fixed, "rule.mu": "0.05..0.5"}, data, runs=100).table["parameter"].tolist()
     ['rule.mu']
     """
-    kind = load_model(model)
+    model_class = load_model(model)
     check_integer("runs", runs, LEAST_RUNS)
     check_integer("workers", workers, 1)
     check_seed(seed)
-    is_number = isinstance(error, Real) and not isinstance(error, bool)
-    if error is not None and not (is_number and 0 <= error < 1e100):
-        raise InputError(
-            f"error={quote_value(error)} must be a number of at least 0; give the standard deviation of the error of "
-            "measurement, such as 0.5, or omit it"
-        )
+    _check_error(error)
 
-    own_statistics = None if statistics is None else OwnStatistics.of(kind, parameters, statistics)
-    ignore = [ignore] if isinstance(ignore, str) else list(ignore)
-    columns = [columns] if isinstance(columns, str) else list(map(str, columns))
-    asked: dict[str, Any] = {"columns": columns, "ignore": ignore, "sheet": sheet, "where": where}
-    asked["keep"] = [keep] if isinstance(keep, str) else list(keep)
-    asked["own"] = own_statistics.names if own_statistics else ()
+    own_statistics = None if statistics is None else OwnStatistics.of(model_class, parameters, statistics)
+    reader_options: dict[str, Any] = {
+        "ignore": [ignore] if isinstance(ignore, str) else list(ignore),
+        "columns": [columns] if isinstance(columns, str) else list(map(str, columns)),
+        "sheet": sheet,
+        "where": where,
+        "keep": [keep] if isinstance(keep, str) else list(keep),
+        "own": own_statistics.names if own_statistics else (),
+    }
     with reading(data, sheet):
-        panel = read_panel(data, kind, parameters, **asked)
-        observed = panel or read_observed(data, kind, accepted=accepted, **asked)
+        panel = read_panel(
+            data, model_class, parameters, **reader_options
+        )  # None unless the data are a panel
+        observed = panel or read_observed(data, model_class, accepted=accepted, **reader_options)
     if panel and accepted is not None:
         raise InputError(f"accepted={quote_value(accepted)} has no effect on a panel of opinions; omit it")
 
-    conditions = _conditions(observed)
+    conditions = _group_by_conditions(observed)
     if observed.panel is None:
         _check_number_of_statistics(conditions)
-    settings = settings_of(kind, parameters, against, conditions[0].parameters)
-    own_names = own_statistics.names if own_statistics else ()
-    built_in = [name for name in observed.statistics if name not in own_names]
-    if own_statistics and len(built_in) == len(observed.statistics):
-        raise InputError(
-            "the data have none of the columns that `statistics` computes, "
-            f"such as {quote_value(own_statistics.names[0])}; use the "
-            "same names in both"
-        )
+    settings = settings_of(model_class, parameters, against, conditions[0].parameters)
+    built_in = _list_built_in_statistics(observed, own_statistics)
 
     def measure(result: Result) -> pd.DataFrame:
         if observed.panel is not None:
@@ -190,46 +183,83 @@ def fit(
     else:
         record = ("trajectories",)
     folder = None if out is None else Path(out)
-    waves = (Waves if observed.panel is None else PanelWaves)(
-        kind,
-        conditions,
-        observed.statistics,
-        record,
-        measure,
-        runs,
-        seed,
-        folder,
-        workers,
-        time_limit,
-        count,
-        error,
+    waves_class = Waves if observed.panel is None else PanelWaves
+    waves = waves_class(
+        model=model_class,
+        conditions=conditions,
+        names=observed.statistics,
+        record=record,
+        measure=measure,
+        runs=runs,
+        seed=seed,
+        folder=folder,
+        workers=workers,
+        time_limit=time_limit,
+        count=count,
+        error=error,
     )
 
     for setting in settings:
         waves.check(setting)
     if folder is not None:
         ranges = {f"the parameter {name}": str(span) for name, span in settings[0].ranges.items()}
+        # This records the question in the folder, and refuses a folder that belongs to another question.
         claim(
             folder,
-            {"model": get_public_name(kind), "parameters": sorted(parameters), **ranges, "seed": int(seed)},
+            {
+                "model": get_public_name(model_class),
+                "parameters": sorted(parameters),
+                **ranges,
+                "seed": int(seed),
+            },
         )
 
-    total = waves.points * waves.runs_of_point * len(conditions) * len(settings)
-    done = [0]
+    explored, run_count = _explore_settings(settings, waves, progress)
+    comparison = _compare_settings(explored, waves)
+    first, *rivals = (_build_fit(search, waves, observed, comparison) for search in explored)
+    return replace(first, runs=run_count, rivals=tuple(rivals))
+
+
+def _check_error(error: float | None) -> None:
+    """Raise InputError unless the error of measurement is None or a possible standard deviation."""
+    is_number = isinstance(error, Real) and not isinstance(error, bool)
+    if error is not None and not (is_number and 0 <= error < 1e100):
+        raise InputError(
+            f"error={quote_value(error)} must be a number of at least 0; give the standard deviation of the error of "
+            "measurement, such as 0.5, or omit it"
+        )
+
+
+def _list_built_in_statistics(observed: Observed, own_statistics: OwnStatistics | None) -> list[str]:
+    """Return the observed statistics that the user's function does not compute. Raise InputError if that is all."""
+    own_names = own_statistics.names if own_statistics else ()
+    built_in = [name for name in observed.statistics if name not in own_names]
+    if own_statistics and len(built_in) == len(observed.statistics):
+        raise InputError(
+            "the data have none of the columns that `statistics` computes, "
+            f"such as {quote_value(own_statistics.names[0])}; use the same names in both"
+        )
+    return built_in
+
+
+def _explore_settings(
+    settings: Sequence[Setting], waves: Waves, progress: bool | None
+) -> tuple[list[Explored], int]:
+    """Run the waves of all settings under one progress bar. Return their results, and the number of runs."""
+    planned_runs = waves.points * waves.runs_of_point * len(waves.conditions) * len(settings)
+    run_counts: list[int] = []  # of each finished wave
     with (
-        resumable("fit", folder),
+        resumable("fit", waves.folder),
         notes_once(),
-        open_progress_bar(f"fit {get_public_name(kind)}", total, 0, progress) as show,
+        open_progress_bar(f"fit {get_public_name(waves.model)}", planned_runs, 0, progress) as show_progress,
     ):
 
-        def finished(number: int) -> None:
-            done.append(number)
-            show({"ok": sum(done)})
+        def report_wave(run_count: int) -> None:
+            run_counts.append(run_count)
+            show_progress({"ok": sum(run_counts)})
 
-        explored = [waves.explore(setting, finished) for setting in settings]
-    compared = _compare_settings(explored, waves)
-    first, *rivals = (_answer(search, waves, observed, compared) for search in explored)
-    return replace(first, runs=sum(done), rivals=tuple(rivals))
+        explored = [waves.explore(setting, report_wave) for setting in settings]
+    return explored, sum(run_counts)
 
 
 def _check_number_of_statistics(conditions: Sequence[Condition]) -> None:
@@ -241,23 +271,25 @@ def _check_number_of_statistics(conditions: Sequence[Condition]) -> None:
         )
 
 
-def _conditions(observed: Observed) -> list[Condition]:
+def _group_by_conditions(observed: Observed) -> list[Condition]:
     """Return the groups of each combination of conditions, in the order of the data."""
     frame = observed.frame
     columns = list(observed.conditions)
     values = frame[list(observed.statistics)].to_numpy(dtype=float)
     levels = [{name: frame[name].tolist()[row] for name in columns} for row in range(len(frame))]
-    rows: dict[str, list[int]] = {}
+    # Each row is a group. Groups without any observed value are left out.
+    rows_by_levels: dict[str, list[int]] = {}
     for row in np.flatnonzero(np.isfinite(values).any(axis=1)):
-        rows.setdefault(repr(levels[row]), []).append(int(row))
-    return [Condition(levels[group_rows[0]], values[group_rows]) for group_rows in rows.values()]
+        rows_by_levels.setdefault(repr(levels[row]), []).append(int(row))
+    return [Condition(levels[group_rows[0]], values[group_rows]) for group_rows in rows_by_levels.values()]
 
 
 def _compare_settings(explored: Sequence[Explored], waves: Waves) -> pd.DataFrame:
     """Return the probability of each setting, and whether it fits."""
     p_values = np.array([p_value(search) for search in explored])
     names = [name for condition in waves.conditions for name in compress(waves.names, condition.known)]
-    p_biases = np.array([bias_of(search, names)[0] for search in explored])
+    biases = [bias_of(search, names) for search in explored]
+    p_biases = np.array([p_bias for p_bias, _ in biases])
     return pd.DataFrame(
         {
             "setting": [search.setting.name for search in explored],
@@ -269,7 +301,7 @@ def _compare_settings(explored: Sequence[Explored], waves: Waves) -> pd.DataFram
     )
 
 
-def _answer(explored: Explored, waves: Waves, observed: Observed, compared: pd.DataFrame) -> Fit:
+def _build_fit(explored: Explored, waves: Waves, observed: Observed, comparison: pd.DataFrame) -> Fit:
     """Return the fit of one setting."""
     setting = explored.setting
     rng = np.random.default_rng(waves.seed)
@@ -284,9 +316,9 @@ def _answer(explored: Explored, waves: Waves, observed: Observed, compared: pd.D
         table=table,
         posterior=pd.DataFrame(setting.values(draws)),
         check=check,
-        settings=compared,
-        warnings=warnings_of(explored, table, check, draws, compared),
-        best=_best(explored),
+        settings=comparison,
+        warnings=warnings_of(explored, table, check, draws, comparison),
+        best=_find_best_run(explored),
         runs=sum(wave.runs for wave in explored.waves),
         folder=waves.folder,
         error=explored.measurement.error,
@@ -294,15 +326,17 @@ def _answer(explored: Explored, waves: Waves, observed: Observed, compared: pd.D
     )
 
 
-def _best(explored: Explored) -> dict[str, Any]:
+def _find_best_run(explored: Explored) -> dict[str, Any]:
     """Return the first run of the simulated point with the greatest likelihood, for the first condition."""
 
     def log_likelihood(places: Floats) -> Any:
         nearest = explored.setting.nearest(places)
         return np.sum([likelihood.log(nearest) for likelihood in explored.likelihoods], axis=0)
 
-    logs = [log_likelihood(wave.places) for wave in explored.waves]
-    number = int(np.argmax([of_wave.max() for of_wave in logs]))
-    wave = explored.waves[number]
-    folder = wave.folder and wave.folder.absolute()
-    return {"folder": folder, "run": int(logs[number].argmax()) * wave.values.shape[2]}
+    logs_by_wave = [log_likelihood(wave.places) for wave in explored.waves]
+    best_wave = int(np.argmax([logs.max() for logs in logs_by_wave]))
+    best_point = int(logs_by_wave[best_wave].argmax())
+    wave = explored.waves[best_wave]
+    _, _, replicates, _ = wave.values.shape
+    folder = None if wave.folder is None else wave.folder.absolute()
+    return {"folder": folder, "run": best_point * replicates}

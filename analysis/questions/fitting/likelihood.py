@@ -23,14 +23,19 @@ from .surface import Floats, Surface
 
 __all__ = ["FREEDOM", "Likelihood", "Prediction", "rounding_of"]
 
-FREEDOM = 10  # of the t distribution: statistics are not exactly normal, and their covariance is an estimate
+# A place is a point of the unit cube, with a coordinate from 0 to 1 for each free parameter.
+
+# degrees of freedom of the t distribution: statistics are not exactly normal, and their covariance is an estimate
+FREEDOM = 10
 _INDEPENDENT = 0.1  # share of a surface's error that counts as independent of the other surfaces
-_RESOLUTION = 1e-3  # as a share of the spread of all simulated values
+_RESOLUTION = 1e-3  # least standard deviation of a mean, as a share of the spread of all simulated values
 _QUIET = 0.01  # runs hardly differ if their scatter is below this share of the spread of all simulated values
 _RARE = 0.2  # a place loses weight if fewer runs than this share have an observed statistic
 _DOUBT = 0.01  # probability that chance alone makes the groups look more different than they are
-_AT_ONCE = 500_000  # entries of the covariance matrices that exist at the same time
-_MANY = 50  # number of statistics from which one triangular system after the other is the faster way
+_MAX_BATCH_ENTRIES = 500_000  # entries of the covariance matrices that exist at the same time
+_MANY_STATISTICS = (
+    50  # number of statistics from which one triangular system after the other is the faster way
+)
 
 
 class Prediction(NamedTuple):
@@ -68,125 +73,148 @@ class Likelihood:
 
     def __init__(self, places: Floats, values: Floats, groups: Floats) -> None:
         self._scatter = scatter = Scatter(places, values)
+        # Fit a surface to each statistic. `noise` is the variance of the mean of each point's runs.
         noise = scatter.variance(places) / np.maximum(scatter.counts, 1)
         self._surfaces = []
         errors = np.zeros(noise.shape)
-        for column, known in enumerate(scatter.counts.T > 0):
-            surface = Surface(places[known], scatter.means[known, column], noise[known, column])
+        for column, has_runs in enumerate(scatter.counts.T > 0):
+            surface = Surface(places[has_runs], scatter.means[has_runs, column], noise[has_runs, column])
             self._surfaces.append(surface)
-            errors[known, column] = surface.errors
+            errors[has_runs, column] = surface.errors
         # the surfaces come from the same runs, so they err in the same direction
         independent = _INDEPENDENT * np.eye(len(noise.T))
-        self._alike = (1 - _INDEPENDENT) * correlation(errors.T @ errors) + independent
+        self._surface_correlation = (1 - _INDEPENDENT) * correlation(errors.T @ errors) + independent
 
-        filled = np.isfinite(groups).astype(float)
-        self.counts = filled.sum(axis=0)
+        is_filled = np.isfinite(groups).astype(float)
+        self.counts = is_filled.sum(axis=0)
         self.observed: Floats = np.nanmean(groups, axis=0)
         # two means are correlated only through the groups that have both statistics
-        self._overlap = filled.T @ filled / np.outer(self.counts, self.counts)
+        self._overlap = is_filled.T @ is_filled / np.outer(self.counts, self.counts)
         deviations = np.nan_to_num(groups - self.observed)
-        self._between = correlation(deviations.T @ deviations)
+        self._group_correlation = correlation(deviations.T @ deviations)
         self.squares: Floats = (deviations**2).sum(axis=0)
-        self._of_groups = self.squares / chdtri(np.maximum(self.counts - 1, 1), _DOUBT)
+        # the lower confidence limit of the variance between the groups, from the chi-squared distribution
+        self._least_group_variance = self.squares / chdtri(np.maximum(self.counts - 1, 1), _DOUBT)
 
         runs = values.reshape(-1, values.shape[2])
-        chance = scatter.variance(places).mean(axis=0)
+        run_variance = scatter.variance(places).mean(axis=0)
         self.spread: Floats = np.nanstd(runs, axis=0)
         is_whole = (np.nan_to_num(runs) % 1 == 0).all(axis=0)
         varies = self.spread > 1e-9 * np.nanmax(np.abs(runs), axis=0)
-        self.is_quiet = varies & (chance < (_QUIET * self.spread) ** 2)
+        self.is_quiet = varies & (run_variance < (_QUIET * self.spread) ** 2)
         # equal values are rounded in the same way, so more groups do not reduce this error
         rounding = np.where(is_whole, 0.0, rounding_of(groups))
-        self._resolution = _resolution(runs, groups, self.counts) + np.where(rounding > chance, rounding, 0.0)
+        visible_rounding = np.where(rounding > run_variance, rounding, 0.0)
+        self._resolution = _compute_resolution(runs, groups, self.counts) + visible_rounding
         self.error: Floats = np.zeros(len(self.counts))
 
     @property
-    def _least_variance(self) -> Floats:
+    def _unexplained_variance(self) -> Floats:
         """The variance between the groups that the error of measurement does not explain."""
-        return np.asarray(np.maximum(self._of_groups - self.error * self.counts, 0))
+        return np.asarray(np.maximum(self._least_group_variance - self.error * self.counts, 0))
 
     def predict(self, places: Floats) -> Prediction:
         """Return the distribution of the observed means at a few places. Each place needs a matrix."""
-        return self._predicted(places, *self._smoothed(places))
+        return self._build_prediction(places, *self._evaluate_surfaces(places))
 
     def marginals(self, places: Floats) -> tuple[Floats, Floats]:
         """Return the mean and the variance of each observed mean, (places, statistics), without their correlations."""
-        mean, error = self._smoothed(places)
-        of_groups = np.maximum(self._scatter.variance(places), self._least_variance) / self.counts
-        return mean, of_groups + error + self._resolution + self.error
+        mean, surface_variance = self._evaluate_surfaces(places)
+        sampling_variance = (
+            np.maximum(self._scatter.variance(places), self._unexplained_variance) / self.counts
+        )
+        return mean, sampling_variance + surface_variance + self._resolution + self.error
 
     def draws(self, places: Floats, rng: np.random.Generator) -> Floats:
         """Return random means of groups, one row for each place."""
-        drawn = rng.standard_normal((len(places), len(self.observed)))
+        # A draw from a t distribution is a normal draw, multiplied by a random width.
+        samples = rng.standard_normal((len(places), len(self.observed)))
         widths = np.sqrt(FREEDOM / rng.chisquare(FREEDOM, (len(places), 1)))
-        for part, mean, lower in self._factors(places):
-            drawn[part] = mean + (lower @ drawn[part, :, None])[..., 0] * widths[part]
-        return drawn
+        for batch, mean, cholesky in self._factorise_in_batches(places):
+            samples[batch] = mean + (cholesky @ samples[batch, :, None])[..., 0] * widths[batch]
+        return samples
 
     def log(self, places: Floats) -> Floats:
         """Return the logarithm of the likelihood at some places."""
-        distance, volume = self._distance(places)
-        size = len(self.observed)
-        constant = gammaln((FREEDOM + size) / 2) - gammaln(FREEDOM / 2) - size / 2 * np.log(FREEDOM * np.pi)
+        distance, half_log_det = self._measure_distance(places)
+        statistic_count = len(self.observed)
+        # the logarithm of the normalising constant of the multivariate t density
+        constant = (
+            gammaln((FREEDOM + statistic_count) / 2)
+            - gammaln(FREEDOM / 2)
+            - statistic_count / 2 * np.log(FREEDOM * np.pi)
+        )
         # a surface also has values where the runs lack the statistic, such as a price where nobody trades
-        possible = np.clip(self._scatter.presence(places).min(axis=1) / _RARE, 1e-12, 1)
-        log: Floats = constant - volume - (FREEDOM + size) / 2 * np.log1p(distance / FREEDOM)
-        return np.asarray(log + np.log(possible))
+        least_presence = self._scatter.presence(places).min(axis=1)
+        weight = np.clip(least_presence / _RARE, 1e-12, 1)
+        log: Floats = constant - half_log_det - (FREEDOM + statistic_count) / 2 * np.log1p(distance / FREEDOM)
+        return np.asarray(log + np.log(weight))
 
     def misfit(self, places: Floats) -> Floats:
         """Return the distance of the data at some places, on the scale of a chi-squared distribution."""
         size = len(self.observed)
-        beyond = fdtrc(size, FREEDOM, self._distance(places)[0] / size)
-        misfit: Floats = chdtri(size, np.maximum(beyond, 1e-300))
+        distance, _ = self._measure_distance(places)
+        # `distance / size` has an F distribution. The result is the chi-squared value with the same upper tail.
+        upper_tail = fdtrc(size, FREEDOM, distance / size)
+        misfit: Floats = chdtri(size, np.maximum(upper_tail, 1e-300))
         return misfit
 
     def sum_variances(self, place: Floats, weights: Floats) -> Floats:
         """Return the variance of weighted sums of the means at one place. `weights` is (sums, statistics)."""
-        # equal values are rounded in the same direction
+        # Equal values are rounded in the same direction, so the errors of resolution count as fully correlated. The
+        # covariance already has their variances, and this term adds their products.
         rounding = (weights @ np.sqrt(self._resolution)) ** 2 - weights**2 @ self._resolution
-        return np.asarray((weights @ self.predict(place).covariance[0] * weights).sum(axis=1) + rounding)
+        covariance = self.predict(place).covariance[0]
+        return np.asarray((weights @ covariance * weights).sum(axis=1) + rounding)
 
     def excess(self, places: Floats) -> Floats:
         """Return by which factor the groups differ at least more than the runs at some places, (statistics,)."""
         variance = self._scatter.variance(places).mean(axis=0) + self._resolution
-        factor: Floats = np.sqrt(self._least_variance / variance)
+        factor: Floats = np.sqrt(self._unexplained_variance / variance)
         return factor
 
-    def _distance(self, places: Floats) -> tuple[Floats, Floats]:
+    def _measure_distance(self, places: Floats) -> tuple[Floats, Floats]:
         """Return the squared Mahalanobis distance of the data, and half the log determinant of the covariance."""
-        distance, volume = np.empty((2, len(places)))
-        for part, mean, lower in self._factors(places):
-            gaps = self.observed - mean
-            if len(self.observed) < _MANY:
-                scaled = np.linalg.solve(lower, gaps[..., None])[..., 0]
+        distance, half_log_det = np.empty((2, len(places)))
+        for batch, mean, cholesky in self._factorise_in_batches(places):
+            residuals = self.observed - mean
+            if len(self.observed) < _MANY_STATISTICS:
+                scaled = np.linalg.solve(cholesky, residuals[..., None])[..., 0]
             else:
                 solve = partial(solve_triangular, lower=True, check_finite=False)
-                scaled = np.array([solve(matrix, gap) for matrix, gap in zip(lower, gaps, strict=True)])
-            distance[part] = (scaled**2).sum(axis=1)
-            volume[part] = np.log(np.diagonal(lower, axis1=1, axis2=2)).sum(axis=1)
-        return distance, volume
+                scaled = np.array(
+                    [solve(matrix, residual) for matrix, residual in zip(cholesky, residuals, strict=True)]
+                )
+            distance[batch] = (scaled**2).sum(axis=1)
+            half_log_det[batch] = np.log(np.diagonal(cholesky, axis1=1, axis2=2)).sum(axis=1)
+        return distance, half_log_det
 
-    def _factors(self, places: Floats) -> Iterator[tuple[slice, Floats, Floats]]:
+    def _factorise_in_batches(self, places: Floats) -> Iterator[tuple[slice, Floats, Floats]]:
         """Yield a few places at a time, with their means and the Cholesky factors of their covariances."""
-        mean, error = self._smoothed(places)
-        size = max(_AT_ONCE // self._scatter.entries, 1)
-        for start in range(0, len(places), size):
-            part = slice(start, start + size)
-            covariance = self._predicted(places[part], mean[part], error[part]).covariance
-            yield part, mean[part], np.asarray(np.linalg.cholesky(covariance), dtype=np.float64)
+        mean, surface_variance = self._evaluate_surfaces(places)
+        batch_size = max(_MAX_BATCH_ENTRIES // self._scatter.entries, 1)
+        for start in range(0, len(places), batch_size):
+            batch = slice(start, start + batch_size)
+            covariance = self._build_prediction(
+                places[batch], mean[batch], surface_variance[batch]
+            ).covariance
+            yield batch, mean[batch], np.asarray(np.linalg.cholesky(covariance), dtype=np.float64)
 
-    def _smoothed(self, places: Floats) -> tuple[Floats, Floats]:
+    def _evaluate_surfaces(self, places: Floats) -> tuple[Floats, Floats]:
         """Return the values of the surfaces, and the variances of their errors, (places, statistics)."""
-        mean, error = np.array([surface.at(places) for surface in self._surfaces]).transpose(1, 2, 0)
-        return mean, error
+        mean, surface_variance = np.array([surface.at(places) for surface in self._surfaces]).transpose(
+            1, 2, 0
+        )
+        return mean, surface_variance
 
-    def _predicted(self, places: Floats, mean: Floats, error: Floats) -> Prediction:
+    def _build_prediction(self, places: Floats, mean: Floats, surface_variance: Floats) -> Prediction:
+        """Return the prediction for the values of the surfaces. Its covariance has the five parts listed above."""
         covariance = self._scatter.covariance(places)
-        excess = np.maximum(self._least_variance - np.diagonal(covariance, axis1=1, axis2=2), 0)
+        excess = np.maximum(self._unexplained_variance - np.diagonal(covariance, axis1=1, axis2=2), 0)
         if excess.any():
-            covariance += _covariance(excess, self._between)
+            covariance += _build_covariance(excess, self._group_correlation)
         covariance *= self._overlap
-        covariance += _covariance(error, self._alike)
+        covariance += _build_covariance(surface_variance, self._surface_correlation)
         diagonal = np.arange(len(self.observed))
         covariance[:, diagonal, diagonal] += self._resolution + self.error
         return Prediction(mean, covariance)
@@ -199,26 +227,29 @@ def rounding_of(values: Floats) -> Floats:
     [0.01, 0.1, 1.0, 0.0]
     """
     values = np.abs(np.nan_to_num(values))
+    # Find the largest power of ten that divides all values of a column, and leaves two digits of the largest value.
     steps = np.zeros(values.shape[1])
     for step in 10.0 ** np.arange(-9, 1):
         is_multiple = (np.abs(values / step - np.round(values / step)) < 1e-6).all(axis=0)
         steps[is_multiple & (values.max(axis=0) >= 9.999 * step)] = step
-    return steps**2 / 12
+    return steps**2 / 12  # the variance of an error that is uniform over one step
 
 
-def _covariance(variances: Floats, correlations: Floats) -> Floats:
+def _build_covariance(variances: Floats, correlations: Floats) -> Floats:
+    """Return a covariance matrix for each row of `variances`. All have the same correlations."""
     spread = np.sqrt(variances)
     return correlations * spread[:, :, None] * spread[:, None, :]
 
 
-def _resolution(runs: Floats, groups: Floats, counts: Floats) -> Floats:
+def _compute_resolution(runs: Floats, groups: Floats, counts: Floats) -> Floats:
     """Return the least variance of the mean of each statistic."""
     spread = np.nanstd(runs, axis=0)
-    size = np.nanmax(np.abs(np.vstack([runs, groups])), axis=0)
-    unit = np.where(spread > 1e-9 * size, spread, np.where(size > 0, size, 1))
+    magnitude = np.nanmax(np.abs(np.vstack([runs, groups])), axis=0)
+    # A constant statistic has no spread, so its magnitude serves as its unit, or 1 if it is always zero.
+    unit = np.where(spread > 1e-9 * magnitude, spread, np.where(magnitude > 0, magnitude, 1))
     # The mean of n whole numbers moves in steps of 1/n. With the variance of such a step, the density is proportional
     # to a probability, and a setting that always gives the observed number does not win by an arbitrary factor.
     is_whole = (np.nan_to_num(np.vstack([runs, groups])) % 1 == 0).all(axis=0)
-    of_steps = np.where(is_whole, 1 / (2 * np.pi * counts**2), 0.0)
-    least: Floats = (_RESOLUTION * unit) ** 2 + of_steps
+    step_variance = np.where(is_whole, 1 / (2 * np.pi * counts**2), 0.0)
+    least: Floats = (_RESOLUTION * unit) ** 2 + step_variance
     return least

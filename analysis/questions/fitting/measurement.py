@@ -15,7 +15,7 @@ from .settings import Setting
 
 __all__ = ["ADVICE", "Measurement", "add_error"]
 
-_ASSUMED = 0.1  # share of the spread of the runs that counts as the error if the data cannot show it
+_ASSUMED_ERROR = 0.1  # share of the spread of the runs that counts as the error if the data cannot show it
 ADVICE = "Give the standard deviation of the error with --error (in Python, error=)."
 
 
@@ -33,6 +33,7 @@ def add_error(likelihoods: Sequence[Likelihood], setting: Setting, given: float 
             likelihood.error = given**2 / likelihood.counts
         return Measurement(given)
 
+    # A statistic is quiet if the parameters change it, but chance hardly does.
     quiet = [likelihood for likelihood in likelihoods if likelihood.is_quiet.any()]
     if not quiet:
         return Measurement()
@@ -40,45 +41,50 @@ def add_error(likelihoods: Sequence[Likelihood], setting: Setting, given: float 
     def select_quiet(likelihood: Likelihood) -> np.ndarray:
         return np.array([likelihood.counts, likelihood.squares, likelihood.spread])[:, likelihood.is_quiet]
 
+    # For each quiet statistic: the number of groups, the sum of their squared deviations from their mean, and the
+    # standard deviation of all simulated values.
     counts, squares, spread = np.hstack([select_quiet(likelihood) for likelihood in quiet])
     warning = ""
     if squares.sum() > 1e-18 * spread.max() ** 2:  # groups with equal conditions show the error directly
         freedom = (counts - 1).sum()
         error = np.sqrt(squares.sum() / freedom)
-    elif len(counts) > len(setting.free):
+    elif len(counts) > len(setting.free):  # with more statistics than parameters, the misfit shows the error
         freedom = len(counts) - len(setting.free)
         # an error that exceeds the effect of the parameters would excuse any model
-        error = min(np.sqrt(_least_squares(quiet, setting) / freedom), spread.max())
-        if error > _ASSUMED * spread.max():
+        error = min(np.sqrt(_find_least_squares(quiet, setting) / freedom), spread.max())
+        if error > _ASSUMED_ERROR * spread.max():
             warning = (
                 f"The runs hardly differ by chance, so the misfit counts as an error of measurement of {error:.2g}. "
                 f"The data cannot tell this error from a wrong model. {ADVICE}"
             )
     else:
-        error = _ASSUMED * spread.max()
+        error = _ASSUMED_ERROR * spread.max()
         freedom = FREEDOM
         warning = (
             "The runs hardly differ by chance, and the data cannot tell the error of measurement from the parameters. "
             f"The intervals rest on an assumed error of {error:.2g}. {ADVICE} Or add statistics or groups."
         )
 
-    # an estimate from few values is itself uncertain
-    wider = max(stdtrit(freedom, 0.975) / stdtrit(FREEDOM, 0.975), 1)
+    # An estimate from few values is itself uncertain. The error grows by the ratio between the 95 % limits of the t
+    # distribution of the estimate, and of the one that the likelihood uses.
+    widening = max(stdtrit(freedom, 0.975) / stdtrit(FREEDOM, 0.975), 1)
     for likelihood in quiet:
-        likelihood.error = likelihood.is_quiet * (wider * error) ** 2 / likelihood.counts
+        likelihood.error = likelihood.is_quiet * (widening * error) ** 2 / likelihood.counts
     return Measurement(float(error), (warning,) if warning else ())
 
 
-def _least_squares(likelihoods: Sequence[Likelihood], setting: Setting) -> float:
+def _find_least_squares(likelihoods: Sequence[Likelihood], setting: Setting) -> float:
     """Return the least sum of the squared distances between the observed and the simulated statistics."""
-    size = sum(likelihood.is_quiet.sum() for likelihood in likelihoods)
+    statistic_count = sum(likelihood.is_quiet.sum() for likelihood in likelihoods)
 
-    def log(at: np.ndarray) -> np.ndarray:
-        gaps = []
+    # The sampler of the posterior serves as an optimiser here. It maximises -n/2 log(sum of squares) for n statistics,
+    # and the last line solves this for the sum.
+    def log_likelihood(places: np.ndarray) -> np.ndarray:
+        residuals = []
         for likelihood in likelihoods:
-            mean, _ = likelihood.marginals(setting.nearest(at))
-            gaps.append((mean - likelihood.observed)[:, likelihood.is_quiet])
-        return np.asarray(-size / 2 * np.log((np.hstack(gaps) ** 2).sum(axis=1) + 1e-300))
+            mean, _ = likelihood.marginals(setting.nearest(places))
+            residuals.append((mean - likelihood.observed)[:, likelihood.is_quiet])
+        return np.asarray(-statistic_count / 2 * np.log((np.hstack(residuals) ** 2).sum(axis=1) + 1e-300))
 
-    posterior = Posterior.of(log, len(setting.free), 200, np.random.default_rng(0))
-    return float(np.exp(-2 / size * posterior.log_likelihood.max()))
+    posterior = Posterior.of(log_likelihood, size=len(setting.free), enough=200, rng=np.random.default_rng(0))
+    return float(np.exp(-2 / statistic_count * posterior.log_likelihood.max()))

@@ -53,11 +53,16 @@ __all__ = [
     "step_in",
 ]
 
-_WORDS = {"true": 1.0, "yes": 1.0, "held": 1.0, "false": 0.0, "no": 0.0, "violated": 0.0}
+_TRUTH_VALUES = {"true": 1.0, "yes": 1.0, "held": 1.0, "false": 0.0, "no": 0.0, "violated": 0.0}
 _UNDECIDED = ("inconclusive", "not tested")
+# the columns in which laboratory software identifies a person
 _SUBJECT = re.compile(
     r"subject|participant(?:\.(?:code|id_in_session))?|player|(?:player\.)?id_in_group", re.IGNORECASE
 )
+
+
+# For each group, step and statistic, the value and the weight from each row. The step is 0 if the table has none.
+_Samples = dict[tuple[str, int, str], list[tuple[float, float]]]
 
 
 @dataclass(frozen=True, eq=False)
@@ -128,18 +133,22 @@ def read_observed(
     own = list(own)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     parameters = list(model.Scenario.model_fields)
-    of_runs = [*outcomes_of(model), *own]
-    of_steps = step_outcomes_of(model)
+    # The model has outcomes of a whole run, and outcomes of each step.
+    run_outcomes = [*outcomes_of(model), *own]
+    step_outcomes = step_outcomes_of(model)
     is_negotiation = issubclass(model, Negotiation)
     if is_negotiation:
-        of_runs.append("price")
-    known = ["group", "step", *of_runs, *of_steps, *parameters]
-    is_market = not issubclass(model, MesaModel | Negotiation)  # if its data have prices
-    options: dict[str, Any] = {"columns": columns, "sheet": sheet, "where": where, "keep": keep}
+        run_outcomes.append("price")
+    known_names = ["group", "step", *run_outcomes, *step_outcomes, *parameters]
+    # The data of any other model are read as those of a market if they have prices.
+    is_market = not issubclass(model, MesaModel | Negotiation)
     table = read_export(
         data,
-        known,
-        **options,
+        known_names,
+        columns=columns,
+        sheet=sheet,
+        where=where,
+        keep=keep,
         accepted=accepted,
         ignore=ignore,
         is_market=is_market,
@@ -147,109 +156,146 @@ def read_observed(
     )
 
     source = table.file.name
-    cells, notes = cells_of(table, known, ignore, parameters, is_open=issubclass(model, MesaModel))
+    cells, notes = cells_of(table, known_names, ignore, parameters, is_open=issubclass(model, MesaModel))
     if is_negotiation:
-        of_runs += [name for name in cells if re.fullmatch("issue_[^@]+", name)]
+        run_outcomes += [name for name in cells if re.fullmatch("issue_[^@]+", name)]
     is_long = "step" in cells
-    is_weighted = is_market and {"price", "quantity"} <= {*cells} and "quantity" not in known
-    quantities = cells.pop("quantity") if is_weighted else []
-    changing = of_steps if is_long else []
+    is_weighted = is_market and {"price", "quantity"} <= {*cells} and "quantity" not in known_names
+    quantities = cells.pop("quantity") if is_weighted else None
+    changing_outcomes = step_outcomes if is_long else []
     conditions = [name for name in cells if name.partition(".")[0] in parameters]
-    conditions = [name for name in conditions if name not in (*own, *changing)]
+    conditions = [name for name in conditions if name not in (*own, *changing_outcomes)]
     measured = [name for name in cells if name not in ("session", "group", "step", *conditions)]
 
-    is_repeated = is_long and is_negotiation and _has_repetitions(table, measured, of_runs, of_steps)
-    if is_repeated:
-        rounds = cells.pop("step")
+    has_repetitions = (
+        is_long and is_negotiation and _has_repetitions(table, measured, run_outcomes, step_outcomes)
+    )
+    if has_repetitions:
+        _turn_rounds_into_groups(cells)
         is_long = False
-        if "group" in cells:
-            cells["group"] = [
-                f"{group} round {number}" for group, number in zip(cells["group"], rounds, strict=True)
-            ]
 
-    advice = how_to_choose([*cells], [*of_runs, *of_steps, *conditions])
+    advice = how_to_choose([*cells], [*run_outcomes, *step_outcomes, *conditions])
     with files.at(source):
         for name in measured:
-            if name not in of_runs and not (is_long and name in of_steps):
-                _check_column(model, name, of_runs, of_steps, advice)
+            if name not in run_outcomes and not (is_long and name in step_outcomes):
+                _check_column(model, name, run_outcomes, step_outcomes, advice)
     if issubclass(model, MesaModel):
-        undeclared = [name for name in measured if name not in of_runs]
-        of_steps = [name for name in undeclared if "@" not in name]
+        undeclared = [name for name in measured if name not in run_outcomes]
+        step_outcomes = [name for name in undeclared if "@" not in name]
 
-    groups: dict[Any, dict[str, Any]] = {}
-    # the values with their weights, by group, step and statistic
-    values: dict[tuple[str, int, str], list[tuple[float, float]]] = {}
-    steps: dict[str, tuple[int, int]] = {}  # the place of each statistic among the columns
-    for row in range(len(next(iter(cells.values()), ()))):
-        try:
-            levels = {name: condition_in(name, cells[name][row]) for name in conditions}
-            step = step_in(cells["step"][row]) if is_long else 0
-            group = group_in(cells, row, levels)
-            _add(groups, group, levels)
-            for place, column in enumerate(measured):
-                name = f"{column}@{step}" if is_long and column in of_steps else column
-                value = number_in(column, cells[column][row])
-                if math.isnan(value):
-                    continue
-                weight = _quantity_in(quantities[row]) if is_weighted and column == "price" else 1
-                if weight:
-                    steps[name] = place, step
-                    values.setdefault((group, step, name), []).append((value, weight))
-        except InputError as error:
-            raise table.fault(row, str(error)) from None
-
+    groups, samples, sort_keys = _read_rows(table, cells, conditions, measured, step_outcomes, quantities)
     with files.at(source):
-        for (group, _, name), shared in values.items():
-            # with fractions, the mean of equal values is exact
-            total = sum(Fraction(value) * Fraction(weight) for value, weight in shared)
-            _add(groups, group, {name: float(total / sum(Fraction(weight) for _, weight in shared))})
+        for (group, _, name), weighted_values in samples.items():
+            _add_to_group(groups, group, {name: _compute_weighted_mean(weighted_values)})
 
-    if is_repeated:
-        notes = _reword_for_rounds(notes, len({group for group, _, _ in values}))
+    if has_repetitions:
+        notes = _reword_for_rounds(notes, len({group for group, _, _ in samples}))
     if is_weighted:
         notes = (*notes, "prices are weighted by quantity")
-    most = max(map(len, values.values()), default=1)
-    if most > 1:
-        note = f"up to {most} rows of one group{'' if is_repeated else ' and step'} count as their mean"
-        if not {"group", "session"} & {*cells}:
+    most_rows = max(map(len, samples.values()), default=1)
+    if most_rows > 1:
+        note = (
+            f"up to {most_rows} rows of one group{'' if has_repetitions else ' and step'} count as their mean"
+        )
+        if "group" not in cells and "session" not in cells:
             note += " (without a column group, equal conditions make one group)"
         notes = (*notes, note)
 
-    statistics = sorted(steps, key=steps.__getitem__)
-    filled = {place for place, _ in steps.values()}
-    empty = [name for place, name in enumerate(measured) if place not in filled]
+    statistics = sorted(sort_keys, key=sort_keys.__getitem__)
+    filled_columns = {index for index, _ in sort_keys.values()}
+    empty_columns = [name for index, name in enumerate(measured) if index not in filled_columns]
     if not statistics:
-        examples = [*of_runs[-2:], *(f"{name}@4" for name in of_steps[:1])]
+        examples = [*run_outcomes[-2:], *(f"{name}@4" for name in step_outcomes[:1])]
         hints = "".join(f"; {note}" for note in notes if "keep=" in note)
         raise InputError(
             f"{source} has no observed values; give one row for each group, and columns such as "
             f"{', '.join(examples)}{hints}"
         )
-    if empty:
-        raise InputError(f"{source}: the column {quote_value(empty[0])} is empty; {how_to_ignore(empty[0])}")
+    if empty_columns:
+        raise InputError(
+            f"{source}: the column {quote_value(empty_columns[0])} is empty; {how_to_ignore(empty_columns[0])}"
+        )
 
-    frame = pd.DataFrame(
-        list(groups.values()), pd.Index(list(groups), name="group"), [*conditions, *statistics]
-    )
-    for name in conditions:  # pandas would turn None into NaN, and 1 into 1.0
-        of_groups = [of_group[name] for of_group in groups.values()]
-        if len(set(map(type, of_groups))) > 1:
-            frame[name] = pd.Series(of_groups, frame.index, dtype=object)
+    frame = _build_frame(groups, conditions, statistics)
     if notes:
         getLogger(__name__).warning("notes on %s: %s", source, "; ".join(notes))
-    return Observed(
-        frame.dropna(how="all", subset=statistics), tuple(statistics), tuple(conditions), source, notes
-    )
+    return Observed(frame, tuple(statistics), tuple(conditions), source, notes)
 
 
-def _reword_for_rounds(notes: tuple[str, ...], groups: int) -> tuple[str, ...]:
+def _turn_rounds_into_groups(cells: dict[str, list[str]]) -> None:
+    """Remove the column of the steps, and make each round of a group a group of its own."""
+    rounds = cells.pop("step")
+    if "group" in cells:
+        cells["group"] = [
+            f"{group} round {number}" for group, number in zip(cells["group"], rounds, strict=True)
+        ]
+
+
+def _read_rows(
+    table: Export,
+    cells: dict[str, list[str]],
+    conditions: list[str],
+    measured: list[str],
+    step_outcomes: list[str],
+    quantities: list[str] | None,
+) -> tuple[dict[Any, dict[str, Any]], _Samples, dict[str, tuple[int, int]]]:
+    """Return the conditions of each group, the observed values, and a sort key for each statistic.
+
+    The sort key is the index of the statistic's column in `measured`, and its step. If there are `quantities`, they are
+    the weights of the prices. All other values have the weight 1.
+    """
+    is_long = "step" in cells
+    groups: dict[Any, dict[str, Any]] = {}
+    samples: _Samples = {}
+    sort_keys: dict[str, tuple[int, int]] = {}
+    row_count = len(next(iter(cells.values()), ()))
+    for row in range(row_count):
+        try:
+            levels = {name: condition_in(name, cells[name][row]) for name in conditions}
+            step = step_in(cells["step"][row]) if is_long else 0
+            group = group_in(cells, row, levels)
+            _add_to_group(groups, group, levels)
+            for index, column in enumerate(measured):
+                statistic = f"{column}@{step}" if is_long and column in step_outcomes else column
+                value = number_in(column, cells[column][row])
+                if math.isnan(value):
+                    continue
+                weight = _parse_quantity(quantities[row]) if quantities and column == "price" else 1
+                if weight:
+                    sort_keys[statistic] = index, step
+                    samples.setdefault((group, step, statistic), []).append((value, weight))
+        except InputError as error:
+            raise table.fault(row, str(error)) from None
+    return groups, samples, sort_keys
+
+
+def _compute_weighted_mean(weighted_values: list[tuple[float, float]]) -> float:
+    """Return the mean of pairs of a value and its weight. With fractions, the mean of equal values is exact."""
+    total = sum(Fraction(value) * Fraction(weight) for value, weight in weighted_values)
+    return float(total / sum(Fraction(weight) for _, weight in weighted_values))
+
+
+def _build_frame(
+    groups: dict[Any, dict[str, Any]], conditions: list[str], statistics: list[str]
+) -> pd.DataFrame:
+    """Return a row for each group that has an observed value, as in `Observed.frame`."""
+    index = pd.Index(list(groups), name="group")
+    frame = pd.DataFrame(list(groups.values()), index, [*conditions, *statistics])
+    for name in conditions:
+        levels = [row[name] for row in groups.values()]
+        if len(set(map(type, levels))) > 1:  # pandas would turn None into NaN, and 1 into 1.0
+            frame[name] = pd.Series(levels, frame.index, dtype=object)
+    return frame.dropna(how="all", subset=statistics)
+
+
+def _reword_for_rounds(notes: tuple[str, ...], group_count: int) -> tuple[str, ...]:
     """Return the notes for a table whose rounds are repetitions. The reader has taken the rounds for steps."""
-    count = plural(groups, "group")
+    groups_text = plural(group_count, "group")
     reworded = []
     for note in notes:
         if not note.endswith(" has the steps"):
-            of_rounds = re.sub("^step is ", "round is ", note)
-            reworded.append(re.sub(r"^(read .*, )[\d,]+ groups?", rf"\g<1>{count}", of_rounds))
+            with_rounds = re.sub("^step is ", "round is ", note)
+            reworded.append(re.sub(r"^(read .*, )[\d,]+ groups?", rf"\g<1>{groups_text}", with_rounds))
     return (
         *reworded,
         "each round is a new negotiation, and counts as a group (step=COLUMN makes the rounds steps of one)",
@@ -257,15 +303,20 @@ def _reword_for_rounds(notes: tuple[str, ...], groups: int) -> tuple[str, ...]:
     )
 
 
-def _has_repetitions(table: Export, measured: list[str], of_runs: list[str], of_steps: list[str]) -> bool:
+def _has_repetitions(
+    table: Export, measured: list[str], run_outcomes: list[str], step_outcomes: list[str]
+) -> bool:
     """Return whether the periods of a table of negotiations are repetitions, as in a laboratory, and not steps."""
-    periods = table.sources.get("step", table.columns)
-    if "step" in table.requested or "step" in periods or not {*measured} <= {*of_runs}:
+    period_columns = table.sources.get("step", table.columns)
+    if "step" in table.requested or "step" in period_columns:  # the user or the file calls them steps
         return False
-    return {*measured}.isdisjoint(of_steps) or "round" not in map(str.lower, periods)
+    if not {*measured} <= {*run_outcomes}:
+        return False
+    # A column can be an outcome both of runs and of steps. Periods with the name "round" then count as steps.
+    return {*measured}.isdisjoint(step_outcomes) or "round" not in map(str.lower, period_columns)
 
 
-def _quantity_in(text: str) -> float:
+def _parse_quantity(text: str) -> float:
     quantity = number_in("quantity", text)
     if not quantity >= 0:
         raise InputError(f"quantity is {quote_value(text)}; give the number of units of each deal")
@@ -276,17 +327,23 @@ def cells_of(
     table: Export, known: list[str], ignore: list[str], parameters: list[str], *, is_open: bool
 ) -> tuple[dict[str, list[str]], tuple[str, ...]]:
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
+    # The reader may already have left out a column that the user wants to ignore. Its name is then no mistake.
     used = [*table.columns, *(column for source in table.sources.values() for column in source)]
-    dropped = {*map(str.lower, table.original)} - {*map(str.lower, used)}  # the reader has left these out
+    dropped = {*map(str.lower, table.original)} - {*map(str.lower, used)}
     columns = _drop_ignored_columns(table.columns, [name for name in ignore if name.lower() not in dropped])
-    for name in {*columns} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
+
+    # `table.tested` has the columns that the condition `where` names. One such as lab or wave only chooses the rows.
+    for name in {*columns} & ({*table.tested} - {*known}):
         is_measured = (is_open or PERIOD.fullmatch(name)) and len({*table.entries(name)}) > 1
-        times = [column for column in columns if _is_time(column)]
-        is_step = times == [name] and not is_open  # the rows of one period are no result of the whole run
-        if not (is_measured or is_step or "@" in name or name.partition(".")[0] in parameters):
+        time_columns = [column for column in columns if _is_time(column)]
+        # The only column of time stays, because the rows of one period are no result of the whole run.
+        is_step = time_columns == [name] and not is_open
+        is_parameter = name.partition(".")[0] in parameters
+        if not (is_measured or is_step or "@" in name or is_parameter):
             columns.remove(name)
 
     def is_unused(name: str) -> bool:
+        """Return whether a column only numbers the rows or identifies the persons."""
         may_be_reporter = is_open and name != "index" and name.isalpha()
         if table.is_index(name) and not may_be_reporter:
             return True
@@ -294,27 +351,30 @@ def cells_of(
 
     unknown = [name for name in columns if name not in known]
     unused = [name for name in unknown if is_unused(name)]
-    names = {name: name for name in columns if name not in unused}
-    periods = []
+    new_names = {name: name for name in columns if name not in unused}
+    period_column = None
     if "step" not in columns and not is_open:
-        periods = [name for name in unknown if PERIOD.fullmatch(name)]
-    names |= dict.fromkeys(periods[:1], "step")
-    if "index" in unused and not {"group", "step"} & {*names.values()}:  # R's names of the rows
+        period_column = next(filter(PERIOD.fullmatch, unknown), None)
+    if period_column is not None:
+        new_names[period_column] = "step"
+    # The column index has the names that R gives to the rows. Without groups and steps, they name the groups.
+    if "index" in unused and not {"group", "step"} & {*new_names.values()}:
         unused.remove("index")
-        names["index"] = "group"
+        new_names["index"] = "group"
 
     cells = {}
-    for column, name in names.items():
+    for column, name in new_names.items():
         if name in ("session", "group"):
             cells[name] = table.entries(column)
         else:
             cells[name] = table.numbers(column, money=name.partition(".")[0] not in parameters)
-    similar = table.notes_on_names(*(column for column, name in names.items() if name == "group"))
-    return cells, (
-        *table.notes_with(unused),
-        *similar,
-        *(f"the column {period} has the steps" for period in periods[:1]),
-    )
+
+    group_columns = [column for column, name in new_names.items() if name == "group"]
+    notes_on_groups = table.notes_on_names(*group_columns)
+    notes = [*table.notes_with(unused), *notes_on_groups]
+    if period_column is not None:
+        notes.append(f"the column {period_column} has the steps")
+    return cells, tuple(notes)
 
 
 def _is_time(column: str) -> bool:
@@ -323,6 +383,7 @@ def _is_time(column: str) -> bool:
 
 def _drop_ignored_columns(columns: list[str], ignore: list[str]) -> list[str]:
     """Return the columns that are not ignored. A name also stands for all repeated columns with this name."""
+    # Repeated columns have names such as "price (2)".
     forms = {column: {column.lower(), re.sub(r" \(\d+\)$", "", column.lower())} for column in columns}
     for name in ignore:
         if not any(name.lower() in spellings for spellings in forms.values()):
@@ -331,25 +392,26 @@ def _drop_ignored_columns(columns: list[str], ignore: list[str]) -> list[str]:
 
 
 def _check_column(
-    model: type[AgreementModel], name: str, of_runs: list[str], of_steps: list[str], advice: str
+    model: type[AgreementModel], name: str, run_outcomes: list[str], step_outcomes: list[str], advice: str
 ) -> None:
     """Raise InputError unless a column that the runs do not declare is a value at a step, or belongs to Mesa."""
     if "@" in name:
         check_statistic(model, name)
-    elif name in of_steps:
+    elif name in step_outcomes:
         raise InputError(
             f"{name} changes with the steps; name the step, as in {name}@4, or add a column step"
         )
     elif not issubclass(model, MesaModel):
-        close = get_close_matches(name.lower(), ["group", *of_runs, *model.Scenario.model_fields], 1, 0.75)
+        valid_names = ["group", *run_outcomes, *model.Scenario.model_fields]
+        close = get_close_matches(name.lower(), valid_names, n=1, cutoff=0.75)
         message = f"{get_public_name(model)} has no column or parameter {quote_value(name)}; "
         if close:
             message += f"did you mean {quote_value(close[0])}? Otherwise "
         message += f"{advice}, or {how_to_ignore(name)}. Names of groups belong in the column group. "
         if "opinion" in model.party_outcomes:
             message += "A panel has the columns party, step and opinion. "
-        at_steps = ", ".join(f"{column}@STEP" for column in of_steps)
-        raise InputError(f"{message}The runs have {', '.join(of_runs)}; the steps have {at_steps}")
+        at_steps = ", ".join(f"{column}@STEP" for column in step_outcomes)
+        raise InputError(f"{message}The runs have {', '.join(run_outcomes)}; the steps have {at_steps}")
 
 
 def how_to_ignore(name: str) -> str:
@@ -361,8 +423,8 @@ def number_in(column: str, text: str) -> float:
     """Return the value of a statistic; NaN for an empty cell."""
     if is_missing(text) or text.lower() in _UNDECIDED:
         return math.nan
-    if text.lower() in _WORDS:
-        return _WORDS[text.lower()]
+    if text.lower() in _TRUTH_VALUES:
+        return _TRUTH_VALUES[text.lower()]
     with suppress(ValueError):
         value = float(text)
         if math.isfinite(value):
@@ -408,11 +470,11 @@ def group_in(cells: dict[str, list[str]], row: int, conditions: dict[str, Any]) 
     return f"{session} {cells['group'][row]}".strip()
 
 
-def _add(groups: dict[Any, dict[str, Any]], group: str, values: dict[str, Any]) -> None:
-    """Add values to a group. Raise InputError if it has other ones."""
-    before = groups.setdefault(group, {})
+def _add_to_group(groups: dict[Any, dict[str, Any]], group: str, values: dict[str, Any]) -> None:
+    """Add values to a group. Raise InputError if it already has another value under one of the names."""
+    group_values = groups.setdefault(group, {})
     for name, value in values.items():
-        if before.setdefault(name, value) != value:
+        if group_values.setdefault(name, value) != value:
             raise InputError(
                 f"the group {quote_value(group)} has two values of {name}; "
                 "give each group its own name in the column group"

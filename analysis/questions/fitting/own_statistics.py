@@ -45,22 +45,27 @@ class OwnStatistics:
                 "among the columns of the data, use `columns` or `ignore`"
             )
 
-        frames = [Detail.TABLES] if issubclass(model, MesaModel) else model.frame_outcomes  # few have deals
+        # The runs record their steps, their parties, and the further frames that this model has, such as deals.
+        frames = [Detail.TABLES] if issubclass(model, MesaModel) else model.frame_outcomes
         details = [detail for detail in Detail if detail in (Detail.STEPS, Detail.PARTIES, *frames)]
         statistics = cls(function, tuple(map(str, details)))
         try:
-            (setting,) = settings_of(model, parameters, (), {})
-            design = setting.design(model, np.full((1, len(setting.free)), 0.5), [{}])
+            (setting,) = settings_of(model, parameters, against=(), condition={})
+            middle = np.full((1, len(setting.free)), 0.5)
+            design = setting.design(model, middle, conditions=[{}])
             trial = sweep(model, design, replicates=2, record=statistics.record, progress=False)
         except InputError as error:
-            # the parameters can need a condition, such as the rule, but the data cannot be read without the names
+            # The parameters may be valid only with a condition from the data, such as the rule. But the data cannot be
+            # read before the names of the statistics are known, so the trial uses the default parameters instead.
             try:
                 trial = sweep(model, replicates=2, record=statistics.record, progress=False)
             except InputError:
                 raise error from None
 
         statistics = replace(statistics, names=tuple(statistics.values(trial).columns))
-        if issubclass(model, Market) and "offers" not in vars(trial):  # they are many, and were not read
+        # A result caches the frames that were read. A market has many offers, so they are recorded only if the user's
+        # function has read them.
+        if issubclass(model, Market) and "offers" not in vars(trial):
             without_offers = tuple(name for name in statistics.record if name != Detail.OFFERS)
             return replace(statistics, record=without_offers)
         return statistics

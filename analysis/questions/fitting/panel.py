@@ -41,8 +41,9 @@ __all__ = ["errors_of", "panel_values", "persons_of", "read_panel"]
 
 _COLUMNS = ("party", "step", "opinion")
 _MOST_STEPS = 1_000
-_CODES = (-999, -99, -98, -88, -77, -9, -8, -7, -2, -1, 9, 77, 88, 97, 98, 99, 998, 999, 9999)
-_SHORT_SCALE = 10
+# the numbers with which surveys usually mark a missing answer
+_MISSING_CODES = (-999, -99, -98, -88, -77, -9, -8, -7, -2, -1, 9, 77, 88, 97, 98, 99, 998, 999, 9999)
+_SHORT_SCALE = 10  # a scale of answers is short if its ends are at most this far apart
 
 
 def read_panel(
@@ -70,36 +71,38 @@ def read_panel(
     if issubclass(model, MesaModel) or "opinion" in (*own, *outcomes_of(model), *model.step_outcomes):
         return None
     fields = list(model.Scenario.model_fields)
-    known = ["group", *_COLUMNS, *fields]
-    table = read_export(data, known, columns=columns, sheet=sheet, where=where, keep=keep, ignore=ignore)
+    known_names = ["group", *_COLUMNS, *fields]
+    table = read_export(
+        data, known_names, columns=columns, sheet=sheet, where=where, keep=keep, ignore=ignore
+    )
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     if "opinion" not in table.columns or "opinion" in map(str.lower, ignore):
         return None
 
-    cells, read = cells_of(table, known, ignore, fields, is_open=False)
+    cells, reader_notes = cells_of(table, known_names, ignore, fields, is_open=False)
     source = table.file.name
-    notes = list(read)
+    notes = list(reader_notes)
     conditions = [name for name in cells if name.partition(".")[0] in fields]
     with files.at(source):
         _check_columns(model, [name for name in cells if name not in ("session", "group", *conditions)])
 
-    rows, levels = _rows(table, cells, conditions)
+    rows, levels = _read_answers(table, cells, conditions)
     answers = []
-    for group, of_group in rows.groupby("group", sort=False):
+    for group, group_rows in rows.groupby("group", sort=False):
         with files.at(source if len(levels) == 1 else f"{source}, group {quote_value(group)}"):
-            answers.append(_match_answers_to_parties(of_group, model, parameters, levels[group], notes))
+            answers.append(_match_answers_to_parties(group_rows, model, parameters, levels[group], notes))
     with files.at(source):
-        notes += _codes(rows["observed"].dropna())
+        notes += _check_missing_codes(rows["observed"].dropna())
 
     panel = pd.concat(answers, ignore_index=True)
     panel["statistic"] = "opinion[" + panel["party"] + "]@" + panel["step"].astype(str)
     values = panel.pivot(index="group", columns="statistic", values="observed")
     statistics = tuple(panel["statistic"].unique())
-    of_groups = pd.DataFrame(list(levels.values()), pd.Index(list(levels), name="group"), dtype=object)
+    group_levels = pd.DataFrame(list(levels.values()), pd.Index(list(levels), name="group"), dtype=object)
     notes = list(dict.fromkeys(notes))
     getLogger(__name__).warning("notes on %s: %s", source, "; ".join(notes))
-    frame = of_groups.join(values[list(statistics)])
-    return Observed(frame, statistics, tuple(of_groups.columns), source, tuple(notes), panel)
+    frame = group_levels.join(values[list(statistics)])
+    return Observed(frame, statistics, tuple(group_levels.columns), source, tuple(notes), panel)
 
 
 def _check_columns(model: type[AgreementModel], columns: list[str]) -> None:
@@ -121,7 +124,7 @@ def _check_columns(model: type[AgreementModel], columns: list[str]) -> None:
         )
 
 
-def _rows(
+def _read_answers(
     table: Spreadsheet, cells: dict[str, list[str]], conditions: list[str]
 ) -> tuple[pd.DataFrame, dict[Any, dict[str, Any]]]:
     """Return the answers, which are NaN for gaps, and the conditions of each group."""
@@ -129,12 +132,12 @@ def _rows(
     levels: dict[str, dict[str, Any]] = {}
     for row, party in enumerate(table.entries("party")):
         try:
-            of_row = {name: condition_in(name, cells[name][row]) for name in conditions}
-            group = group_in(cells, row, of_row)
+            row_levels = {name: condition_in(name, cells[name][row]) for name in conditions}
+            group = group_in(cells, row, row_levels)
             wave = step_in(cells["step"][row])
             if not party:
                 raise InputError("the party has no name; give one in every row")
-            if levels.setdefault(group, of_row) != of_row:
+            if levels.setdefault(group, row_levels) != row_levels:
                 raise InputError(
                     f"the group {quote_value(group)} has other parameters in an earlier row; use the same"
                 )
@@ -153,30 +156,28 @@ def _rows(
     return pd.DataFrame(rows, columns=["group", "party", "wave", "observed"]), levels
 
 
-def _codes(answers: "pd.Series[float]") -> Iterator[str]:
+def _check_missing_codes(answers: "pd.Series[float]") -> Iterator[str]:
     """Yield a note on usual codes for missing answers. Raise InputError if they are far from a short scale."""
-    usual = answers[~answers.isin(_CODES)]
-    scale = set(answers)
+    usual = answers[~answers.isin(_MISSING_CODES)]
+    distinct_answers = set(answers)
     low, high = usual.min(), usual.max()
     # the scale can include codes, such as -1 and -2 on a scale from -2 to 2
-    while low - 1 in scale:
+    while low - 1 in distinct_answers:
         low -= 1
-    while high + 1 in scale:
+    while high + 1 in distinct_answers:
         high += 1
 
-    codes = sorted(answer for answer in scale if _is_outside(answer, low - 1, high + 1))
+    codes = sorted(answer for answer in distinct_answers if answer < low - 1 or answer > high + 1)
     if codes:
         text = (
             f"the opinion {' or '.join(f'{code:g}' for code in codes)} looks like a code for a missing answer, because "
             f"the others are {low:g} to {high:g}"
         )
-        if max(low - codes[0], codes[-1] - high) > high - low and high - low <= _SHORT_SCALE:
+        scale_width = high - low
+        distance_from_scale = max(low - codes[0], codes[-1] - high)
+        if distance_from_scale > scale_width and scale_width <= _SHORT_SCALE:
             raise InputError(f"{text}; leave these cells empty")
         yield f"{text}, but it counts as an answer unless you leave these cells empty"
-
-
-def _is_outside(number: float, low: float, high: float) -> bool:
-    return number < low or number > high
 
 
 def _match_answers_to_parties(
@@ -186,139 +187,171 @@ def _match_answers_to_parties(
     levels: dict[str, Any],
     notes: list[str],
 ) -> pd.DataFrame:
-    """Return the answers of a group that are statistics. Add the parameters of its runs to `levels`, and notes."""
-    fields = {name.partition(".")[0] for name in (*parameters, *levels) if name != "parties.missing"}
+    """Return the answers of a group that are statistics, with the labels of the nodes as their parties.
+
+    This function also changes two arguments. It adds to `levels` the parameters that the group's runs need and the user
+    has not set (`max_steps`, `parties` and `initial`), and it appends to `notes`.
+    """
+    set_fields = {name.partition(".")[0] for name in (*parameters, *levels) if name != "parties.missing"}
     answers = rows.dropna().sort_values("wave", kind="stable")
     waves = answers["wave"].unique().tolist()
-    starts = "initial" not in fields  # the first wave then has the initial opinions
-    fitted_waves = waves[1:] if starts else waves
+    is_first_wave_initial = "initial" not in set_fields
+    fitted_waves = waves[1:] if is_first_wave_initial else waves
     if not fitted_waves:
         raise InputError("no answers are left to fit; give a wave after the one with the initial opinions")
-    origin = waves[0] if starts else 0
-    if waves[-1] - origin > _MOST_STEPS:
+    wave_at_step_0 = waves[0] if is_first_wave_initial else 0
+    if waves[-1] - wave_at_step_0 > _MOST_STEPS:
         raise InputError(
             f"the wave {waves[-1]} would need more than {_MOST_STEPS:,} steps; number the waves by the steps of the "
             "run, where 0 has the initial opinions"
         )
 
-    beginning = f"the wave {origin} has the initial opinions" if starts else "the parameter initial is step 0"
-    steps = [f"the wave {wave} is step {wave - origin}" for wave in fitted_waves]
-    notes.append(f"{beginning}, {listed(steps, 5)}")
+    beginning = (
+        f"the wave {wave_at_step_0} has the initial opinions"
+        if is_first_wave_initial
+        else "the parameter initial is step 0"
+    )
+    step_notes = [f"the wave {wave} is step {wave - wave_at_step_0}" for wave in fitted_waves]
+    notes.append(f"{beginning}, {listed(step_notes, 5)}")
 
-    first = answers[answers["wave"] == waves[0]].set_index("party")["observed"]
+    first_opinions = answers[answers["wave"] == waves[0]].set_index("party")["observed"]
     names = sorted(rows["party"].unique())
-    last = max(waves[-1] - origin, 1)
-    if "max_steps" not in fields:
-        levels["max_steps"] = last
-    if "parties" not in fields:
-        absent = _without_rows(names, model, parameters, levels)
+    last_step = max(waves[-1] - wave_at_step_0, 1)
+    if "max_steps" not in set_fields:
+        levels["max_steps"] = last_step
+    if "parties" not in set_fields:
+        absent = _list_nodes_without_rows(names, model, parameters, levels)
         if absent:
             notes.append(f"the nodes {listed(absent)} have no rows")
         columns: dict[str, Any] = {"party": [*names, *absent]}
-        if starts:
-            columns["opinion"] = [str(first[name]) if name in first else None for name in columns["party"]]
+        if is_first_wave_initial:
+            columns["opinion"] = [
+                str(first_opinions[name]) if name in first_opinions else None for name in columns["party"]
+            ]
             levels["initial"] = "attribute(name=opinion)"
-        roster = Roster.of("the first wave" if starts else "the panel", columns)
+        roster = Roster.of("the first wave" if is_first_wave_initial else "the panel", columns)
+        # The roster has no file, so it must be kept in memory for the runs to find it.
         remember_network(roster)
         levels["parties"] = GivenParties(frame=roster)
 
-    scenario = _scenario(model, parameters, levels)
-    if scenario.max_steps is not None and scenario.max_steps < last:
+    scenario = _build_scenario(model, parameters, levels)
+    if scenario.max_steps is not None and scenario.max_steps < last_step:
         raise InputError(
-            f"max_steps={scenario.max_steps} ends the run before the last wave at step {last}; omit it"
+            f"max_steps={scenario.max_steps} ends the run before the last wave at step {last_step}; omit it"
         )
     nodes = scenario.topology.build(np.random.default_rng(0)).node_labels
-    node = dict(zip(names, spelled_like(names, nodes), strict=True))
-    if "parties" in fields:
-        assert scenario.table is not None
-        rest = {cell for column in scenario.table.roster.columns.values() for cell in column} | set(nodes)
-        unknown = [name for name in names if node[name] not in rest]
-        if unknown:
-            raise InputError(
-                f"the table parties has no row for {listed(unknown)}; correct the names, or add rows"
-            )
-        if starts:
-            levels["initial"] = _initial(first.rename(node), nodes)
+    # The panel and the network can spell a number differently, such as "002" and "2".
+    label_of = dict(zip(names, spelled_like(names, nodes), strict=True))
+    if "parties" in set_fields:
+        _check_persons_are_known(label_of, scenario, nodes)
+        if is_first_wave_initial:
+            levels["initial"] = _build_initial_opinions(first_opinions.rename(label_of), nodes)
 
     answers = answers.assign(
-        party=answers["party"].map(node), step=answers["wave"] - origin, first=answers["party"].map(first)
+        party=answers["party"].map(label_of),
+        step=answers["wave"] - wave_at_step_0,
+        first=answers["party"].map(first_opinions),
     )
     answers["first"] = answers["first"].where(answers["wave"] > waves[0])
-    if left := sorted(set(answers["party"]) - set(nodes)):
+    left_out = sorted(set(answers["party"]) - set(nodes))
+    if left_out:
         notes.append(
-            f"the answers of {listed(left)} are left out, because the runs do not have these parties"
+            f"the answers of {listed(left_out)} are left out, because the runs do not have these parties"
         )
-    first_fitted_step = 1 if starts else 0
+    first_fitted_step = 1 if is_first_wave_initial else 0
     answers = answers[answers["party"].isin(nodes) & (answers["step"] >= first_fitted_step)]
     if answers.empty:
         raise InputError("no party of the runs has an answer to fit; add the answers of later waves")
     return answers
 
 
-def _scenario(
+def _check_persons_are_known(
+    label_of: Mapping[str, str], scenario: PartyScenario, nodes: Iterable[str]
+) -> None:
+    """Raise InputError if the label of a person is neither a node nor in any cell of the user's table of parties."""
+    assert scenario.table is not None
+    cells = {cell for column in scenario.table.roster.columns.values() for cell in column}
+    known_labels = cells | set(nodes)
+    unknown = [name for name, label in label_of.items() if label not in known_labels]
+    if unknown:
+        raise InputError(
+            f"the table parties has no row for {listed(unknown)}; correct the names, or add rows"
+        )
+
+
+def _build_scenario(
     model: type[AgreementModel], parameters: Mapping[str, Any], levels: Mapping[str, Any]
 ) -> PartyScenario:
     """Return the parameters of a group's runs, at the lower ends of the ranges."""
     (setting,) = settings_of(model, parameters, (), levels)
-    design = setting.design(model, np.full((1, len(setting.free)), 1e-6), [levels])
+    lower_ends = np.full((1, len(setting.free)), 1e-6)
+    design = setting.design(model, lower_ends, [levels])
     try:
         scenario = Plan.of(model, design, 1, 0, ()).scenario(0)
-    except InputError as error:  # the user has not chosen this point
+    except InputError as error:  # the user has not chosen this point, so the message must not name it
         raise InputError(str(error).partition(" (at the point ")[0]) from None
     assert isinstance(scenario, PartyScenario)
     return scenario
 
 
-def _without_rows(
+def _list_nodes_without_rows(
     names: list[str], model: type[AgreementModel], parameters: Mapping[str, Any], levels: Mapping[str, Any]
 ) -> list[str]:
     """Return the named nodes that a panel lacks. They are like persons who never answered."""
     settings = {**parameters, **levels}
-    network = {name: value for name, value in settings.items() if name.partition(".")[0] == "network"}
-    if not network:
+    network_settings = {
+        name: value for name, value in settings.items() if name.partition(".")[0] == "network"
+    }
+    if not network_settings:
         return []
-    of_data = {name: network.pop(name) for name in levels if name in network}
-    source = _scenario(model, network, of_data).network
-    built = source.build(np.random.default_rng(0))
-    is_of_user = get_public_name(type(find_innermost_topology(source))) in ("file", "given")
-    if built.labels is None and not is_of_user:
+    network_levels = {name: network_settings[name] for name in levels if name in network_settings}
+    network_parameters = {name: value for name, value in network_settings.items() if name not in levels}
+    topology = _build_scenario(model, network_parameters, network_levels).network
+    network = topology.build(np.random.default_rng(0))
+    is_users_network = get_public_name(type(find_innermost_topology(topology))) in ("file", "given")
+    if network.labels is None and not is_users_network:
         return []
 
-    known = set(spelled_like(names, built.node_labels))
-    if not known <= {*built.node_labels}:  # if a name is no node, the join explains the mismatch
+    labels = set(spelled_like(names, network.node_labels))
+    if not labels <= {*network.node_labels}:  # if a name is no node, the join explains the mismatch
         return []
-    return [label for label in built.node_labels if label not in known]
+    return [label for label in network.node_labels if label not in labels]
 
 
-def _initial(first: "pd.Series[float]", nodes: Iterable[str]) -> GivenOpinions:
-    absent = [name for name in nodes if name not in first]
+def _build_initial_opinions(first_opinions: "pd.Series[float]", nodes: Iterable[str]) -> GivenOpinions:
+    """Return the answers of the first wave as initial opinions. Raise InputError if a node has no answer."""
+    absent = [name for name in nodes if name not in first_opinions]
     if absent:
         raise InputError(
             f"the first wave has no opinion of {listed(absent)}; add the values, or put the first opinions into the "
             "table parties, and use initial=attribute(name=COLUMN) with parties.missing=drop or mean"
         )
-    return GivenOpinions(nodes=tuple(nodes), values=tuple(first[list(nodes)]))
+    return GivenOpinions(nodes=tuple(nodes), values=tuple(first_opinions[list(nodes)]))
 
 
 def panel_values(result: Result, panel: pd.DataFrame) -> pd.DataFrame:
     """Return the statistics of a panel in each run, like `statistic_values`. The runs must have trajectories."""
     runs = result.runs
-    wanted = panel.drop_duplicates("statistic")
-    values = np.full((len(runs), len(wanted)), np.nan)
+    statistics = panel.drop_duplicates("statistic")
+    values = np.full((len(runs), len(statistics)), np.nan)
     if is_ok(runs).any():
+        # For each run, this frame has one row for each party at step 0, then one for each party at step 1, and so on.
         parties = result.parties
-        steps = wanted["step"].to_numpy()
+        steps = statistics["step"].to_numpy()
         opinions = parties["opinion"].to_numpy(dtype=float)
-        starts = parties["run"].to_numpy().searchsorted(runs["run"].to_numpy())
-        cut = is_stopped(runs).to_numpy()
+        first_rows = parties["run"].to_numpy().searchsorted(runs["run"].to_numpy())
+        was_stopped = is_stopped(runs).to_numpy()
         for row in np.flatnonzero(is_ok(runs)).tolist():
-            start = starts[row]
+            first_row = first_rows[row]
             n = runs["nodes"].iloc[row]
-            last = runs["steps"].iloc[row]
-            node = pd.Index(parties["label"].iloc[start : start + n]).get_indexer(pd.Index(wanted["party"]))
-            known = (node >= 0) & ((steps <= last) | ~cut[row])  # a run that ended keeps its last opinions
-            values[row, known] = opinions[(start + np.minimum(steps, last) * n + node)[known]]
-    return pd.DataFrame(values, pd.Index(runs["run"]), wanted["statistic"].tolist())
+            last_step = runs["steps"].iloc[row]
+            labels = pd.Index(parties["label"].iloc[first_row : first_row + n])
+            nodes = labels.get_indexer(pd.Index(statistics["party"]))  # -1 for a person who is not in the run
+            # A run that ended by itself keeps its last opinions. One that was stopped has none for later steps.
+            has_value = (nodes >= 0) & ((steps <= last_step) | ~was_stopped[row])
+            party_rows = first_row + np.minimum(steps, last_step) * n + nodes
+            values[row, has_value] = opinions[party_rows[has_value]]
+    return pd.DataFrame(values, pd.Index(runs["run"]), statistics["statistic"].tolist())
 
 
 def persons_of(check: pd.DataFrame, observed: Observed) -> pd.DataFrame:
@@ -326,12 +359,14 @@ def persons_of(check: pd.DataFrame, observed: Observed) -> pd.DataFrame:
     assert observed.panel is not None
     frame = observed.frame
     names = list(observed.conditions)
-    of_group, of_row = (
-        table[names].map(lambda level: str(level_to_label(level))).agg("\n".join, axis=1)
-        for table in (frame, check)
-    )
-    predicted = check[["statistic", "predicted", "low", "high"]].assign(key=of_row)
-    rows = observed.panel.assign(key=observed.panel["group"].map(of_group)).merge(predicted)
+
+    def join_conditions(table: pd.DataFrame) -> Any:
+        """Return the levels of each row's conditions as one text, by which answers and predictions are matched."""
+        return table[names].map(lambda level: str(level_to_label(level))).agg("\n".join, axis=1)
+
+    key_of_group = join_conditions(frame)
+    predicted = check[["statistic", "predicted", "low", "high"]].assign(key=join_conditions(check))
+    rows = observed.panel.assign(key=observed.panel["group"].map(key_of_group)).merge(predicted)
     rows = rows.sort_values(["group", "party", "step"], ignore_index=True)
     return rows[["group", "party", "wave", "step", "first", "observed", "predicted", "low", "high"]]
 
@@ -339,5 +374,7 @@ def persons_of(check: pd.DataFrame, observed: Observed) -> pd.DataFrame:
 def errors_of(persons: pd.DataFrame) -> tuple[float, float]:
     """Return the root mean squared errors of the model and of "nobody changes", for the answers that both predict."""
     both = persons.dropna(subset="first")
-    model, rival = (((both[name] - both["observed"]) ** 2).mean() ** 0.5 for name in ("predicted", "first"))
-    return float(model), float(rival)
+    model_error, no_change_error = (
+        ((both[name] - both["observed"]) ** 2).mean() ** 0.5 for name in ("predicted", "first")
+    )
+    return float(model_error), float(no_change_error)

@@ -13,6 +13,7 @@ would favour rules that forget the first wave.
 """
 
 from collections.abc import Iterator
+from functools import partial
 
 import numpy as np
 from numpy.typing import NDArray
@@ -25,9 +26,13 @@ from .surface import Floats, Surface
 
 __all__ = ["PanelLikelihood"]
 
-_SHARES = (0.0, 0.5, 1.0)
-_AT_ONCE = 500_000  # predicted answers that exist at the same time
-_GIVEN = 50  # degrees of freedom in the test of fit: a given error need only be right within about a fifth
+# A place is a point of the unit cube, with a coordinate from 0 to 1 for each free parameter.
+
+_SHARES = (0.0, 0.5, 1.0)  # the values of the share in the formula above that are tried
+_MAX_BATCH_ANSWERS = 500_000  # predicted answers that exist at the same time
+_FREEDOM_OF_GIVEN_ERROR = (
+    50  # degrees of freedom in the test of fit: a given error need only be right within about a fifth
+)
 
 
 class PanelLikelihood:
@@ -49,69 +54,97 @@ class PanelLikelihood:
     def __init__(
         self, places: Floats, values: Floats, answers: Floats, columns: NDArray[np.intp], error: float | None
     ) -> None:
-        self._filled = filled = np.isfinite(answers)
+        self._is_filled = is_filled = np.isfinite(answers)
         self._answers = np.nan_to_num(answers)
         self._columns = columns
-        self._given = error
-        self.counts = np.bincount(columns[filled]).astype(float)
-        self.observed: Floats = np.bincount(columns[filled], answers[filled]) / self.counts
-        self._size = int(filled.sum())
-        self._freedom = self._size - places.shape[1]
-        self._patterns = [(waves, (filled == waves).all(axis=1)) for waves in np.unique(filled, axis=0)]
+        self._given_error = error
+        self.counts = np.bincount(columns[is_filled]).astype(float)
+        self.observed: Floats = np.bincount(columns[is_filled], answers[is_filled]) / self.counts
+        self._answer_count = int(is_filled.sum())
+        self._freedom = self._answer_count - places.shape[1]
+        # Persons who answered in the same waves share a covariance matrix. Each pair has masks of waves and of persons.
+        self._patterns = [(waves, (is_filled == waves).all(axis=1)) for waves in np.unique(is_filled, axis=0)]
 
-        complete = np.isfinite(values).all(axis=(1, 2))
+        is_complete = np.isfinite(values).all(axis=(1, 2))
         self._places = places
-        self._complete = np.asarray(complete)
-        values = values[complete]
+        self._is_complete = np.asarray(is_complete)
+        values = values[is_complete]
         self._means = values[:, 0]
         # All opinions share the kernel of their first principal component, so the time grows only with their number.
-        left, sizes, _ = np.linalg.svd(self._means - self._means.mean(axis=0), full_matrices=False)
-        self._surface = Surface(places[complete], left[:, 0] * sizes[0], np.zeros(len(values)))
-        self._spread = float(np.sqrt(self._means.var(axis=0).mean()))
-        self._rounding = float(
-            rounding_of(answers[filled][:, None])[0] + (1e-6 * answers[filled].std() + 1e-12) ** 2
+        vectors, singular_values, _ = np.linalg.svd(
+            self._means - self._means.mean(axis=0), full_matrices=False
         )
-        self._least = max(self._rounding, (error or 0) ** 2)
+        first_component = vectors[:, 0] * singular_values[0]
+        self._surface = Surface(places[is_complete], first_component, noise=np.zeros(len(values)))
+        self._spread = float(np.sqrt(self._means.var(axis=0).mean()))
+        # The small second term keeps the variance positive for answers that are not rounded.
+        self._rounding_variance = float(
+            rounding_of(answers[is_filled][:, None])[0] + (1e-6 * answers[is_filled].std() + 1e-12) ** 2
+        )
+        self._least_variance = max(self._rounding_variance, (error or 0) ** 2)
 
-        changes = values[:, 1:, columns] * filled
-        pairs = np.maximum(filled.T.astype(float) @ filled, 1) * max(changes.shape[1], 1)
-        self._carried = np.einsum("pkit,pkis->pts", changes, changes) / pairs
+        # Estimate G at each point. `changes` has the axes points (p), shifted runs (k), persons (i) and waves (t, s).
+        changes = values[:, 1:, columns] * is_filled
+        pair_counts = np.maximum(is_filled.T.astype(float) @ is_filled, 1) * max(changes.shape[1], 1)
+        self._carried_covariance = np.einsum("pkit,pkis->pts", changes, changes) / pair_counts
         # the first wave adds this variance to the sum of all answers; at least as if each person kept its error
-        if_kept = (filled.sum(axis=1) ** 2).sum()
-        self._inherited = max((changes.sum(axis=(2, 3)) ** 2).mean(), if_kept) if changes.size else 0
+        variance_if_kept = (is_filled.sum(axis=1) ** 2).sum()
+        self._inherited_variance = (
+            max((changes.sum(axis=(2, 3)) ** 2).mean(), variance_if_kept) if changes.size else 0
+        )
         self._shares = _SHARES if changes.size else _SHARES[:1]
 
-        best = np.array([self._best(share, places.shape[1]) for share in self._shares])
-        at_best = [self._distance(at[None], share) for at, share in zip(best, self._shares, strict=True)]
-        # Each share has its best place. Only the form of the residuals at one common place says which share is right.
-        common = [self._distance(best[len(best) // 2][None], share) for share in self._shares]
-        least = self._size * self._rounding
-        logs = [-self._size / 2 * np.log(distance[0] + least) - volume[0] for distance, _, volume in common]
-        self._logs = np.array(logs)
-        best_logs = [self._log(distance, surface_error)[0] for distance, surface_error, _ in at_best]
-        self._offsets = self._logs - np.array(best_logs)
+        self._weigh_shares(places.shape[1])
 
-        likely = int((self._logs + 1e-6 * np.array(self._shares)).argmax())
-        self._share = self._shares[likely]
+    def _weigh_shares(self, parameter_count: int) -> None:
+        """Find how likely each share is, choose the most likely one, and set the variance of an answer's error."""
+        best = np.array([self._find_best_place(share, parameter_count) for share in self._shares])
+        at_best = [
+            self._measure_distance(place[None], share)
+            for place, share in zip(best, self._shares, strict=True)
+        ]
+        # Each share has its best place. Only the form of the residuals at one common place says which share is right.
+        common_place = best[len(best) // 2]
+        at_common = [self._measure_distance(common_place[None], share) for share in self._shares]
+        least_distance = self._answer_count * self._rounding_variance
+        self._share_logs = np.array(
+            [
+                -self._answer_count / 2 * np.log(distance[0] + least_distance) - half_log_det[0]
+                for distance, _, half_log_det in at_common
+            ]
+        )
+        # The offsets shift the likelihood of each share, so that its maximum is the value at the common place.
+        best_logs = [
+            self._convert_distance_to_log(distance, surface_error)[0]
+            for distance, surface_error, _ in at_best
+        ]
+        self._offsets = self._share_logs - np.array(best_logs)
+
+        # The small term breaks a tie in favour of the larger share.
+        likely = int((self._share_logs + 1e-6 * np.array(self._shares)).argmax())
+        self._likely_share = self._shares[likely]
         distance, _, _ = at_best[likely]
-        self._estimate = distance[0] / max(self._freedom, 1)
-        self._variance = max(self._estimate if error is None else error**2, self._least)
+        variance = distance[0] / max(self._freedom, 1) if self._given_error is None else self._given_error**2
+        self._variance = max(variance, self._least_variance)
 
     @property
     def measurement(self) -> Measurement:
         """The error of one answer, and the warnings about it."""
         error = float(np.sqrt(self._variance))
         warnings = []
-        if self._given is None and self._freedom < 3:
+        if self._given_error is None and self._freedom < 3:
             warnings.append(
                 f"The panel has too few answers to tell their error from the parameters. {ADVICE}"
             )
-        elif self._given is None and error > max(float(self._answers[self._filled].std()), self._spread):
+        elif self._given_error is None and error > max(
+            float(self._answers[self._is_filled].std()), self._spread
+        ):
             warnings.append(
                 f"The estimated error of an answer, {error:.2g}, is greater than the differences between the answers. "
                 f"The data cannot tell this error from a wrong model. {ADVICE}"
             )
-        if len(self._shares) > 1 and softmax(self._logs)[[0, -1]].min() > 0.2:
+        # Warn if the shares 0 and 1 both have a probability above a fifth.
+        if len(self._shares) > 1 and softmax(self._share_logs)[[0, -1]].min() > 0.2:
             warnings.append(
                 "The data cannot tell whether the first wave has errors, too. The intervals allow for both cases. "
                 "More waves would decide it."
@@ -120,18 +153,26 @@ class PanelLikelihood:
 
     def log(self, places: Floats) -> Floats:
         """Return the logarithm of the likelihood at some places."""
-        logs = np.array([self._log(*self._distance(places, share)[:2]) for share in self._shares])
+        logs = np.array([self._compute_log_for_share(places, share) for share in self._shares])
+        log_of_mean = logsumexp(logs + self._offsets[:, None], axis=0, b=1 / len(logs))
+        # A place is practically impossible if runs at the nearest simulated point failed or were cut.
         nearest = ((places[:, None] - self._places) ** 2).sum(axis=2).argmin(axis=1)
-        possible = np.where(self._complete[nearest], 0, -1e9)  # the runs there failed or were cut
-        return np.asarray(logsumexp(logs + self._offsets[:, None], axis=0, b=1 / len(logs)) + possible)
+        penalty = np.where(self._is_complete[nearest], 0, -1e9)
+        return np.asarray(log_of_mean + penalty)
 
     def marginals(self, places: Floats) -> tuple[Floats, Floats]:
         """Return the mean and the variance of each observed mean, (places, statistics)."""
-        shares, error = self._surface.shares(places)
-        waves = np.zeros(len(self.observed), dtype=int)
-        waves[self._columns[self._filled]] = np.nonzero(self._filled)[1]
-        variance = np.diagonal(self._covariance(shares, self._share), axis1=1, axis2=2) * self._variance
-        return shares @ self._means, variance[:, waves] / self.counts + error[:, None] / len(waves)
+        point_weights, surface_error = self._surface.shares(places)
+        wave_of_statistic = np.zeros(len(self.observed), dtype=int)
+        _, wave_of_answer = np.nonzero(self._is_filled)
+        wave_of_statistic[self._columns[self._is_filled]] = wave_of_answer
+        variance = (
+            np.diagonal(self._build_covariance(point_weights, self._likely_share), axis1=1, axis2=2)
+            * self._variance
+        )
+        return point_weights @ self._means, variance[:, wave_of_statistic] / self.counts + surface_error[
+            :, None
+        ] / len(wave_of_statistic)
 
     def draws(self, places: Floats, rng: np.random.Generator) -> Floats:
         """Return random answers without their correlations, one row for each place."""
@@ -141,56 +182,72 @@ class PanelLikelihood:
     def misfit(self, places: Floats) -> Floats:
         """Return the distance of the data at some places, on the scale of a chi-squared distribution."""
         # an estimated error explains any misfit, up to the differences between the answers and between the runs
-        most = self._answers[self._filled].var() + self._spread**2 + self._least
-        distance, error, _ = self._distance(places, self._share)
-        variance = (most if self._given is None else self._variance) + error
+        greatest_variance = self._answers[self._is_filled].var() + self._spread**2 + self._least_variance
+        distance, surface_error, _ = self._measure_distance(places, self._likely_share)
+        variance = (greatest_variance if self._given_error is None else self._variance) + surface_error
         freedom = max(self._freedom, 1)
-        beyond = fdtrc(freedom, _GIVEN, distance / variance / freedom)
-        size = max(len(self.observed) - places.shape[1], 1)
-        return np.asarray(chdtri(size, np.maximum(beyond, 1e-300)))
+        # The ratio of variances has an F distribution. The result is the chi-squared value with the same upper tail.
+        upper_tail = fdtrc(freedom, _FREEDOM_OF_GIVEN_ERROR, distance / variance / freedom)
+        freedom_of_means = max(len(self.observed) - places.shape[1], 1)
+        return np.asarray(chdtri(freedom_of_means, np.maximum(upper_tail, 1e-300)))
 
     def sum_variances(self, place: Floats, weights: Floats) -> Floats:
         """Return the variance of weighted sums of the means at one place. `weights` is (sums, statistics)."""
-        shared = self._variance * self._inherited / self._size + self._surface.at(place)[1]
-        shared = shared / self._size + self._rounding
+        # Each mean has an independent error. All means also share the errors of the first wave, of the surface and of
+        # the rounding.
+        _, surface_error = self._surface.at(place)
+        shared = self._variance * self._inherited_variance / self._answer_count + surface_error
+        shared = shared / self._answer_count + self._rounding_variance
         return np.asarray(weights**2 @ (self._variance / self.counts) + weights.sum(axis=1) ** 2 * shared)
 
     def excess(self, places: Floats) -> Floats:
         """Return zeros, because the error explains all differences between groups."""
         return np.zeros(len(self.observed))
 
-    def _best(self, share: float, size: int) -> Floats:
-        rng = np.random.default_rng(0)
-        return Posterior.of(lambda at: self._log(*self._distance(at, share)[:2]), size, 20, rng).best
+    def _find_best_place(self, share: float, parameter_count: int) -> Floats:
+        """Return the place with the greatest likelihood for one share. A rough posterior is enough to find it."""
+        log_likelihood = partial(self._compute_log_for_share, share=share)
+        return Posterior.of(log_likelihood, parameter_count, enough=20, rng=np.random.default_rng(0)).best
 
-    def _log(self, distance: Floats, error: Floats) -> Floats:
+    def _compute_log_for_share(self, places: Floats, share: float) -> Floats:
+        """Return the log likelihood at some places, if the share is known."""
+        distance, surface_error, _ = self._measure_distance(places, share)
+        return self._convert_distance_to_log(distance, surface_error)
+
+    def _convert_distance_to_log(self, distance: Floats, surface_error: Floats) -> Floats:
         """Return the log likelihood of a t distribution, in which the unknown variance is integrated out."""
         # The errors of the surface are not independent, so each answer gets their sum.
-        least = self._size * (self._least + error)
+        least_distance = self._answer_count * (self._least_variance + surface_error)
         # below its least value, the variance is known, and the likelihood is that of a normal distribution
         return np.asarray(
-            -self._size / 2 * (np.log(np.maximum(distance, least)) + np.minimum(distance / least, 1))
+            -self._answer_count
+            / 2
+            * (np.log(np.maximum(distance, least_distance)) + np.minimum(distance / least_distance, 1))
         )
 
-    def _covariance(self, shares: Floats, share: float) -> Floats:
+    def _build_covariance(self, point_weights: Floats, share: float) -> Floats:
         """Return the covariance of the residuals of one person for errors of the size 1, (places, waves, waves)."""
-        sizes, axes = np.linalg.eigh(np.tensordot(shares, self._carried, 1))
-        return np.asarray((axes * (1 + share * np.maximum(sizes, 0))[:, None]) @ axes.swapaxes(1, 2))
+        # This is I + share G. G is interpolated between the points, which can make eigenvalues negative; they become 0.
+        eigenvalues, eigenvectors = np.linalg.eigh(np.tensordot(point_weights, self._carried_covariance, 1))
+        return np.asarray(
+            (eigenvectors * (1 + share * np.maximum(eigenvalues, 0))[:, None]) @ eigenvectors.swapaxes(1, 2)
+        )
 
-    def _distance(self, places: Floats, share: float) -> tuple[Floats, Floats, Floats]:
+    def _measure_distance(self, places: Floats, share: float) -> tuple[Floats, Floats, Floats]:
         """Return the squared Mahalanobis distance, the error of the surface, and half the log determinant."""
-        shares, error = self._surface.shares(places)
-        distance, volume = np.zeros((2, len(places)))
-        for part in self._parts(len(places)):
-            gaps = (shares[part] @ self._means)[:, self._columns] - self._answers
-            covariance = self._covariance(shares[part], share)
+        point_weights, surface_error = self._surface.shares(places)
+        distance, half_log_det = np.zeros((2, len(places)))
+        for batch in self._split_into_batches(len(places)):
+            all_residuals = (point_weights[batch] @ self._means)[:, self._columns] - self._answers
+            covariance = self._build_covariance(point_weights[batch], share)
             for waves, persons in self._patterns:
-                residuals = gaps[:, persons][:, :, waves]
+                residuals = all_residuals[:, persons][:, :, waves]
                 matrix = covariance[:, waves][:, :, waves]
-                distance[part] += (residuals @ np.linalg.inv(matrix) * residuals).sum(axis=(1, 2))
-                volume[part] += persons.sum() / 2 * np.linalg.slogdet(matrix)[1]
-        return distance, error, volume
+                distance[batch] += (residuals @ np.linalg.inv(matrix) * residuals).sum(axis=(1, 2))
+                half_log_det[batch] += persons.sum() / 2 * np.linalg.slogdet(matrix)[1]
+        return distance, surface_error, half_log_det
 
-    def _parts(self, number: int) -> Iterator[slice]:
-        size = max(_AT_ONCE // max(self._answers.size, self._answers.shape[1] ** 2), 1)
-        return (slice(start, start + size) for start in range(0, number, size))
+    def _split_into_batches(self, place_count: int) -> Iterator[slice]:
+        """Return slices that divide the places into batches, so that the arrays of a batch stay small."""
+        batch_size = max(_MAX_BATCH_ANSWERS // max(self._answers.size, self._answers.shape[1] ** 2), 1)
+        return (slice(start, start + batch_size) for start in range(0, place_count, batch_size))

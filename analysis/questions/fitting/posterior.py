@@ -16,8 +16,10 @@ from .surface import Floats
 
 __all__ = ["Posterior"]
 
-_PLACES = 1024  # in each stage
-_STAGES = 16
+_PLACES = 1024  # number of places that each stage draws
+_MAX_PROPOSALS = (
+    16  # largest number of stages that draw from a normal distribution, which is called a proposal
+)
 _WIDER = 2.0  # a proposal has this multiple of the variance of the places that it is made from
 
 
@@ -44,20 +46,23 @@ class Posterior(NamedTuple):
         if not size:
             return cls(np.zeros((1, 0)), log(np.zeros((1, 0))), np.zeros(1))
 
+        # The function `log` returns the log likelihood of places. The first stage covers the cube evenly.
         places = qmc.Sobol(size, rng=rng).random(_PLACES)
         posterior = cls(places, log(places), np.full(_PLACES, np.log(_PLACES)))
         proposals: list[Any] = []
-        while posterior.effective() < enough and len(proposals) < _STAGES:
-            centre, covariance = posterior._moments()
+        while posterior.effective() < enough and len(proposals) < _MAX_PROPOSALS:
+            centre, covariance = posterior._fit_proposal()
             proposals.append(multivariate_normal(centre, covariance, allow_singular=True))
+            # The inverse of the normal distribution function turns even places into standard normal ones.
             normal = ndtri(qmc.Sobol(size, rng=rng).random(_PLACES).clip(1e-9, 1 - 1e-9))
-            new = centre + normal @ np.linalg.cholesky(covariance).T
-            new = new[((new > 0) & (new < 1)).all(axis=1)]
-            places = np.vstack([posterior.places, new])
+            new_places = centre + normal @ np.linalg.cholesky(covariance).T
+            new_places = new_places[((new_places > 0) & (new_places < 1)).all(axis=1)]
+            places = np.vstack([posterior.places, new_places])
+            # Add up the densities of all stages. That of the first stage is 1 everywhere, so its logarithm is 0.
             log_densities = [proposal.logpdf(places) for proposal in proposals]
-            density = logsumexp([np.zeros(len(places)), *log_densities], axis=0)
-            log_likelihood = np.concatenate([posterior.log_likelihood, log(new)])
-            posterior = cls(places, log_likelihood, density + np.log(_PLACES))
+            log_density = logsumexp([np.zeros(len(places)), *log_densities], axis=0)
+            log_likelihood = np.concatenate([posterior.log_likelihood, log(new_places)])
+            posterior = cls(places, log_likelihood, log_density + np.log(_PLACES))
         return posterior
 
     @property
@@ -82,18 +87,22 @@ class Posterior(NamedTuple):
 
     def draws(self, number: int, rng: np.random.Generator, power: float = 1) -> Floats:
         """Return equally weighted places in random order, by systematic resampling."""
-        marks = (np.arange(number) + rng.random()) / number
-        chosen = np.searchsorted(np.cumsum(self.weights(power))[:-1], marks)
-        drawn: Floats = self.places[rng.permutation(chosen)]
+        quantiles = (np.arange(number) + rng.random()) / number
+        indices = np.searchsorted(np.cumsum(self.weights(power))[:-1], quantiles)
+        drawn: Floats = self.places[rng.permutation(indices)]
         return drawn
 
-    def _moments(self) -> tuple[Floats, Floats]:
+    def _fit_proposal(self) -> tuple[Floats, Floats]:
         """Return the centre and the covariance of the next proposal."""
-        size = self.places.shape[1]
+        parameter_count = self.places.shape[1]
         power = 1.0
-        while self.effective(power) < 10 * size:  # too few places for a covariance
+        # Flatten the likelihood until ten places for each parameter carry weight, so that a covariance can be found.
+        while self.effective(power) < 10 * parameter_count:
             power /= 2
         weights = self.weights(power)
         centre = weights @ self.places
         deviations = self.places - centre
-        return centre, _WIDER * (weights * deviations.T) @ deviations + 1e-12 * np.eye(size)
+        covariance = _WIDER * (weights * deviations.T) @ deviations
+        return centre, covariance + 1e-12 * np.eye(
+            parameter_count
+        )  # the small term keeps the matrix positive definite

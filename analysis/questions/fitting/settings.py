@@ -43,6 +43,8 @@ class Setting:
 
     def nearest(self, places: Floats) -> Floats:
         """Return the places of the values themselves. They differ if a parameter has few values."""
+        # A range with a few listed values maps a whole interval of places to each value. Each place is moved to the one
+        # that stands for its value: 0 for the first value, and 1 for the last. Continuous ranges keep their places.
         columns = [span.nearest(column) for span, column in zip(self.free.values(), places.T, strict=True)]
         return np.column_stack(columns) if columns else places
 
@@ -53,11 +55,15 @@ class Setting:
         factors = {}
         for name in conditions[0]:
             factors[name] = [condition[name] for condition in conditions for _ in places]
+        # Every parameter first gets its fixed value. The next line replaces it for the free parameters.
         factors |= {name: [span.values[0]] for name, span in self.ranges.items()}
         factors |= {name: column * len(conditions) for name, column in self.values(places).items()}
-        # With common random numbers, all points would repeat the same few runs. Their scatter would be misjudged.
-        drawn = {name: span.numbers for name, span in self.ranges.items()}
-        return round_sample(model, factors, drawn, lambda columns: replace(paired(columns), own_seeds=True))
+        continuous_ranges = {name: span.numbers for name, span in self.ranges.items()}
+        # Each point gets its own seeds. With common random numbers, all points would repeat the same few runs, and
+        # their scatter would be misjudged.
+        return round_sample(
+            model, factors, continuous_ranges, lambda columns: replace(paired(columns), own_seeds=True)
+        )
 
 
 def settings_of(
@@ -85,30 +91,36 @@ def settings_of(
             "[{'trader': 'zip'}]"
         )
 
-    all_ranges = [_ranges(model, parameters, condition)]
+    all_ranges = [_read_ranges(model, parameters, condition)]
     for changes in against:
+        # A change of "trader" also drops its parameters, such as "trader.spread".
         unchanged = {name: parameters[name] for name in parameters if name.partition(".")[0] not in changes}
-        all_ranges.append(_ranges(model, {**unchanged, **changes}, condition))
+        all_ranges.append(_read_ranges(model, {**unchanged, **changes}, condition))
 
-    texts = [[f"{name}={_format_range(span)}" for name, span in ranges.items()] for ranges in all_ranges]
-    for place, text in enumerate(texts):
-        if set(text) in map(set, texts[:place]):
+    # Each setting is described by a list of texts such as "rule.mu=0.1..0.5".
+    descriptions = [
+        [f"{name}={_format_range(span)}" for name, span in ranges.items()] for ranges in all_ranges
+    ]
+    for index, description in enumerate(descriptions):
+        if set(description) in map(set, descriptions[:index]):
             raise InputError(
-                f"the competing setting {quote_value(dict(against[place - 1]))} equals an earlier setting; change a "
+                f"the competing setting {quote_value(dict(against[index - 1]))} equals an earlier setting; change a "
                 "parameter in it, or leave it out"
             )
 
-    shared = set(texts[0]).intersection(*texts) if against else set()
+    # The name of a setting leaves out what all settings have in common.
+    shared = set(descriptions[0]).intersection(*descriptions) if against else set()
     names = []
-    for text in texts:
-        distinctive = [parameter for parameter in text if parameter not in shared]
+    for description in descriptions:
+        distinctive = [parameter for parameter in description if parameter not in shared]
         names.append(" ".join(distinctive) or "defaults")
     return [Setting(name, ranges) for name, ranges in zip(names, all_ranges, strict=True)]
 
 
-def _ranges(
+def _read_ranges(
     model: type[AgreementModel], parameters: Mapping[str, Any], condition: Mapping[str, Any]
 ) -> dict[str, Range]:
+    """Return the range of each parameter of one setting. Raise InputError if they cannot be fitted."""
     if not isinstance(parameters, Mapping):
         raise InputError(
             f"parameters={quote_value(parameters)} must be a dict with values and ranges, "
@@ -122,8 +134,9 @@ def _ranges(
             "the column"
         )
 
-    # a condition can choose the part, such as the rule, that a range belongs to
-    ranges = ranges_of(model, {**{name: [value] for name, value in condition.items()}, **parameters})
+    # The condition is needed to read the ranges, because it can set "rule" while a range belongs to "rule.mu".
+    condition_levels = {name: [value] for name, value in condition.items()}
+    ranges = ranges_of(model, {**condition_levels, **parameters})
     ranges = {name: ranges[name] for name in parameters}
     free = {name: span for name, span in ranges.items() if span.varies}
     for name, span in free.items():

@@ -9,7 +9,6 @@ import json
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import chain
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -40,12 +39,16 @@ from .surface import Floats
 
 __all__ = ["LEAST_RUNS", "Condition", "Explored", "Wave", "Waves"]
 
-_REPLICATES = 5
+# A place is a point of the unit cube, with a coordinate from 0 to 1 for each free parameter.
+
+_MIN_REPLICATES = 5
 LEAST_RUNS = 100
-_POINTS = 200  # with more runs, the points get more replicates, because the time for a surface grows fast
-# powers of the likelihood for each later wave, which thus also covers the edge of the posterior
+_MAX_POINTS = 200  # with more runs, the points get more replicates, because the time for a surface grows fast
+# Each later wave draws its points with the likelihood raised to one of these powers. A power below 1 widens the
+# posterior, so that the wave also covers its edge.
 _POWERS = (0.25, 0.5)
-_ROUGH, _PRECISE = 50, 1000  # effective draws of the posterior between the waves, and at the end
+_ROUGH_DRAWS = 50  # effective draws of the posterior between the waves
+_PRECISE_DRAWS = 1000  # effective draws of the final posterior
 
 
 class Condition(NamedTuple):
@@ -134,7 +137,7 @@ class Waves:
     @property
     def replicates(self) -> int:
         """Number of runs with the same parameters."""
-        return max(_REPLICATES, -(-self.runs // _POINTS))
+        return max(_MIN_REPLICATES, -(-self.runs // _MAX_POINTS))  # the division rounds up
 
     @property
     def points(self) -> int:
@@ -143,9 +146,17 @@ class Waves:
 
     def check(self, setting: Setting) -> None:
         """Raise InputError if the model refuses values near the ends of the ranges. Warn of idle settings there."""
-        size = len(setting.free)
-        ends = np.vstack([np.zeros(size), np.ones(size), np.eye(size), 1 - np.eye(size)])
-        warn_of_settings(self.plan(setting, ends.clip(1e-6, 1 - 1e-6), 0))
+        parameter_count = len(setting.free)
+        # The corners: all parameters low, all high, each one high alone, and each one low alone.
+        corners = np.vstack(
+            [
+                np.zeros(parameter_count),
+                np.ones(parameter_count),
+                np.eye(parameter_count),
+                1 - np.eye(parameter_count),
+            ]
+        )
+        warn_of_settings(self.plan(setting, corners.clip(1e-6, 1 - 1e-6), 0))
 
     def plan(self, setting: Setting, places: Floats, number: int) -> Plan:
         """Return the plan of a wave."""
@@ -158,22 +169,27 @@ class Waves:
 
     def explore(self, setting: Setting, finished: Callable[[int], None]) -> Explored:
         """Run the waves of a setting. After each of them, call `finished` with its number of runs."""
-        size = len(setting.free)
+        parameter_count = len(setting.free)
         rng = np.random.default_rng(self.seed)
-        powers = _POWERS if size else ()
-        later = 3 * self.points // 10
-        first = self.points - later * len(powers)
-        places = qmc.Halton(size, rng=rng).random(first) if size else np.zeros((first, 0))
+        powers = _POWERS if parameter_count else ()
+        # Each later wave gets 30 % of the points, and the first wave gets the rest.
+        later_points = 3 * self.points // 10
+        first_points = self.points - later_points * len(powers)
+        places = (
+            qmc.Halton(parameter_count, rng=rng).random(first_points)
+            if parameter_count
+            else np.zeros((first_points, 0))
+        )
 
         waves: list[Wave] = []
         while True:
             waves.append(self._simulate(setting, places, len(waves)))
             finished(waves[-1].runs)
             is_last = len(waves) > len(powers)
-            explored = self._learn(setting, waves, _PRECISE if is_last else _ROUGH, rng)
+            explored = self._infer_posterior(setting, waves, _PRECISE_DRAWS if is_last else _ROUGH_DRAWS, rng)
             if is_last:
                 return explored
-            places = explored.posterior.draws(later, rng, powers[len(waves) - 1])
+            places = explored.posterior.draws(later_points, rng, powers[len(waves) - 1])
 
     def _simulate(self, setting: Setting, places: Floats, number: int) -> Wave:
         """Simulate a wave, or read it from its folder."""
@@ -184,36 +200,28 @@ class Waves:
         values = np.where(np.isfinite(values), values, np.nan)
         shape = len(self.conditions), len(places), self.replicates, len(self.names)
         errors = [str(error) for error in result.failed["error"]]
-        return Wave(places, values.reshape(shape), errors, folder, self.count(result) if self.count else {})
+        tallies = self.count(result) if self.count else {}
+        return Wave(places, values.reshape(shape), errors, folder, tallies)
 
     def _run(self, plan: Plan, number: int) -> tuple[Result, Path | None]:
         """Return the runs of a plan, and their folder."""
-        folder = None
-        if self.folder is not None:
-            identity = plan.identity()
-            # git can have converted the line ends of the user's files since the wave was simulated
-            variants = line_end_variants([identity[name] for name in ("factors", "replicates", "record")])
-            sums = [hashlib.sha256(json.dumps(variant).encode()).hexdigest()[:8] for variant in variants]
-            folders = [self.folder / "rounds" / f"{number:03}-{checksum}" for checksum in sums]
-            # a version of accord that lacked a parameter gave the same wave another checksum
-            candidates = sorted(folders[0].parent.glob(f"{number:03}-*"))
-            older = (candidate for candidate in candidates if _has(candidate, identity))
-            folder = next(chain(filter(Path.exists, folders), older), folders[0])
+        folder = None if self.folder is None else _choose_folder(self.folder / "rounds", plan, number)
         result = run_plan(plan, workers=self.workers, out=folder, time_limit=self.time_limit, progress=False)
         return result, folder
 
-    def _learn(self, setting: Setting, waves: list[Wave], enough: int, rng: np.random.Generator) -> Explored:
+    def _infer_posterior(
+        self, setting: Setting, waves: list[Wave], effective_draws: int, rng: np.random.Generator
+    ) -> Explored:
         """Return what the waves so far say about the parameters."""
         places = setting.nearest(np.vstack([wave.places for wave in waves]))
         likelihoods, measurement = self._likelihoods(setting, waves, places)
 
-        def log(at: Floats) -> Floats:
-            logs = [likelihood.log(setting.nearest(at)) for likelihood in likelihoods]
+        def log_likelihood(candidates: Floats) -> Floats:
+            logs = [likelihood.log(setting.nearest(candidates)) for likelihood in likelihoods]
             return np.asarray(np.sum(logs, axis=0))
 
-        return Explored(
-            setting, waves, likelihoods, Posterior.of(log, len(setting.free), enough, rng), measurement
-        )
+        posterior = Posterior.of(log_likelihood, len(setting.free), effective_draws, rng)
+        return Explored(setting, waves, likelihoods, posterior, measurement)
 
     def _likelihoods(
         self, setting: Setting, waves: list[Wave], places: Floats
@@ -222,28 +230,49 @@ class Waves:
         simulated = np.concatenate([wave.values for wave in waves], axis=1)
         likelihoods = []
         for condition, values in zip(self.conditions, simulated, strict=True):
-            empty_places = np.flatnonzero(condition.known & np.isnan(values).all(axis=(0, 1)))
-            if len(empty_places):
+            never_simulated = np.flatnonzero(condition.known & np.isnan(values).all(axis=(0, 1)))
+            if len(never_simulated):
                 errors = waves[0].errors
                 reason = f"{len(errors)} runs failed ({errors[0]})" if errors else "the model leaves it empty"
-                name = self.names[int(empty_places[0])]
+                name = self.names[int(never_simulated[0])]
                 tally = waves[0].tallies.get(name, Counter())
                 caution = f". {describe_tally(tally)}" if has_gaps(tally) else ""
                 raise InputError(
                     f"no run with {setting.name} has {name}, because {reason}; choose other parameters, or ignore this "
                     f"column{caution}"
                 )
-            known = condition.known
-            likelihoods.append(Likelihood(places, values[..., known], condition.groups[:, known]))
+            is_observed = condition.known
+            likelihoods.append(Likelihood(places, values[..., is_observed], condition.groups[:, is_observed]))
         return likelihoods, add_error(likelihoods, setting, self.error)
 
 
-def _has(folder: Path, identity: Mapping[str, Any]) -> bool:
-    """Return whether a folder has the sweep with an identity."""
+def _choose_folder(parent: Path, plan: Plan, number: int) -> Path:
+    """Return the folder that already has the wave with this plan and number, or else the path for a new one."""
+    identity = plan.identity()
+    # Git can have converted the line ends of the user's files since the wave was simulated. The first variant has the
+    # files as they are now.
+    variants = line_end_variants([identity[name] for name in ("factors", "replicates", "record")])
+    checksums = [hashlib.sha256(json.dumps(variant).encode()).hexdigest()[:8] for variant in variants]
+    folders = [parent / f"{number:03}-{checksum}" for checksum in checksums]
+    for folder in folders:
+        if folder.exists():
+            return folder
+
+    # A version of accord that lacked a parameter gave the same wave another checksum.
+    for folder in sorted(parent.glob(f"{number:03}-*")):
+        if _has_sweep(folder, identity):
+            return folder
+    return folders[0]
+
+
+def _has_sweep(folder: Path, identity: Mapping[str, Any]) -> bool:
+    """Return whether a folder has the sweep with this identity, and the user's code is unchanged."""
     try:
-        recorded = read_manifest_and_layout(folder)[0]["identity"]
+        manifest, _ = read_manifest_and_layout(folder)
     except InputError:
         return False
-    there, here = unify_paths([recorded, json.loads(json.dumps(identity))])
-    same = there["factors"].keys() == here["factors"].keys() and not describe_identity_difference(there, here)
-    return same and not list_edited_user_code_names([there, here])
+    # The stored identity has passed through JSON, so the wanted one must do the same before they are compared.
+    stored, wanted = unify_paths([manifest["identity"], json.loads(json.dumps(identity))])
+    if stored["factors"].keys() != wanted["factors"].keys() or describe_identity_difference(stored, wanted):
+        return False
+    return not list_edited_user_code_names([stored, wanted])
