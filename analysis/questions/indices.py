@@ -32,7 +32,7 @@ __all__ = ["METHODS", "Index", "Method", "Morris", "Noise", "Pawn", "Sobol", "es
 Floats = NDArray[np.float64]
 
 _CONFIDENCE = 0.95
-_WIDTH = float(ndtri((1 + _CONFIDENCE) / 2))  # half of an interval's width, in standard errors
+_Z_SCORE = float(ndtri((1 + _CONFIDENCE) / 2))  # half of an interval's width, in standard errors
 
 
 class Index(NamedTuple):
@@ -111,7 +111,7 @@ class Sobol(Method):
         from SALib.sample import sobol
 
         _check_power_of_2(samples)
-        problem = _problem(parameters)
+        problem = _describe_unit_cube(parameters)
         return np.asarray(sobol.sample(problem, samples, calc_second_order=False, seed=rng))
 
     def indices(
@@ -121,9 +121,10 @@ class Sobol(Method):
         from SALib.analyze import sobol
 
         if np.ptp(responses) == 0:
-            return dict.fromkeys(self.names, Index(*np.zeros((2, points.shape[1]))))
+            parameters = points.shape[1]
+            return dict.fromkeys(self.names, Index(value=np.zeros(parameters), margin=np.zeros(parameters)))
         analysis = sobol.analyze(
-            _problem(points.shape[1]),
+            _describe_unit_cube(points.shape[1]),
             responses,
             calc_second_order=False,
             num_resamples=resamples,
@@ -166,7 +167,9 @@ class Morris(Method):
         """Return paths through a grid. On each path, each parameter changes once."""
         from SALib.sample import morris
 
-        return np.asarray(morris.sample(_problem(parameters), samples, num_levels=self.grid, seed=rng))
+        return np.asarray(
+            morris.sample(_describe_unit_cube(parameters), samples, num_levels=self.grid, seed=rng)
+        )
 
     def indices(
         self, points: Floats, responses: Floats, rng: np.random.Generator, resamples: int
@@ -176,7 +179,7 @@ class Morris(Method):
 
         parameters = points.shape[1]
         analysis = morris.analyze(
-            _problem(parameters),
+            _describe_unit_cube(parameters),
             points,
             responses,
             num_resamples=resamples,
@@ -184,10 +187,12 @@ class Morris(Method):
             num_levels=self.grid,
             seed=rng,
         )
-        # SALib divides by the step of the grid, but a parameter with few values makes other steps
+        # SALib divides each change by the step of the grid, but a parameter with few values makes other steps. The
+        # scale replaces SALib's step by the mean step that each parameter really made.
         paths = points.reshape(-1, parameters + 1, parameters)
         steps = np.abs(np.diff(paths, axis=1)).sum(axis=1).mean(axis=0)
-        scale = self.grid / (2 * (self.grid - 1)) / steps
+        grid_step = self.grid / (2 * (self.grid - 1))
+        scale = grid_step / steps
         mean = scale * np.asarray(analysis["mu_star"])
         margin = scale * np.asarray(analysis["mu_star_conf"])
         sigma = scale * np.asarray(analysis["sigma"])
@@ -227,19 +232,21 @@ class Pawn(Method):
     ) -> dict[str, Index]:
         """Return `PAWN` and `dummy`."""
         n = len(points)
-        # the dummy is always the same, so that the jackknife sees only the effect of the replicates
+        # The dummy is the last column. It is always the same, so that the jackknife in `estimated` sees only the effect
+        # of the replicates.
         points = np.column_stack([points, np.random.default_rng(0).random(n)])
-        drawn = rng.integers(n, size=(resamples, n))  # SALib has no intervals for this method
-        again = [self._distances(points[rows], responses[rows]) for rows in drawn]
-        value = self._distances(points, responses)
-        margin = _WIDTH * np.std(again, axis=0, ddof=1)
+        # SALib has no intervals for this method, so they come from a bootstrap.
+        resampled_rows = rng.integers(n, size=(resamples, n))
+        bootstrap = [self._compute_distances(points[rows], responses[rows]) for rows in resampled_rows]
+        value = self._compute_distances(points, responses)
+        margin = _Z_SCORE * np.std(bootstrap, axis=0, ddof=1)
         dummy = Index(np.full(len(value) - 1, value[-1]), np.full(len(margin) - 1, margin[-1]))
         return {"PAWN": Index(value[:-1], margin[:-1]), "dummy": dummy}
 
-    def _distances(self, points: Floats, responses: Floats) -> Floats:
+    def _compute_distances(self, points: Floats, responses: Floats) -> Floats:
         from SALib.analyze import pawn
 
-        analysis = pawn.analyze(_problem(points.shape[1]), points, responses, S=self.intervals)
+        analysis = pawn.analyze(_describe_unit_cube(points.shape[1]), points, responses, S=self.intervals)
         return np.asarray(analysis["median"])
 
 
@@ -269,18 +276,23 @@ def estimated(
     if replicates == 1:
         return indices
 
-    # only the values matter here, and not their intervals, so the smallest number of resamples is enough
-    without = [
+    # The jackknife leaves out one replicate at a time. It needs no intervals, so two resamples are enough.
+    jackknife = [
         method.indices(points, np.delete(responses, replicate, axis=1).mean(axis=1), rng, resamples=2)
         for replicate in range(replicates)
     ]
     widened = {}
     for name, (value, margin) in indices.items():
-        random = np.var([estimate[name].value for estimate in without], axis=0) * (replicates - 1)
-        total = (margin / _WIDTH) ** 2 + random
-        part = np.divide(random, total, out=np.zeros_like(total), where=total > 0)
-        freedom = (replicates - 1) / np.maximum(part, 1e-3) ** 2
-        widened[name] = Index(value, stdtrit(freedom, (1 + _CONFIDENCE) / 2) * np.sqrt(total))
+        replicate_variance = np.var([estimate[name].value for estimate in jackknife], axis=0) * (
+            replicates - 1
+        )
+        total_variance = (margin / _Z_SCORE) ** 2 + replicate_variance
+        replicate_share = np.divide(
+            replicate_variance, total_variance, out=np.zeros_like(total_variance), where=total_variance > 0
+        )
+        # In the formula of Welch and Satterthwaite, the variance from the bootstrap counts as exactly known.
+        freedom = (replicates - 1) / np.maximum(replicate_share, 1e-3) ** 2
+        widened[name] = Index(value, stdtrit(freedom, (1 + _CONFIDENCE) / 2) * np.sqrt(total_variance))
     return widened
 
 
@@ -312,24 +324,32 @@ def noise(responses: Floats) -> Noise:
     n, replicates = responses.shape
     if replicates == 1:
         return Noise(nan, nan)
-    total = responses.mean()
-    point, replicate = (responses.mean(axis=axis, keepdims=True) for axis in (1, 0))
-    joint = float(np.sum((responses - point - replicate + total) ** 2)) / ((n - 1) * (replicates - 1))
-    between = float(np.var(point, ddof=1)) * replicates  # estimates replicates * parameters + joint
-    common = float(np.var(replicate, ddof=1)) - joint / n
-    parameters = max(between - joint, 0.0) / replicates
-    random = max(common, 0.0) + joint
-    return Noise(random / (parameters + random), min(joint / between, 1.0))
+    grand_mean = responses.mean()
+    point_means = responses.mean(axis=1, keepdims=True)
+    replicate_means = responses.mean(axis=0, keepdims=True)
+
+    # `interaction` is the third component of the variance. The mean square between the points estimates the first
+    # component, multiplied by the number of replicates, plus the third one.
+    interaction = float(np.sum((responses - point_means - replicate_means + grand_mean) ** 2)) / (
+        (n - 1) * (replicates - 1)
+    )
+    between_points = float(np.var(point_means, ddof=1)) * replicates
+    replicate_variance = float(np.var(replicate_means, ddof=1)) - interaction / n
+    parameter_variance = max(between_points - interaction, 0.0) / replicates
+    noise_variance = max(replicate_variance, 0.0) + interaction
+    return Noise(
+        noise_variance / (parameter_variance + noise_variance), min(interaction / between_points, 1.0)
+    )
 
 
-def _problem(parameters: int) -> dict[str, Any]:
+def _describe_unit_cube(parameters: int) -> dict[str, Any]:
     """Return the description of the unit cube for SALib."""
     names = [str(number) for number in range(parameters)]
     return {"num_vars": parameters, "names": names, "bounds": [[0.0, 1.0]] * parameters}
 
 
 def _check_power_of_2(samples: int) -> None:
-    if samples & (samples - 1):
+    if samples & (samples - 1):  # this is 0 only if a single bit is set
         power = 1 << samples.bit_length()
         raise InputError(
             f"samples={samples} must be a power of 2, because the points fill the ranges evenly only then; use "

@@ -35,7 +35,7 @@ STARTS: tuple[Mapping[str, float], ...] = (
 They need several parameters at once, so random proposals rarely find them.
 """
 
-_STEPS = 20  # parts into which the ranges of the prices and probabilities are divided
+_DIVISIONS = 20  # number of equal intervals into which the ranges of the prices and probabilities are divided
 
 
 def takes_accusations(scenario: Scenario) -> bool:
@@ -54,31 +54,34 @@ def market_options(scenario: Scenario, conduct: Conduct) -> Options:
     periods = min(scenario.periods, scenario.max_steps)
     traitors = scenario.traitors
     schedules = build(scenario.valuation, np.random.default_rng(0)).stages[-1]
-    prices = np.linspace(schedules.low, schedules.high, _STEPS + 1)[1:-1]
+    # Prices and probabilities leave out both ends of their ranges.
+    prices = np.linspace(schedules.low, schedules.high, _DIVISIONS + 1)[1:-1]
     short_prices = [float(f"{price:.4g}") for price in prices]
-    probabilities = [part / _STEPS for part in range(1, _STEPS)]
-    # conducts round their share of the traitors up, so these short numbers are rounded down
+    probabilities = [step / _DIVISIONS for step in range(1, _DIVISIONS)]
+    # There is a share for each number of traitors that can take a role. It is rounded down to three decimals, because
+    # a conduct rounds its number of traitors up.
     shares = []
     if len(conduct.joined) > 1:
-        shares = [1000 * part // traitors / 1000 for part in range(1, traitors)]
+        shares = [1000 * count // traitors / 1000 for count in range(1, traitors)]
 
-    has_tallies = takes_accusations(scenario)
-    has_quota = has_tallies and getattr(scenario.reputation, "quota", None) is not None
-    true_with_tallies = [True] if has_tallies else []
+    has_accusations = takes_accusations(scenario)
+    has_quota = has_accusations and getattr(scenario.reputation, "quota", None) is not None
+    # A parameter with an empty list keeps its default.
+    true_with_accusations = [True] if has_accusations else []
     true_with_quota = [True] if has_quota else []
     return {
         (Breach, "p"): probabilities,
         (Breach, "start"): range(2, periods + 1),
         (Breach, "above"): short_prices,
-        (Breach, "prey"): true_with_tallies,
+        (Breach, "prey"): true_with_accusations,
         (Breach, "rename"): range(periods - 1) if scenario.remembers else [],
         (Breach, "lure"): [True],
         (Breach, "share"): shares,
-        (Breach, "careful"): true_with_tallies,
+        (Breach, "careful"): true_with_accusations,
         (Breach, "defenceless"): true_with_quota,
         (Breach, "drain"): true_with_quota if traitors > 1 else [],
-        (Slander, "quiet"): true_with_tallies,
+        (Slander, "quiet"): true_with_accusations,
         (Slander, "start"): range(2, periods + 1),
-        (Slander, "patient"): true_with_tallies,
+        (Slander, "patient"): true_with_accusations,
         (Slander, "share"): shares,
     }

@@ -23,7 +23,7 @@ from .strategies import Strategies, Strategy
 
 __all__ = ["Optimiser"]
 
-_REFUSED = 1_000  # largest number of proposals in a row that the model refuses
+_MAX_REFUSALS = 1_000  # largest number of proposals in a row that the model refuses
 
 
 class Optimiser:
@@ -48,9 +48,9 @@ class Optimiser:
         self._optuna = optuna
         self._space = space
         self._seed = seed
-        self._trials: list[Any] = []
-        self._proposed = 0
-        with self._quiet():
+        self._trials: list[Any] = []  # those of the latest proposals, which wait for their results
+        self._proposal_count = 0
+        with self._silence_optuna():
             self._study = optuna.create_study(direction="maximize")
 
     def propose(self, size: int, file: Path | None = None) -> list[Strategy]:
@@ -66,64 +66,66 @@ class Optimiser:
         """
         names = list(self._space.candidates)
         # each group has its own random numbers, so that a search can continue after any group
-        seed = np.random.SeedSequence([self._seed, self._proposed]).generate_state(1)[0]
+        seed = np.random.SeedSequence([self._seed, self._proposal_count]).generate_state(1)[0]
         self._study.sampler = self._optuna.samplers.TPESampler(
             n_startup_trials=max(10, 2 * len(names)), seed=int(seed)
         )
 
-        planned = self._space.starts[self._proposed : self._proposed + size]
+        planned = self._space.starts[self._proposal_count : self._proposal_count + size]
         if file is not None and file.exists():
-            # an option that an earlier version did not search keeps its default
+            # A trial has a parameter "NAME is set" for each optional NAME. A file of an earlier version can lack it,
+            # and the option then keeps its default.
             keys = [key for start in self._space.starts for key in start]
             unset = {key: False for key in keys if key.endswith(" is set")}
             planned = [unset | stored for stored in read_search_file(file)]
 
-        tried: list[Any] = []
-        with self._quiet():
+        all_trials: list[Any] = []
+        with self._silence_optuna():
             for parameters in planned:
                 self._study.enqueue_trial(parameters)
-            self._trials, strategies = map(list, zip(*(self._valid(tried) for _ in range(size)), strict=True))
-        self._proposed += size
+            proposals = [self._ask_until_accepted(all_trials) for _ in range(size)]
+        self._trials = [trial for trial, _ in proposals]
+        self._proposal_count += size
         if file is not None:
-            content = json.dumps([trial.params for trial in tried]).encode()
+            content = json.dumps([trial.params for trial in all_trials]).encode()
             file.parent.mkdir(parents=True, exist_ok=True)
             write_file_atomically(file, lambda draft: draft.write(content))
-        return strategies
+        return [strategy for _, strategy in proposals]
 
     def learn(self, damage: Iterable[float]) -> None:
         """Learn the damage that each of the strategies proposed last has done. NaN means that it is unknown."""
-        with self._quiet():
+        with self._silence_optuna():
             for trial, value in zip(self._trials, damage, strict=True):
-                self._tell(trial, value)
+                self._report_damage(trial, value)
 
-    def _valid(self, tried: list[Any]) -> tuple[Any, Strategy]:
+    def _ask_until_accepted(self, all_trials: list[Any]) -> tuple[Any, Strategy]:
         """Return the next trial with a strategy that the model accepts. Add all trials until then to `tried`."""
-        for _ in range(_REFUSED):
+        for _ in range(_MAX_REFUSALS):
             trial = self._study.ask()
-            tried.append(trial)
+            all_trials.append(trial)
             try:
                 strategy = self._space.suggest(trial)
                 self._space.check(strategy)
             except InputError as error:  # some combinations of parameters are invalid
-                refused = error
-                self._tell(trial, np.nan)
+                last_refusal = error
+                self._report_damage(trial, np.nan)
             else:
                 return trial, strategy
-        raise refused
+        raise last_refusal
 
-    def _tell(self, trial: Any, damage: float) -> None:
+    def _report_damage(self, trial: Any, damage: float) -> None:
         if np.isnan(damage):
-            # a failed trial would teach the optimiser nothing, so that it could make the same proposal forever
+            # The trial is marked as pruned. Optuna ignores failed trials, so it could make the same proposal forever.
             self._study.tell(trial, state=self._optuna.trial.TrialState.PRUNED)
         else:
             self._study.tell(trial, damage)
 
     @contextmanager
-    def _quiet(self) -> Iterator[None]:
+    def _silence_optuna(self) -> Iterator[None]:
         """Silence Optuna's reports on single trials."""
-        before = self._optuna.logging.get_verbosity()
+        verbosity = self._optuna.logging.get_verbosity()
         self._optuna.logging.set_verbosity(self._optuna.logging.ERROR)
         try:
             yield
         finally:
-            self._optuna.logging.set_verbosity(before)
+            self._optuna.logging.set_verbosity(verbosity)

@@ -29,7 +29,7 @@ from ...models.mesa_model import add_open_parameters
 
 __all__ = ["Range", "ranges_of"]
 
-_ONE_END = re.compile(rf"{NUMBER}\.\..*|.*\.\.{NUMBER}")
+_ONE_END = re.compile(rf"{NUMBER}\.\..*|.*\.\.{NUMBER}")  # a text such as "0.1.." or "..0.5"
 
 
 @dataclass(frozen=True)
@@ -67,14 +67,17 @@ class Range:
         """Return the values at places between 0 and 1. Each of several values has an equal part of this interval."""
         if self.numbers is not None:
             return self.numbers.at(places)
-        return [self.values[index] for index in self._order(places)]
+        return [self.values[index] for index in self._find_indices(places)]
 
     def nearest(self, places: NDArray[np.float64]) -> NDArray[np.float64]:
         """Return the places of the values themselves: 0 for the first value, and 1 for the last one."""
-        return places if self.numbers is not None else self._order(places) / (len(self.values) - 1)
+        # A whole interval of places leads to each listed value. The values themselves are evenly spaced from 0 to 1.
+        return places if self.numbers is not None else self._find_indices(places) / (len(self.values) - 1)
 
-    def _order(self, places: NDArray[np.float64]) -> NDArray[np.intp]:
-        # a place at the border of two parts belongs to the inner one, so that the grid of Morris is symmetric
+    def _find_indices(self, places: NDArray[np.float64]) -> NDArray[np.intp]:
+        """Return the index of the listed value at each place."""
+        # The places move slightly towards the middle. A place at the border between two values then gets the inner
+        # one, so that the grid of Morris is symmetric.
         inner = 0.5 + (places - 0.5) * (1 - 1e-9)
         return (inner * len(self.values)).astype(np.intp)
 
@@ -123,55 +126,64 @@ def ranges_of(model: type[AgreementModel], factors: Mapping[str, Any]) -> dict[s
         if factor.partition(".")[0] not in fields:
             raise UnknownNameError(f"parameter of {get_public_name(model)}", factor, fields)
 
-    listed = {
+    listed_levels = {
         factor: expand_levels(choice, factor)
         for factor, choice in factors.items()
         if sampling.read_range(factor, choice) is None
     }
-    for factor, (first, *_) in listed.items():
-        if isinstance(first, str) and _ONE_END.fullmatch(first):
-            raise InputError(f"{factor}={first} lacks an end; write two numbers, such as {factor}=0.1..0.5")
+    for factor, (first_level, *_) in listed_levels.items():
+        if isinstance(first_level, str) and _ONE_END.fullmatch(first_level):
+            raise InputError(
+                f"{factor}={first_level} lacks an end; write two numbers, such as {factor}=0.1..0.5"
+            )
 
-    parts = Design(listed)
+    listed_design = Design(listed_levels)
     ranges = {}
     for factor, choice in factors.items():
-        if factor in listed:
+        if factor in listed_levels:
             names = choice.names if isinstance(choice, NamedLevels) else ()
-            ranges[factor] = Range(listed[factor], names=names)
+            ranges[factor] = Range(listed_levels[factor], names=names)
         else:
-            ranges[factor] = _between(model, parts, factor, choice)
+            ranges[factor] = _read_number_range(model, listed_design, factor, choice)
     return ranges
 
 
-def _between(model: type[AgreementModel], parts: Design, factor: str, ends: Any) -> Range:
-    """Return the range between two numbers. `parts` has the factors with listed levels."""
-    field = find_field_of_factor(model, parts, factor)
-    takes_whole = _keeps(field, 1)
-    takes_all = _keeps(field, 0.5)
-    if not (takes_whole or takes_all):
+def _read_number_range(model: type[AgreementModel], listed_design: Design, factor: str, ends: Any) -> Range:
+    """Return the range between two numbers.
+
+    `listed_design` has the factors with listed levels. They decide, for example, to which rule "rule.mu" belongs.
+    """
+    field = find_field_of_factor(model, listed_design, factor)
+    takes_int = _accepts_type_of(field, 1)
+    takes_float = _accepts_type_of(field, 0.5)
+    if not (takes_int or takes_float):
         raise InputError(f"{factor}={ends}: {factor} takes no numbers; list its values, separated by commas")
-    is_whole = None if takes_whole and takes_all else takes_whole
+    # If the parameter takes both types, None lets the ends of the range decide.
+    is_whole = None if takes_int and takes_float else takes_int
     # the parameters of Mesa models often have no declared type, but a default such as 0.5
     if isinstance(getattr(field, "default", None), float):
         is_whole = False
 
     numbers = sampling.read_range(factor, ends, is_whole)
     assert numbers is not None
-    for caution in describe_doubtful_range(model, parts, factor, numbers):
+    for caution in describe_doubtful_range(model, listed_design, factor, numbers):
         issue_caution(caution)
     if numbers.is_whole and not numbers.is_log:
         step = declared_step(field) or 1
-        first = min(numbers.low + -numbers.low % step, numbers.high)
+        first_multiple = (
+            numbers.low + (-numbers.low) % step
+        )  # the lower end, rounded up to a multiple of the step
+        first = min(first_multiple, numbers.high)
         return Range(expand_levels(f"{first}..{numbers.high}..{step}", factor))
     return Range((numbers.low, numbers.high), numbers)
 
 
-def _keeps(field: FieldInfo | None, number: float) -> bool:
+def _accepts_type_of(field: FieldInfo | None, number: float) -> bool:
     """Return whether a parameter accepts a number without a change of its type."""
     if field is None:
         return True
     try:
-        kind: Any = field.annotation
-        return type(TypeAdapter(kind).validate_python(number)) is type(number)
+        annotation: Any = field.annotation
+        return type(TypeAdapter(annotation).validate_python(number)) is type(number)
     except (ValidationError, PydanticUserError):
         return False

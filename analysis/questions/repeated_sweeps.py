@@ -43,11 +43,11 @@ def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
     """
 
     @wraps(search)
-    def call(*arguments: Given.args, **named: Given.kwargs) -> Found:
-        out: Any = named.get("out")
-        overwrite = named.get("overwrite", False)
-        check_options(named.get("workers", 1), named.get("time_limit"), overwrite)
-        attempt = partial(search, *arguments, **named)
+    def call(*arguments: Given.args, **keywords: Given.kwargs) -> Found:
+        out: Any = keywords.get("out")
+        overwrite = keywords.get("overwrite", False)
+        check_options(keywords.get("workers", 1), keywords.get("time_limit"), overwrite)
+        attempt = partial(search, *arguments, **keywords)
         return attempt() if out is None else continue_or_restart_folder(attempt, Path(out), bool(overwrite))
 
     return call
@@ -65,16 +65,17 @@ def notes_once() -> Iterator[None]:
 
     def is_new(record: LogRecord) -> bool:
         note = record.getMessage()
-        if hasattr(record, "caution"):
+        if hasattr(record, "caution"):  # only the first caution about failed runs passes, with a new wording
             if record.caution.kind != CautionKind.FAILED_RUNS:
                 return False
             note = CautionKind.FAILED_RUNS
             record.msg = "in one sweep of this search, %s"
             record.args = (record.caution,)
 
-        before = len(seen)
+        if note in seen:
+            return False
         seen.add(note)
-        return len(seen) > before
+        return True
 
     SWEEP_LOG.addFilter(is_new)
     try:
@@ -101,11 +102,11 @@ def resumable(what: str, folder: Path | None) -> Iterator[None]:
     try:
         yield
     except KeyboardInterrupt:
-        way_out = (
+        advice = (
             "give a folder to keep the runs" if folder is None else f"the same call continues in {folder}"
         )
         with shorten_tracebacks():
-            raise KeyboardInterrupt(f"the {what} was stopped; {way_out}") from None
+            raise KeyboardInterrupt(f"the {what} was stopped; {advice}") from None
 
 
 def round_seed(seed: int, number: int) -> int:
@@ -113,12 +114,13 @@ def round_seed(seed: int, number: int) -> int:
     return int(np.random.SeedSequence([seed, number]).generate_state(1)[0])
 
 
-def _is_same(name: str, before: Any, now: Any) -> bool:
-    """Return whether two questions have the same entry. The parts of an earlier version can lack a new parameter."""
-    before, now = unify_paths([before, now])
-    if name != "factors" or not isinstance(before, dict) or before.keys() != now.keys():
-        return bool(before == now)
-    return bool(common(before, now) == common(now, before))
+def _is_same_entry(name: str, stored: Any, current: Any) -> bool:
+    """Return whether the stored and the current question agree in their entry with this name."""
+    stored, current = unify_paths([stored, current])
+    if name != "factors" or not isinstance(stored, dict) or stored.keys() != current.keys():
+        return bool(stored == current)
+    # A level that an earlier version stored can lack a new parameter, so only shared parameters are compared.
+    return bool(common(stored, current) == common(current, stored))
 
 
 def claim(folder: Path, question: Mapping[str, Any]) -> None:
@@ -131,12 +133,17 @@ def claim(folder: Path, question: Mapping[str, Any]) -> None:
     """
     refuse_symbolic_links(folder)
     path = folder / QUESTION
-    asked = json.loads(json.dumps(question))
+    current = json.loads(
+        json.dumps(question)
+    )  # the form that it would have in the file, with lists for tuples
     if path.exists():
-        before = read_search_file(path)
-        for name, value in asked.items():
-            if not any(_is_same(name, before.get(name), variant) for variant in line_end_variants(value)):
-                change = difference(before.get(name), value, name) or f"{name} has changed"
+        stored = read_search_file(path)
+        for name, value in current.items():
+            # The checksums of the user's files may differ by their line ends, which git can convert.
+            if not any(
+                _is_same_entry(name, stored.get(name), variant) for variant in line_end_variants(value)
+            ):
+                change = difference(stored.get(name), value, name) or f"{name} has changed"
                 raise CannotContinueError(
                     f"{folder} contains another search: {change}", ANOTHER_FOLDER, folder
                 )
@@ -144,5 +151,5 @@ def claim(folder: Path, question: Mapping[str, Any]) -> None:
         raise CannotContinueError(f"{folder} contains a sweep", ANOTHER_FOLDER, folder)
     else:
         folder.mkdir(parents=True, exist_ok=True)
-        write_file_atomically(path, lambda file: file.write(json.dumps(asked, indent=2).encode()))
+        write_file_atomically(path, lambda file: file.write(json.dumps(current, indent=2).encode()))
     protect(folder)

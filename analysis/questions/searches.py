@@ -64,12 +64,12 @@ def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> li
             "choose a factor with numbers"
         )
 
-    places = design.find_level_indices(np.arange(len(design)))
-    others = pd.DataFrame({name: indices for name, indices in places.items() if name != factor})
-    values = np.array(levels, dtype=float)[places[factor]]
+    level_indices = design.find_level_indices(np.arange(len(design)))
+    other_factors = pd.DataFrame({name: indices for name, indices in level_indices.items() if name != factor})
+    values = np.array(levels, dtype=float)[level_indices[factor]]
     groups: Iterable[Any] = [np.arange(len(design))]
-    if len(others.columns):
-        groups = others.groupby(list(others.columns), sort=False).indices.values()
+    if len(other_factors.columns):
+        groups = other_factors.groupby(list(other_factors.columns), sort=False).indices.values()
 
     searches = []
     for group in groups:
@@ -99,50 +99,56 @@ def run_searches(
     options: Mapping[str, Any],
 ) -> Iterator[int]:
     """Run the searches. After each round, yield the number of runs so far."""
-    done = 0
-    number = 0
+    run_count = 0
+    round_number = 0
     suffix = ""
     while True:
-        active = [search for search in searches if not search.crossing.is_settled][: budget - done]
+        unsettled = [search for search in searches if not search.crossing.is_settled]
+        active = unsettled[: budget - run_count]  # each active search needs at least one run
         if not active:
             return
-        together = min(max(done // (_GROWTH * len(searches)), 1), (budget - done) // len(active))
-        chosen = [search.crossing.choose() for search in active]
-        pairs = zip(active, chosen, strict=True)
+        wanted_replicates = max(run_count // (_GROWTH * len(searches)), 1)
+        affordable_replicates = (budget - run_count) // len(active)
+        replicates = min(wanted_replicates, affordable_replicates)
+        levels = [search.crossing.choose() for search in active]
+        pairs = zip(active, levels, strict=True)
         points = [plan.design.point(search.points[level]) for search, level in pairs]
 
-        # earlier versions chose other levels after a run without a result, and their rounds stay in the folder
-        name = f"{number:03}{suffix}"
+        # Earlier versions chose other levels after a run without a result, or after a deadlock. The suffixes give such
+        # rounds new names, so that the old rounds can stay in the folder.
+        name = f"{round_number:03}{suffix}"
         if any(search.crossing.skipped.any() for search in searches):
             name += "-decided"
         columns = {factor: [point[factor] for point in points] for factor in plan.design.levels}
         result = sweep(
             plan.model,
             paired(columns),
-            replicates=together,
-            seed=round_seed(plan.seed, number),
+            replicates=replicates,
+            seed=round_seed(plan.seed, round_number),
             out=None if folder is None else folder / "rounds" / name,
             record=needed_record([response]),
             progress=False,
             **options,
         )
-        _learn(result, response, active, chosen, together)
+        _add_outcomes(result, response, active, levels, replicates)
         if counts_deadlocks(result.runs, response):
             suffix = "-deadlocks"
-        done += len(active) * together
-        number += 1
-        yield done
+        run_count += len(active) * replicates
+        round_number += 1
+        yield run_count
 
 
-def _learn(
-    result: Result, response: str, searches: Sequence[Search], chosen: Sequence[int], together: int
+def _add_outcomes(
+    result: Result, response: str, searches: Sequence[Search], levels: Sequence[int], replicates: int
 ) -> None:
-    """Add the outcomes of a round to the searches."""
+    """Add the outcomes of a round to the searches. Each search has `replicates` consecutive runs at its level."""
     outcome = success_of(with_steps(result, response), response)
-    marks = marks_of(result.runs, outcome)
-    is_first = not any(search.tally for search in searches)
-    # other levels can decide a response that these runs left open
-    if is_first and outcome.values.isna().all() and not count_undecided(tally_of(marks)):
+    flags = marks_of(
+        result.runs, outcome
+    )  # a row of flags for each run, such as "ok", "failed" and "untested"
+    is_first_round = not any(search.tally for search in searches)
+    # A first round without any result ends the search, unless runs were undecided: other levels may decide them.
+    if is_first_round and outcome.values.isna().all() and not count_undecided(tally_of(flags)):
         errors = result.failed["error"]
         reason = f"all runs failed: {errors.iloc[0]}" if len(errors) else "no run has this result"
         raise InputError(
@@ -150,9 +156,9 @@ def _learn(
             "choose another response or other settings"
         )
 
-    for place, (search, level) in enumerate(zip(searches, chosen, strict=True)):
-        rows = slice(place * together, (place + 1) * together)
-        tally = tally_of(marks.iloc[rows])
+    for index, (search, level) in enumerate(zip(searches, levels, strict=True)):
+        rows = slice(index * replicates, (index + 1) * replicates)
+        tally = tally_of(flags.iloc[rows])
         search.tally += tally
         search.failed += tally["failed"] + tally["missing"]
         for value in outcome.values.iloc[rows]:

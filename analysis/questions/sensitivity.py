@@ -129,48 +129,47 @@ def sensitivity(
         import_module("SALib")
         import_module("SALib.analyze.sobol")
 
-    kind = load_model(model)
+    model_class = load_model(model)
     if isinstance(factors, Mapping):  # `ranges_of` refuses anything else
-        factors = prepare_factors(kind, factors)
-    ranges = ranges_of(kind, factors)
+        factors = prepare_factors(model_class, factors)
+    ranges = ranges_of(model_class, factors)
     varying = {factor: span for factor, span in ranges.items() if span.varies}
     if not varying:
         raise InputError("no parameter varies; give at least one a range, such as traitors=0..6")
-    chosen = _method(method, varying.values())
-    samples = chosen.samples if samples is None else samples
-    if not isinstance(samples, int | np.integer) or isinstance(samples, bool) or samples < chosen.least:
+    estimator = _choose_method(method, varying.values())
+    samples = estimator.samples if samples is None else samples
+    is_integer = isinstance(samples, int | np.integer) and not isinstance(samples, bool)
+    if not is_integer or samples < estimator.least:
         raise InputError(
-            f"samples={quote_value(samples)} must be a whole number of at least {chosen.least} for {method}"
+            f"samples={quote_value(samples)} must be a whole number of at least {estimator.least} for {method}"
         )
 
-    first = {factor: [span.values[0]] for factor, span in ranges.items()}
-    drawn = {factor: span.numbers for factor, span in ranges.items()}
+    # Every factor starts with its first value. The sampled columns later replace it for the factors that vary.
+    first_values = {factor: [span.values[0]] for factor, span in ranges.items()}
+    continuous_ranges = {factor: span.numbers for factor, span in ranges.items()}
     # this checks the other arguments before the ranges are sampled
-    plan = Plan.of(kind, round_sample(kind, first, drawn), replicates, seed, ())
+    plan = Plan.of(
+        model_class, round_sample(model_class, first_values, continuous_ranges), replicates, seed, ()
+    )
     if is_condition(response):
         check_response(plan, response)
     else:
-        _check_response(kind, plan.design, response)
+        _check_response(model_class, plan.design, response)
 
-    per_sample = len(chosen.points(len(varying), chosen.least, np.random.default_rng(0))) // chosen.least
-    if int(samples) * per_sample * plan.replicates > MOST_RUNS:
-        raise InputError(
-            f"samples={quote_value(samples)}: "
-            f"each sample needs {per_sample * plan.replicates:,} runs, and a sweep has at "
-            f"most {MOST_RUNS:,} runs; use fewer samples"
-        )
+    _check_number_of_runs(estimator, len(varying), samples, plan.replicates)
 
     rng = np.random.default_rng(plan.seed)
-    points = chosen.points(len(varying), int(samples), rng)
-    columns = {factor: span.at(points[:, place]) for place, (factor, span) in enumerate(varying.items())}
-    distinct, numbers = _distinct(columns)
+    points = estimator.points(len(varying), int(samples), rng)
+    columns = {factor: span.at(points[:, index]) for index, (factor, span) in enumerate(varying.items())}
+    distinct_columns, point_numbers = _find_distinct_points(columns)
     record = needed_record([response])
     design = replace(
-        round_sample(kind, first | distinct, drawn), named=select_factors_with_named_levels(factors)
+        round_sample(model_class, first_values | distinct_columns, continuous_ranges),
+        named=select_factors_with_named_levels(factors),
     )
-    plan = build_plan(kind, design, replicates, seed, record)
+    plan = build_plan(model_class, design, replicates, seed, record)
     if out is None:
-        out = Path("results") / file_name("-".join([get_public_name(kind), method, *record]))
+        out = Path("results") / file_name("-".join([get_public_name(model_class), method, *record]))
     result = run_plan(
         plan,
         workers=workers,
@@ -179,22 +178,35 @@ def sensitivity(
         time_limit=time_limit,
         progress=None,
     )
-    of_points, tally = _responses(result, response)
+    distinct_responses, tally = _read_responses(result, response)
 
-    def run_trial(places: list[int], count: int) -> NDArray[np.float64]:
-        levels = {factor: [column[place] for place in places] for factor, column in distinct.items()}
+    def run_trial(indices_of_points: list[int], trial_replicates: int) -> NDArray[np.float64]:
+        """Return the responses of further runs at some distinct points, (points, replicates)."""
+        levels = {
+            factor: [column[index] for index in indices_of_points]
+            for factor, column in distinct_columns.items()
+        }
         with without_notes(), catch_warnings(action="ignore"):
-            other = build_plan(kind, round_sample(kind, first | levels, drawn), count, plan.seed ^ 1, record)
-            trial = run_plan(other, workers=1, out=None, time_limit=time_limit, progress=False)
-        return np.asarray(_read_outcome(trial, response).values, dtype=np.float64).reshape(-1, count)
-
-    cautions = warn_of_single_draw(plan, of_points, run_trial)
-    responses = of_points[numbers]
-    if chosen.needs_values:
-        points = np.column_stack(
-            [span.nearest(points[:, place]) for place, span in enumerate(varying.values())]
+            # `seed ^ 1` flips the last bit, so the trial has other random numbers than the analysis.
+            trial_plan = build_plan(
+                model_class,
+                round_sample(model_class, first_values | levels, continuous_ranges),
+                trial_replicates,
+                plan.seed ^ 1,
+                record,
+            )
+            trial = run_plan(trial_plan, workers=1, out=None, time_limit=time_limit, progress=False)
+        return np.asarray(_read_outcome(trial, response).values, dtype=np.float64).reshape(
+            -1, trial_replicates
         )
-    indices = estimated(chosen, points, responses, rng)
+
+    cautions = warn_of_single_draw(plan, distinct_responses, run_trial)
+    responses = distinct_responses[point_numbers]
+    if estimator.needs_values:
+        points = np.column_stack(
+            [span.nearest(points[:, index]) for index, span in enumerate(varying.values())]
+        )
+    indices = estimated(estimator, points, responses, rng)
     answer = Sensitivity(
         response, method, int(samples), ranges, indices, noise(responses), result, tally, cautions
     )
@@ -202,27 +214,38 @@ def sensitivity(
     return answer
 
 
-def _method(name: str, varying: Iterable[Range]) -> Method:
+def _check_number_of_runs(method: Method, parameter_count: int, samples: int, replicates: int) -> None:
+    """Raise InputError if the samples need more runs than a sweep can have."""
+    smallest_design = method.points(parameter_count, method.least, np.random.default_rng(0))
+    runs_per_sample = len(smallest_design) // method.least * replicates
+    if int(samples) * runs_per_sample > MOST_RUNS:
+        raise InputError(
+            f"samples={quote_value(samples)}: each sample needs {runs_per_sample:,} runs, and a sweep has at "
+            f"most {MOST_RUNS:,} runs; use fewer samples"
+        )
+
+
+def _choose_method(name: str, varying: Iterable[Range]) -> Method:
     if name not in METHODS:
         raise UnknownNameError("method", name, METHODS)
     if name != "morris":
         return METHODS[name]()
-    # the grid must reach every category
+    # The grid must reach every category, and needs an even number of levels.
     categories = max((len(span.values) for span in varying if not span.is_numeric), default=0)
     return Morris(grid=max(4, categories + categories % 2))
 
 
-def _distinct(columns: Mapping[str, list[Any]]) -> tuple[dict[str, list[Any]], NDArray[np.intp]]:
+def _find_distinct_points(columns: Mapping[str, list[Any]]) -> tuple[dict[str, list[Any]], NDArray[np.intp]]:
     """Return the distinct points, and the number of the distinct point for each given point.
 
-    >>> _distinct({"rule": ["linear", "w-msr", "linear"], "traitors": [1, 1, 1]})
+    >>> _find_distinct_points({"rule": ["linear", "w-msr", "linear"], "traitors": [1, 1, 1]})
     ({'rule': ['linear', 'w-msr'], 'traitors': [1, 1]}, array([0, 1, 0]))
     """
-    places: dict[tuple[str, ...], int] = {}
+    number_by_key: dict[tuple[str, ...], int] = {}
     keys = zip(*(map(str, levels_to_labels(column)) for column in columns.values()), strict=True)
-    numbers = np.array([places.setdefault(key, len(places)) for key in keys])
-    _, first = np.unique(numbers, return_index=True)
-    return {factor: [column[place] for place in first] for factor, column in columns.items()}, numbers
+    numbers = np.array([number_by_key.setdefault(key, len(number_by_key)) for key in keys])
+    _, first_rows = np.unique(numbers, return_index=True)
+    return {factor: [column[row] for row in first_rows] for factor, column in columns.items()}, numbers
 
 
 def _check_response(model: type[AgreementModel], design: Design, response: str) -> None:
@@ -230,7 +253,7 @@ def _check_response(model: type[AgreementModel], design: Design, response: str) 
     if "@" in response:
         check_statistic(model, response)
         if issubclass(model, MesaModel):
-            statistic_values(_first_run(model, design, response), [response])
+            statistic_values(_simulate_first_run(model, design, response), [response])
         return
     declared = schema(model, design.levels)["runs"]
     properties = [promise.name for promise in model.properties]
@@ -238,14 +261,15 @@ def _check_response(model: type[AgreementModel], design: Design, response: str) 
     usable = [name for name in declared if name in {*numeric, *properties}]
     usable += list_derived_responses(model)
     if depends_on_domain(response, declared) or (response not in declared and issubclass(model, MesaModel)):
-        runs = add_needed_trade_names(_first_run(model, design, response).runs, [response])
+        # The declarations do not have such a column, so a first run must show whether it exists.
+        runs = add_needed_trade_names(_simulate_first_run(model, design, response).runs, [response])
         usable = [name for name in runs.columns if pd.api.types.is_numeric_dtype(runs[name])]
-    known = [name for name in usable if name not in {*NO_OUTCOMES, *design.levels}]
-    if response not in known:
-        raise UnknownNameError(f"response of {get_public_name(model)}", response, known)
+    responses = [name for name in usable if name not in {*NO_OUTCOMES, *design.levels}]
+    if response not in responses:
+        raise UnknownNameError(f"response of {get_public_name(model)}", response, responses)
 
 
-def _first_run(model: type[AgreementModel], design: Design, response: str) -> Result:
+def _simulate_first_run(model: type[AgreementModel], design: Design, response: str) -> Result:
     """Return a single run. It shows the columns that a model does not declare, such as reporters and issues."""
     result = sweep(model, design, record=needed_record([response]), progress=False)
     if result.runs["status"][0] != "ok":
@@ -261,7 +285,7 @@ def _read_outcome(result: Result, response: str) -> Outcome:
     return statistic_outcome(result, response)
 
 
-def _responses(result: Result, response: str) -> tuple[NDArray[np.float64], Counter[str]]:
+def _read_responses(result: Result, response: str) -> tuple[NDArray[np.float64], Counter[str]]:
     """Return the response of each run, (points, replicates), and the tally of the runs.
 
     A run that did not decide the response gets the mean of its point, which therefore stays as it is.
@@ -269,34 +293,38 @@ def _responses(result: Result, response: str) -> tuple[NDArray[np.float64], Coun
     runs = result.runs
     outcome = _read_outcome(result, response)
     values = outcome.values.to_numpy()
-    marks = marks_of(runs, outcome)
-    tally = tally_of(marks)
-    missing = np.flatnonzero(~np.isfinite(values) & ~(marks["untested"] | marks["inconclusive"]))
-    ending = f"the runs are kept in {result.folder}"
+    flags = marks_of(runs, outcome)  # a row of flags for each run, such as "ok", "failed" and "untested"
+    tally = tally_of(flags)
+    is_undecided = flags["untested"] | flags["inconclusive"]
+    missing = np.flatnonzero(~np.isfinite(values) & ~is_undecided)
+    message_end = f"the runs are kept in {result.folder}"
     if tally["too_short"] or count_undecided(tally):
-        ending += f". {describe_tally(tally)}"
+        message_end += f". {describe_tally(tally)}"
 
     if len(missing):
         row = runs.iloc[missing[0]]
         reason = "" if row["status"] == "ok" else f" ({row['status']}: {row['error']})"
         raise ResponseError(
             f"{len(missing)} of {len(runs)} runs have no finite {response}, first run {row['run']}{reason}; choose "
-            f"another response, or ranges without such runs; {ending}"
+            f"another response, or ranges without such runs; {message_end}"
         )
 
     responses = values.reshape(-1, result.replicates)
-    if empty := int(np.isnan(responses).all(axis=1).sum()):
+    undecided_points = int(np.isnan(responses).all(axis=1).sum())
+    if undecided_points:
         if tally["inconclusive"] and response in runs.columns:
             condition = f"{response} == 'held'"
-            ending = f'to count inconclusive runs as failures, use the response "{condition}"; {ending}'
+            message_end = (
+                f'to count inconclusive runs as failures, use the response "{condition}"; {message_end}'
+            )
         raise ResponseError(
-            f"no run decided {response} at {empty} of {len(responses)} points; use more replicates, or ranges without "
-            f"such runs; {ending}"
+            f"no run decided {response} at {undecided_points} of {len(responses)} points; use more replicates, "
+            f"or ranges without such runs; {message_end}"
         )
     means = np.nanmean(responses, axis=1)
     if np.ptp(means) <= _ROUNDING * np.abs(means).max():
         raise ResponseError(
             f"{response} is {means[0]:.6g} at all {len(means)} points, so no parameter matters for it; choose another "
-            f"response or wider ranges; {ending}"
+            f"response or wider ranges; {message_end}"
         )
     return np.where(np.isnan(responses), means[:, None], responses), tally

@@ -34,7 +34,7 @@ from .tally import count_undecided, describe_tally
 __all__ = ["Sensitivity"]
 
 _SIGNS = str.maketrans({"<": " below ", ">": " above ", "!": " not ", "=": " is "})  # for the names of files
-_NAMED = 4  # an answer names at most so many parameters in a list
+_MAX_NAMES = 4  # an answer names at most so many parameters in a list
 _NOISY = 0.05  # a greater share of noise in the means visibly changes the indices
 
 
@@ -93,22 +93,22 @@ class Sensitivity:
     def report(self) -> Report:
         """The path of the report. The table and the figure are in the folders `tables` and `figures` next to it."""
         words = re.sub(r"[^-.\w]+", "-", self.response.translate(_SIGNS))
-        first = FirstScreen(
+        cautions = [*self.cautions, *self._list_sweep_cautions(), describe_tally(self.tally)]
+        first_screen = FirstScreen(
             f"Which parameter matters for {format_code(self.response)}?",
             [self._qualify_ranking()],
             table=self.table.drop(columns="runs"),
             title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
-            cautions=[
-                *filter(None, [*self.cautions, *self._list_sweep_cautions(), describe_tally(self.tally)])
-            ],
+            cautions=[caution for caution in cautions if caution],
             notes=[self.noise_in_words],
             circumstances=describe_circumstances(self.result.without_absolute_paths()),
         )
+        # Different responses can lead to the same file name, so the names of reports on other questions are avoided.
         reports = self.result.folder.glob("sensitivity-*.md")
-        title = f"# {first.question}".encode()
-        others = [path.stem for path in reports if not path.read_bytes().startswith(title)]
-        report = Report(self.result.folder / f"{file_name(f'sensitivity-{words}', others)}.md")
-        report.first_screen = first
+        title = f"# {first_screen.question}".encode()
+        taken_names = [path.stem for path in reports if not path.read_bytes().startswith(title)]
+        report = Report(self.result.folder / f"{file_name(f'sensitivity-{words}', taken_names)}.md")
+        report.first_screen = first_screen
         return report
 
     @property
@@ -126,24 +126,28 @@ class Sensitivity:
         return [caution for caution in self.result.cautions if caution.kind not in counted]
 
     def _qualify_ranking(self) -> str:
-        limit = " This rests on one replicate; a random model needs about ten." if self.cautions else ""
-        return self._ranking() + limit
+        """Return the ranking in words, with a warning if it rests on one replicate of a random model."""
+        warning = " This rests on one replicate; a random model needs about ten." if self.cautions else ""
+        return self._describe_ranking() + warning
 
-    def _ranking(self) -> str:
+    def _describe_ranking(self) -> str:
         main = self._method.main
         rows = self.table.to_dict("records")
-        seen = [row for row in rows if not row[f"{main}_low"] <= row.get("dummy_high", 0)]
-        if not seen:
+        # An effect is significant if its interval is above 0, or above that of PAWN's dummy. The comparisons are
+        # negated so that an interval of NaN passes them.
+        significant = [row for row in rows if not row[f"{main}_low"] <= row.get("dummy_high", 0)]
+        if not significant:
             return f"No parameter has a significant effect on {format_code(self.response)}. More runs may show one."
 
-        first = [row for row in seen if not row[f"{main}_high"] < seen[0][f"{main}_low"]]
-        size = f"for {format_code(self.response)} ({main} = {number(first[0][main])}"
-        text = f"{_join_parameter_names(first)} matters most {size})."
-        if len(first) > 1:
-            text = f"{_join_parameter_names(first)} matter most {size} to {number(first[-1][main])})."
+        # Parameters share the first rank if their intervals reach that of the best one.
+        leaders = [row for row in significant if not row[f"{main}_high"] < significant[0][f"{main}_low"]]
+        details = f"for {format_code(self.response)} ({main} = {number(leaders[0][main])}"
+        text = f"{_join_parameter_names(leaders)} matters most {details})."
+        if len(leaders) > 1:
+            text = f"{_join_parameter_names(leaders)} matter most {details} to {number(leaders[-1][main])})."
             text += " More samples can rank them."
-        hidden = [row for row in rows if row not in seen]
-        return f"{text} The effect of {_join_parameter_names(hidden)} is unclear." if hidden else text
+        unclear = [row for row in rows if row not in significant]
+        return f"{text} The effect of {_join_parameter_names(unclear)} is unclear." if unclear else text
 
     @property
     def noise_in_words(self) -> str:
@@ -166,18 +170,19 @@ class Sensitivity:
         ax = axes(aspect=self._height / COLUMN) if ax is None else ax
         formulas = formulas_in(ax)
         with style():
-            for place, (name, text) in enumerate(self._method.names.items()):
+            for position, (name, label) in enumerate(self._method.names.items()):
                 value = self.table[name]
                 ax.errorbar(
                     value,
-                    rows + 0.24 * place,
+                    # The indices of one parameter are drawn slightly below each other, and its tick is in their middle.
+                    rows + 0.24 * position,
                     xerr=None if value.isna().all() else (self.table[f"{name}_high"] - value).to_numpy(),
-                    color=colour_of(place),
-                    marker=marker_of(place),
+                    color=colour_of(position),
+                    marker=marker_of(position),
                     linestyle="none",
                     markersize=3.5,
                     elinewidth=0.9,
-                    label=text,
+                    label=label,
                 )
             ax.axvline(0, color="black", linewidth=0.6, zorder=0)
             ax.set_yticks(rows + 0.12 * (len(self._method.names) - 1), map(heading, self.table["parameter"]))
@@ -203,6 +208,7 @@ class Sensitivity:
             page = Figure(figsize=(COLUMN, self._height), layout="constrained")
             self.plot(ax=page.subplots())
 
+        # The docstring of the method explains the indices. Its citation marks, such as "[1]_", are removed.
         meaning = re.sub(r" \[\d\]_", "", caption(doc)).replace("the response", format_code(self.response))
         plan = self.result.manifest["plan"]
         lines = [
@@ -228,10 +234,12 @@ class Sensitivity:
     @property
     def _axis_suffix(self) -> str:
         """A line for the figure about runs without a clear result; usually empty."""
-        if count := self.tally.get("unfinished"):
-            return f"\n(lower bounds in {count:,} of {len(self.result.runs):,} runs)"
-        if count := count_undecided(self.tally):
-            return f"\n({count:,} of {len(self.result.runs):,} runs did not decide it)"
+        unfinished = self.tally.get("unfinished")
+        if unfinished:
+            return f"\n(lower bounds in {unfinished:,} of {len(self.result.runs):,} runs)"
+        undecided = count_undecided(self.tally)
+        if undecided:
+            return f"\n({undecided:,} of {len(self.result.runs):,} runs did not decide it)"
         return ""
 
     @property
@@ -243,6 +251,6 @@ class Sensitivity:
 def _join_parameter_names(rows: Sequence[Mapping[Hashable, Any]]) -> str:
     """Return the names of parameters as a list in words. A long list ends with the number of the others."""
     *names, last = (format_code(row["parameter"]) for row in rows)
-    if len(rows) > _NAMED:
-        names, last = names[: _NAMED - 1], f"{len(rows) - _NAMED + 1} others"
+    if len(rows) > _MAX_NAMES:
+        names, last = names[: _MAX_NAMES - 1], f"{len(rows) - _MAX_NAMES + 1} others"
     return f"{', '.join(names)} and {last}" if names else last

@@ -37,7 +37,7 @@ from .threshold_report import write_report
 
 __all__ = ["Threshold", "threshold"]
 
-_SAVED = 10  # the search needs at most a tenth of the runs of the grid
+_SAVING_FACTOR = 10  # the search needs at most a tenth of the runs of the grid
 _REPLICATES = 100  # runs at each point of the grid of a model without a study
 
 
@@ -113,45 +113,46 @@ def threshold(
        threshold  threshold_low  threshold_high  trend
     0        1.0            1.0             1.0  falls
     """
-    chosen = _study(study, factors, where, replicates, seed)
+    full_study = _build_study(study, factors, where, replicates, seed)
     for name, value in (("target", target), ("confidence", confidence)):
         if not isinstance(value, int | float) or not 0 < value < 1:
             raise InputError(f"{name}={quote_value(value)} must lie between 0 and 1, such as {name}=0.5")
-    factors = prepare_search(chosen.model, chosen.factors)
-    plan = Plan.of(chosen.model, factors, chosen.replicates, chosen.seed, (), chosen.where)
+    factors = prepare_search(full_study.model, full_study.factors)
+    plan = Plan.of(full_study.model, factors, full_study.replicates, full_study.seed, (), full_study.where)
     check_response(plan, response)
     searches = searches_of(plan, factor, target, confidence)
     _check_axis(plan, factor, by)
-    grid = sum(len(search.points) for search in searches) * chosen.replicates
-    budget = _budget(runs, grid, len(searches), target, confidence)
+    grid_runs = sum(len(search.points) for search in searches) * full_study.replicates
+    budget = _choose_budget(runs, grid_runs, len(searches), target, confidence)
 
     folder = None if out is None else Path(out)
     if folder is not None:
         identity = keep_earlier_checksums_of_search(folder, plan).identity()
         question = {name: identity[name] for name in ("model", "factors", "where", "seed")}
         question |= {"factor": factor, "target": target, "response": response, "confidence": confidence}
+        # This records the question in the folder, and refuses a folder that belongs to another question.
         claim(folder, {**question, "runs": budget})
     warn_of_settings(plan)
     options = {"workers": workers, "time_limit": time_limit}
     with (
         resumable("search", folder),
         notes_once(),
-        open_progress_bar(get_public_name(plan.model), budget, 0, progress) as show,
+        open_progress_bar(get_public_name(plan.model), budget, 0, progress) as show_progress,
     ):
-        for done in run_searches(plan, searches, budget, response, folder, options):
-            show({"ok": done})
+        for run_count in run_searches(plan, searches, budget, response, folder, options):
+            show_progress({"ok": run_count})
 
-    # the two axes of the figure need numbers
-    others = {name: levels for name, levels in factors.items() if name not in (factor, by)}
-    names = list_given_names(others)
+    # The tables show the names that the user gave to levels, except for the two axes of the figure, which need numbers.
+    other_factors = {name: levels for name, levels in factors.items() if name not in (factor, by)}
+    level_names = list_given_names(other_factors)
     answer = Threshold(
-        name_levels_in_table(_table(plan, searches, factor, response, target), names),
-        name_levels_in_table(_shares(plan, searches, factor), names),
+        name_levels_in_table(_tabulate_thresholds(plan, searches, factor, response, target), level_names),
+        name_levels_in_table(_tabulate_shares(plan, searches, factor), level_names),
         factor,
         response,
         target,
         confidence,
-        grid,
+        grid_runs,
         folder,
         sum((search.tally for search in searches), Counter[str]()),
         setting_cautions=tuple(list_plan_cautions(plan)),
@@ -160,26 +161,33 @@ def threshold(
     if folder is not None:
         write_report(answer, folder, by)
 
-    place_of_runs = f" (the runs are in {folder})" if folder else ""
-    if not answer.table["runs"].any():
-        raise InputError(
-            f"no run decided {quote_value(response)}; choose other settings or another response{place_of_runs}. "
-            f"{answer.caution}"
-        )
-    # runs that did not decide the response can hide a crossing, so the caution of the answer explains this case
-    if answer.table["trend"].isin(["above", "below"]).all() and not count_undecided(answer.tally):
-        sides = " and ".join(answer.table["trend"].unique())
-        may_be_dead = answer.has_clients and sides == "above" and answer.tally.get("cut")
-        advice = f". {OUTAGE_ADVICE}" if may_be_dead and response != "unanswered == 0" else ""
-        raise InputError(
-            f"the share of runs with {quote_value(response)} stays {sides} the "
-            f"target {target:g} at all levels of {factor}; "
-            f"choose other levels, or another target{place_of_runs}{advice}"
-        )
+    _check_answer(answer, folder)
     return answer
 
 
-def _study(
+def _check_answer(answer: Threshold, folder: Path | None) -> None:
+    """Raise InputError if no run decided the response, or if no search found a crossing."""
+    folder_note = f" (the runs are in {folder})" if folder else ""
+    if not answer.table["runs"].any():
+        raise InputError(
+            f"no run decided {quote_value(answer.response)}; choose other settings or another response{folder_note}. "
+            f"{answer.caution}"
+        )
+
+    # Undecided runs can hide a crossing. The answer is then returned, and its caution explains this.
+    if answer.table["trend"].isin(["above", "below"]).all() and not count_undecided(answer.tally):
+        sides = " and ".join(answer.table["trend"].unique())
+        # A cluster that has stopped answering violates nothing, and its runs are cut at their limit.
+        may_be_outage = answer.has_clients and sides == "above" and answer.tally.get("cut")
+        advice = f". {OUTAGE_ADVICE}" if may_be_outage and answer.response != "unanswered == 0" else ""
+        raise InputError(
+            f"the share of runs with {quote_value(answer.response)} stays {sides} the "
+            f"target {answer.target:g} at all levels of {answer.factor}; "
+            f"choose other levels, or another target{folder_note}{advice}"
+        )
+
+
+def _build_study(
     study: Any, factors: Mapping[str, Any] | None, where: str | None, replicates: int | None, seed: int | None
 ) -> Study:
     """Return the study that the arguments describe."""
@@ -190,8 +198,8 @@ def _study(
     if not isinstance(study, Study):
         study = Study(name="model", question="", model=study, factors={}, replicates=_REPLICATES)
     changes = {"factors": factors, "where": where, "replicates": replicates, "seed": seed}
-    chosen: Study = study.but(**{name: value for name, value in changes.items() if value is not None})
-    return chosen
+    changed_study: Study = study.but(**{name: value for name, value in changes.items() if value is not None})
+    return changed_study
 
 
 def _check_axis(plan: Plan, factor: str, by: str | None) -> None:
@@ -199,73 +207,80 @@ def _check_axis(plan: Plan, factor: str, by: str | None) -> None:
     numeric = [name for name, levels in plan.design.levels.items() if are_numbers(levels)]
     numeric = [name for name in numeric if name != factor]
     if by is not None and by not in numeric:
-        known = f"use one of {', '.join(numeric)}" if numeric else "give several numbers as its levels"
-        raise InputError(f"by={quote_value(by)} is not another factor with several numbers; {known}")
+        advice = f"use one of {', '.join(numeric)}" if numeric else "give several numbers as its levels"
+        raise InputError(f"by={quote_value(by)} is not another factor with several numbers; {advice}")
 
 
-def _budget(runs: int | None, grid: int, searches: int, target: float, confidence: float) -> int:
+def _choose_budget(
+    runs: int | None, grid_runs: int, search_count: int, target: float, confidence: float
+) -> int:
     """Return the largest number of runs, after a check that they can be enough for intervals."""
     if runs is not None and (not isinstance(runs, int) or isinstance(runs, bool) or runs < 1):
         raise InputError(
             f"runs={quote_value(runs)} must be an integer of at least 1; leave it out for a tenth of the grid"
         )
-    budget = grid // _SAVED if runs is None else runs
-    # all runs on one side of the crossing succeed, and all runs on the other side fail
-    least = searches * sum(ceil(log(1 - confidence) / log(share)) for share in (target, 1 - target))
-    if budget < least:
+    budget = grid_runs // _SAVING_FACTOR if runs is None else runs
+    # In the best case, all runs on one side of the crossing succeed, and all on the other side fail. Each side then
+    # needs the least k for which k equal results have a probability of at most 1 - confidence at the target share.
+    least_runs = search_count * sum(ceil(log(1 - confidence) / log(share)) for share in (target, 1 - target))
+    if budget < least_runs:
         source = (
-            f"a tenth of the {grid} runs of the full grid is {budget} runs"
+            f"a tenth of the {grid_runs} runs of the full grid is {budget} runs"
             if runs is None
             else f"runs={runs}"
         )
         raise InputError(
-            f"{source}, but the intervals for the target {target:g} need at least {least} runs; use "
-            f"runs={least} or more, or fewer levels of the other factors"
+            f"{source}, but the intervals for the target {target:g} need at least {least_runs} runs; use "
+            f"runs={least_runs} or more, or fewer levels of the other factors"
         )
     return budget
 
 
-def _others(plan: Plan, search: Search, factor: str) -> dict[str, Any]:
+def _label_other_levels(plan: Plan, search: Search, factor: str) -> dict[str, Any]:
     """Return the levels of the other factors that vary."""
     point = plan.design.point(int(search.points[0]))
     varied = [name for name, levels in plan.design.levels.items() if len(levels) > 1]
     return {name: level_to_label(point[name]) for name in varied if name != factor}
 
 
-def _shares(plan: Plan, searches: Sequence[Search], factor: str) -> pd.DataFrame:
+def _tabulate_shares(plan: Plan, searches: Sequence[Search], factor: str) -> pd.DataFrame:
+    """Return `Threshold.shares`, with a row for each level that a search has tried."""
     rows = []
     for search in searches:
         crossing = search.crossing
-        others = _others(plan, search, factor)
-        for place in np.flatnonzero(crossing.runs + crossing.skipped):
+        other_levels = _label_other_levels(plan, search, factor)
+        for index in np.flatnonzero(crossing.runs + crossing.skipped):
             counts = {
-                "runs": int(crossing.runs[place]),
-                "successes": int(crossing.successes[place]),
-                "undecided": int(crossing.skipped[place]),
+                "runs": int(crossing.runs[index]),
+                "successes": int(crossing.successes[index]),
+                "undecided": int(crossing.skipped[index]),
             }
-            rows.append({**others, factor: search.levels[place], **counts})
-    return _without_zeros(pd.DataFrame(rows), "undecided")
+            rows.append({**other_levels, factor: search.levels[index], **counts})
+    return _drop_zero_columns(pd.DataFrame(rows), "undecided")
 
 
-def _table(plan: Plan, searches: Sequence[Search], factor: str, response: str, target: float) -> pd.DataFrame:
+def _tabulate_thresholds(
+    plan: Plan, searches: Sequence[Search], factor: str, response: str, target: float
+) -> pd.DataFrame:
+    """Return `Threshold.table`, with a row for each search."""
     is_whole = _is_whole(plan, factor)
     rows = [
         {
-            **_others(plan, search, factor),
+            **_label_other_levels(plan, search, factor),
             "runs": int(search.crossing.runs.sum()),
             "failed": search.failed,
             **{gap: search.tally[gap] for gap in ("untested", "inconclusive")},
-            **_answer(search, is_whole),
-            "theory": _in_theory(plan, search, response, target, is_whole),
+            **_read_threshold(search, is_whole),
+            "theory": _find_threshold_of_theory(plan, search, response, target, is_whole),
         }
         for search in searches
     ]
-    return _without_zeros(pd.DataFrame(rows), "untested", "inconclusive")
+    return _drop_zero_columns(pd.DataFrame(rows), "untested", "inconclusive")
 
 
-def _without_zeros(table: pd.DataFrame, *counts: str) -> pd.DataFrame:
-    """Return a table without those of some columns that are 0 in all rows."""
-    return table.drop(columns=[count for count in counts if not table[count].any()])
+def _drop_zero_columns(table: pd.DataFrame, *columns: str) -> pd.DataFrame:
+    """Return the table without each of the given columns that is 0 in all rows."""
+    return table.drop(columns=[column for column in columns if not table[column].any()])
 
 
 def _is_whole(plan: Plan, factor: str) -> bool:
@@ -276,19 +291,21 @@ def _is_whole(plan: Plan, factor: str) -> bool:
     return isinstance(value, int)
 
 
-def _answer(search: Search, is_whole: bool) -> dict[str, Any]:
+def _read_threshold(search: Search, is_whole: bool) -> dict[str, Any]:
     """Return the threshold, its interval, and how the share depends on the factor."""
     crossing = search.crossing
     levels = search.levels
+    # These are the possible places of the crossing. Place c lies between the levels c - 1 and c, so the places 0 and
+    # `len(levels)` mean that the share does not cross the target.
     places = crossing.places()
     if not len(places):
-        return _no_threshold("several crossings")
+        return _build_empty_threshold("several crossings")
     if len(places) == 1 and places[0] in (0, len(levels)):
-        return _no_threshold("above" if places[0] else "below")
+        return _build_empty_threshold("above" if places[0] else "below")
 
     low = levels[places[0] - 1] if places[0] > 0 else -inf
     high = levels[places[-1]] if places[-1] < len(levels) else inf
-    value = _level(search, crossing.estimate(), is_whole)
+    value = _convert_position_to_level(search, crossing.estimate(), is_whole)
     if is_whole:  # the threshold is the first number beyond the crossing
         low += 1
     trend = {True: "falls", False: "rises", None: "unclear"}[crossing.falls]
@@ -301,7 +318,8 @@ def _answer(search: Search, is_whole: bool) -> dict[str, Any]:
 def _is_undecided(search: Search) -> bool:
     """Return whether some levels have no result, and the share may be on one side of the target at all others."""
     crossing = search.crossing
-    if not crossing.skipped[crossing.runs == 0].any():
+    has_level_without_result = crossing.skipped[crossing.runs == 0].any()
+    if not has_level_without_result:
         return False
     places = crossing.places()
     decided = np.flatnonzero(crossing.runs)
@@ -309,20 +327,23 @@ def _is_undecided(search: Search) -> bool:
         return True
     shares = crossing.successes[decided] / crossing.runs[decided]
     is_one_sided = bool((shares > crossing.target).all() or (shares < crossing.target).all())
+    # The places 0 and `len(levels)` stand for no crossing.
     return is_one_sided and bool(places[0] == 0 or places[-1] == len(search.levels))
 
 
-def _level(search: Search, position: float, is_whole: bool) -> float:
+def _convert_position_to_level(search: Search, position: float, is_whole: bool) -> float:
     """Return the threshold for the position of a crossing among the levels. It can be a whole number or NaN."""
     value = float(np.interp(position, np.arange(len(search.levels)), search.levels))
     return floor(value) + 1.0 if is_whole and not isnan(value) else value
 
 
-def _in_theory(plan: Plan, search: Search, response: str, target: float, is_whole: bool) -> float:
+def _find_threshold_of_theory(
+    plan: Plan, search: Search, response: str, target: float, is_whole: bool
+) -> float:
     """Return the threshold according to theory; NaN if it is unknown, or outside the levels."""
 
-    def share(place: int) -> float:
-        run = int(search.points[place]) * plan.replicates
+    def share(index: int) -> float:
+        run = int(search.points[index]) * plan.replicates
         try:
             with plan.guard_repeat(run):
                 return expected_share(plan.start(run), response)
@@ -330,19 +351,22 @@ def _in_theory(plan: Plan, search: Search, response: str, target: float, is_whol
             return nan
 
     first, last = 0, len(search.levels) - 1
-    low, high = share(first), share(last)
-    if isnan(low) or isnan(high) or (low > target) == (high > target):
+    first_share, last_share = share(first), share(last)
+    if isnan(first_share) or isnan(last_share) or (first_share > target) == (last_share > target):
         return nan
 
+    # Bisection finds the two neighbouring levels around the target, and linear interpolation the position between them.
     while last - first > 1:
         middle = (first + last) // 2
-        at_middle = share(middle)
-        if (at_middle > target) == (low > target):
-            first, low = middle, at_middle
+        middle_share = share(middle)
+        if (middle_share > target) == (first_share > target):
+            first, first_share = middle, middle_share
         else:
-            last, high = middle, at_middle
-    return _level(search, first + (target - low) / (high - low), is_whole)
+            last, last_share = middle, middle_share
+    return _convert_position_to_level(
+        search, first + (target - first_share) / (last_share - first_share), is_whole
+    )
 
 
-def _no_threshold(trend: str) -> dict[str, Any]:
+def _build_empty_threshold(trend: str) -> dict[str, Any]:
     return {"threshold": nan, "threshold_low": nan, "threshold_high": nan, "trend": trend}

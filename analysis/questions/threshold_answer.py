@@ -70,15 +70,18 @@ class Threshold:
     @property
     def caution(self) -> str:
         """How many runs did not end normally, and what to do about them; empty if all did."""
-        may_be_dead = self.has_clients and count_undecided(self.tally) > 0
-        sentences = [describe_tally(self.tally, advice=not may_be_dead)]
+        # A cluster that has stopped answering runs until any limit, so the advice to allow more steps would mislead.
+        may_be_outage = self.has_clients and count_undecided(self.tally) > 0
+        sentences = [describe_tally(self.tally, advice=not may_be_outage)]
         if count_undecided(self.tally):
-            if empty := sorted(set(self.shares.loc[self.shares["runs"] == 0, self.factor])):
+            undecided_levels = sorted(set(self.shares.loc[self.shares["runs"] == 0, self.factor]))
+            if undecided_levels:
                 start = "In some settings, no" if len(self.table) > 1 else "No"
-                levels = ", ".join(f"{level:g}" for level in empty)
+                levels = ", ".join(f"{level:g}" for level in undecided_levels)
                 sentences.append(f"{start} run decided it at {self.factor} = {levels}.")
+            # The advice needs a plain column, and not a condition or one of the derived `quantities`.
             is_column = self.response.isidentifier() and self.response not in quantities
-            if may_be_dead:
+            if may_be_outage:
                 sentences.append(OUTAGE_ADVICE)
             elif self.tally.get("inconclusive") and is_column:
                 sentences.append(

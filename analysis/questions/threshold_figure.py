@@ -17,15 +17,20 @@ from .threshold_answer import Threshold
 
 __all__ = ["draw", "title"]
 
-_TOGETHER = 0.025  # distance between the marks of two curves, as a share of the width
-_ROW = 0.16  # height of a row in a list, in inches
-_BELOW: dict[str, Any] = {
+_CURVE_OFFSET = 0.025  # distance between the marks of two curves, as a share of the width
+_ROW_HEIGHT = 0.16  # height of a row in a list, in inches
+_LEGEND_BELOW: dict[str, Any] = {
     "loc": "upper center",
     "bbox_to_anchor": (0.5, -0.2),
     "ncols": 3,
     "borderaxespad": 0,
 }
-_ABOVE: dict[str, Any] = {"loc": "lower right", "bbox_to_anchor": (1, 1), "ncols": 3, "borderaxespad": 0.2}
+_LEGEND_ABOVE: dict[str, Any] = {
+    "loc": "lower right",
+    "bbox_to_anchor": (1, 1),
+    "ncols": 3,
+    "borderaxespad": 0.2,
+}
 
 
 def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axes:
@@ -52,63 +57,74 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
     numeric = [column for column in list_key_columns(table) if pd.api.types.is_numeric_dtype(table[column])]
     by = by or next(iter(numeric), None)
     if ax is None:
-        ax = axes(COLUMN) if by or len(table) == 1 else axes(PAGE, (0.7 + _ROW * len(table)) / PAGE)
+        is_list = not by and len(table) != 1
+        list_height = 0.7 + _ROW_HEIGHT * len(table)
+        ax = axes(PAGE, aspect=list_height / PAGE) if is_list else axes(COLUMN)
     formulas = formulas_in(ax)
     with style():
         if len(table) == 1:
-            _shares(found, ax)
+            _draw_shares(found, ax)
         elif by:
-            _curve(found, by, ax)
+            _draw_curves(found, by, ax)
         else:
-            _list(found, ax)
-        if left_out := found.runs - int(table["runs"].sum()):
+            _draw_list(found, ax)
+        left_out = found.runs - int(table["runs"].sum())
+        if left_out:
             ax.set_xlabel(f"{ax.get_xlabel()} ({left_out:,} of {found.runs:,} runs have no result)")
         keep_as_text(ax, but=formulas)
     return ax
 
 
-def _shares(answer: Threshold, ax: Axes) -> None:
+def _draw_shares(answer: Threshold, ax: Axes) -> None:
+    """Draw the share of successes at each level of a single search, over the interval of its threshold."""
     row = answer.table.iloc[0]
     shares = answer.shares[answer.shares["runs"] > 0]
     levels = shares[answer.factor]
     low, high = share_interval(shares["successes"], shares["runs"])
-    ends = _ends(answer, answer.table)[0]
+    ends = _clip_intervals(answer, answer.table)[0]
     if not np.isnan(ends).any():
         widened = _widen_interval(ends, answer.shares[answer.factor])
         ax.axvspan(*widened, color="#e4e4e4", linewidth=0, label="Interval")
     ax.axhline(answer.target, color=GREY, linewidth=0.8)
     ax.vlines(levels, low, high, color=BLUE, linewidth=1)
     ax.plot(levels, shares["successes"] / shares["runs"], "o", color=BLUE, markersize=3.5, label="Runs")
-    empty = answer.shares.loc[answer.shares["runs"] == 0, answer.factor]
-    if len(empty):
-        # a mark at any height would look like a share
-        ax.vlines(empty, 0, 1, color="black", linestyle=":", linewidth=0.6, label="No result")
+    levels_without_result = answer.shares.loc[answer.shares["runs"] == 0, answer.factor]
+    if len(levels_without_result):
+        # A level without a result gets a line, because a dot at any height would look like a share.
+        ax.vlines(levels_without_result, 0, 1, color="black", linestyle=":", linewidth=0.6, label="No result")
     if pd.notna(row["theory"]):
         ax.axvline(row["theory"], color=GREY, linestyle="--", linewidth=1, label="Theory")
 
     ax.set_ylim(-0.03, 1.03)
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
-    _whole_ticks(answer, ax)
+    _use_integer_ticks(answer, ax)
     ax.set_xlabel(heading(answer.factor))
-    ax.set_ylabel(title(answer).rpartition(" in ")[0] + "\n(share of runs)")
-    ax.legend(**_BELOW)
+    response_name, _, _ = title(answer).rpartition(" in ")
+    ax.set_ylabel(f"{response_name}\n(share of runs)")
+    ax.legend(**_LEGEND_BELOW)
 
 
-def _curve(answer: Threshold, by: str, ax: Axes) -> None:
-    low, high = _ends(answer, answer.table).T
+def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
+    """Draw the thresholds over the factor `by`, with a curve for each combination of the remaining factors."""
+    low, high = _clip_intervals(answer, answer.table).T
     table = answer.table.assign(low=low, high=high)
-    others = [column for column in list_key_columns(table) if column != by]
-    groups = [part for _, part in table.groupby(others, sort=False, dropna=False)] if others else [table]
+    other_factors = [column for column in list_key_columns(table) if column != by]
+    curves = (
+        [curve for _, curve in table.groupby(other_factors, sort=False, dropna=False)]
+        if other_factors
+        else [table]
+    )
     width = np.ptp(table[by])
-    for place, part in enumerate(groups):
-        part = part.sort_values(by)
-        look: dict[str, Any] = {"color": colour_of(place)}
-        at = part[by] + _TOGETHER * width * (place - (len(groups) - 1) / 2)
-        name = name_row(table, part.iloc[0], omit=[by]) or "Runs"
-        ax.vlines(at, part["low"], part["high"], linewidth=1.2, **look)
-        ax.plot(at, part["threshold"], marker_of(place), markersize=3.5, label=name, **look)
-        if part["theory"].notna().any():
-            ax.plot(part[by], part["theory"], "--", linewidth=0.9, zorder=1, **look)
+    for index, curve in enumerate(curves):
+        curve = curve.sort_values(by)
+        look: dict[str, Any] = {"color": colour_of(index)}
+        # The curves are shifted sideways, so that their intervals do not cover each other.
+        positions = curve[by] + _CURVE_OFFSET * width * (index - (len(curves) - 1) / 2)
+        name = name_row(table, curve.iloc[0], omit=[by]) or "Runs"
+        ax.vlines(positions, curve["low"], curve["high"], linewidth=1.2, **look)
+        ax.plot(positions, curve["threshold"], marker_of(index), markersize=3.5, label=name, **look)
+        if curve["theory"].notna().any():
+            ax.plot(curve[by], curve["theory"], "--", linewidth=0.9, zorder=1, **look)
     if table["theory"].notna().any():
         ax.plot([], [], "--", color=GREY, linewidth=0.9, label="Theory")
 
@@ -118,20 +134,21 @@ def _curve(answer: Threshold, by: str, ax: Axes) -> None:
     ax.set_ylabel(heading(answer.factor))
     ax.set_title(title(answer), loc="left")
     keep_in_legend(ax)
-    ax.legend(**_BELOW)
+    ax.legend(**_LEGEND_BELOW)
 
 
-def _list(answer: Threshold, ax: Axes) -> None:
+def _draw_list(answer: Threshold, ax: Axes) -> None:
+    """Draw a row for each search, with its threshold and its interval."""
     table = answer.table
     rows = np.arange(len(table))
     varied = [column for column in list_key_columns(table) if table[column].nunique() > 1]
-    texts = {column: level_labels(table[column]) for column in varied}
+    labels_by_column = {column: level_labels(table[column]) for column in varied}
     names = [
-        ", ".join(panel_title(column, labels[row[column]]) for column, labels in texts.items())
+        ", ".join(panel_title(column, labels[row[column]]) for column, labels in labels_by_column.items())
         for row in table.to_dict("records")
     ]
 
-    low, high = _ends(answer, table).T
+    low, high = _clip_intervals(answer, table).T
     ax.hlines(rows, low, high, color=BLUE, linewidth=1.6)
     ax.plot(table["threshold"], rows, "o", color=BLUE, markersize=3.5, label="Runs")
     if table["theory"].notna().any():
@@ -143,10 +160,10 @@ def _list(answer: Threshold, ax: Axes) -> None:
 
     ax.set_yticks(rows, names)
     ax.set_ylim(len(rows) - 0.4, -0.6)
-    _whole_ticks(answer, ax)
+    _use_integer_ticks(answer, ax)
     ax.set_xlabel(heading(answer.factor))
     ax.set_title(title(answer), loc="left")
-    ax.legend(**_ABOVE)
+    ax.legend(**_LEGEND_ABOVE)
 
 
 def title(found: Threshold) -> str:
@@ -162,7 +179,7 @@ def title(found: Threshold) -> str:
     return f"{name} in {100 * found.target:g} % of runs"
 
 
-def _ends(answer: Threshold, table: pd.DataFrame) -> Any:
+def _clip_intervals(answer: Threshold, table: pd.DataFrame) -> Any:
     """Return the ends of the intervals. Infinite ends become the smallest or greatest level."""
     levels = answer.shares[answer.factor]
     return table[["threshold_low", "threshold_high"]].to_numpy(dtype=float).clip(levels.min(), levels.max())
@@ -170,10 +187,11 @@ def _ends(answer: Threshold, table: pd.DataFrame) -> Any:
 
 def _widen_interval(ends: Any, levels: "pd.Series[float]") -> tuple[float, float]:
     """Return the ends of an interval. An interval with a single number gets a visible width."""
-    least = 0.01 * float(np.ptp(levels))
-    return (ends[0] - least, ends[1] + least) if ends[0] == ends[1] else (ends[0], ends[1])
+    low, high = ends
+    margin = 0.01 * float(np.ptp(levels))
+    return (low - margin, high + margin) if low == high else (low, high)
 
 
-def _whole_ticks(answer: Threshold, ax: Axes) -> None:
+def _use_integer_ticks(answer: Threshold, ax: Axes) -> None:
     if (answer.shares[answer.factor] % 1 == 0).all():
         ax.xaxis.set_major_locator(MaxNLocator(integer=True))

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from ....agents.bargaining.tactics import Tactic, tactics
 from ....agents.conducts import Conduct, conducts
@@ -14,12 +14,20 @@ from ....models.scenario import Scenario
 
 __all__ = ["HONEST", "Choice", "Menu", "read_menu"]
 
-_KINDS: Mapping[str, tuple[str, Any, type]] = {
-    "conduct": ("conduct", conducts, Conduct),
-    "tactic": ("tactics", tactics, Tactic),
-    "trader": ("traders", traders, Trader),
+
+class _Kind(NamedTuple):
+    """A kind of strategy: the model's parameter that gives it to single parties, its catalogue and its base class."""
+
+    parameter: str
+    catalogue: Any
+    base: type
+
+
+_KINDS: Mapping[str, _Kind] = {
+    "conduct": _Kind("conduct", conducts, Conduct),
+    "tactic": _Kind("tactics", tactics, Tactic),
+    "trader": _Kind("traders", traders, Trader),
 }
-"""For each kind of strategy: the parameter that gives it to single parties, its catalogue and its base class."""
 
 
 @dataclass(frozen=True)
@@ -58,15 +66,17 @@ Menu = dict[str, list[Choice]]
 
 def read_menu(given: Any, scenario: type[Scenario]) -> Menu:
     """Return the menu that a user has written for a class of scenarios. A plain list has the key "*"."""
-    lists = given if isinstance(given, Mapping) else {"*": given}
+    strategies_by_role = given if isinstance(given, Mapping) else {"*": given}
     menu = {}
-    for role, listed in lists.items():
-        if isinstance(listed, str) or not isinstance(listed, Sequence) or not listed:
+    for role, strategies in strategies_by_role.items():
+        if isinstance(strategies, str) or not isinstance(strategies, Sequence) or not strategies:
             raise InputError(
                 f"menu={quote_value(given)} must have a list of strategies for each role, such as "
                 "{'buyer': ['honest', 'bluff']}"
             )
-        choices = [_choice(strategy, scenario) for strategy in import_classes_and_rename_levels([*listed])]
+        choices = [
+            _read_choice(strategy, scenario) for strategy in import_classes_and_rename_levels([*strategies])
+        ]
         for choice in choices:
             if choices.count(choice) > 1:
                 raise InputError(
@@ -78,35 +88,40 @@ def read_menu(given: Any, scenario: type[Scenario]) -> Menu:
     return menu
 
 
-def _choice(strategy: Any, scenario: type[Scenario]) -> Choice:
-    kinds = {kind: entry for kind, entry in _KINDS.items() if entry[0] in scenario.model_fields}
+def _read_choice(strategy: Any, scenario: type[Scenario]) -> Choice:
+    """Return the choice for one entry of a menu, which can state its kinds, as in {"conduct": "bluff"}."""
+    kinds = {name: kind for name, kind in _KINDS.items() if kind.parameter in scenario.model_fields}
     if isinstance(strategy, Mapping) and "name" not in strategy:
-        unknown = [kind for kind in strategy if kind not in kinds]
+        unknown = [name for name in strategy if name not in kinds]
         if unknown:
             raise UnknownNameError("part of a strategy", unknown[0], kinds)
-        return Choice.of(**{kinds[kind][0]: kinds[kind][1].choose(part) for kind, part in strategy.items()})
+        parts = {kinds[name].parameter: kinds[name].catalogue.choose(part) for name, part in strategy.items()}
+        return Choice.of(**parts)
 
+    # The entry does not state its kind, so exactly one catalogue must accept it.
     readings = {}
     errors = []
-    for kind, (_, catalogue, base) in kinds.items():
+    for name, kind in kinds.items():
         try:
-            part = catalogue.choose(strategy)
-            if isinstance(part, base):
-                readings[kind] = part
+            part = kind.catalogue.choose(strategy)
+            if isinstance(part, kind.base):
+                readings[name] = part
         except InputError as error:
             errors.append(error)
     if len(readings) > 1:
-        options = " or ".join(f"{{{kind!r}: {quote_value(strategy)}}}" for kind in readings)
+        options = " or ".join(f"{{{name!r}: {quote_value(strategy)}}}" for name in readings)
         raise InputError(
             f"the strategy {quote_value(strategy)} is both a {' and a '.join(readings)}; write {options}"
         )
     if readings:
-        kind, part = readings.popitem()
-        choice = Choice.of(**{kinds[kind][0]: part})
+        name, part = readings.popitem()
+        choice = Choice.of(**{kinds[name].parameter: part})
         return replace(choice, name=strategy.strip()) if isinstance(strategy, str) else choice
 
-    for problem in errors:
-        if not isinstance(problem, UnknownNameError) or "parameter" in str(problem).partition(";")[0]:
-            raise problem
-    names = [name for kind in kinds for name in scenario.choices(kind)]
-    raise UnknownNameError("strategy", str(strategy).partition("(")[0], names)
+    # If a catalogue knows the strategy but refuses its parameters, that error helps more than a list of names.
+    for refusal in errors:
+        is_about_parameter = "parameter" in str(refusal).partition(";")[0]
+        if not isinstance(refusal, UnknownNameError) or is_about_parameter:
+            raise refusal
+    valid_names = [entry for name in kinds for entry in scenario.choices(name)]
+    raise UnknownNameError("strategy", str(strategy).partition("(")[0], valid_names)

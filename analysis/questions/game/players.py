@@ -36,6 +36,8 @@ Seating = tuple[Choice, ...]
 
 
 class _Seat(NamedTuple):
+    """A player's node in one replicate. `role` is a key of the menu, and can differ from the role in the model."""
+
     role: str
     node: int
     label: str
@@ -72,12 +74,12 @@ class Players:
     def __init__(self, stages: Stages, menu: Menu, progress: bool | None) -> None:
         self.stages = stages
         self.progress = progress
-        self._named = {*menu}
+        self._menu_keys = {*menu}
         self.sweeps: dict[str, Result] = {}
-        self._seats: dict[int, list[_Seat]] = {}
-        self._first = self._seated(Stage.TABLE, 0)
-        self.roles = [seat.role for seat in self._first]
-        unknown_roles = self._named - {*self.roles, "*"}
+        self._seats_by_seed: dict[int, list[_Seat]] = {}
+        self._first_seats = self._seated(Stage.TABLE, 0)
+        self.roles = [seat.role for seat in self._first_seats]
+        unknown_roles = self._menu_keys - {*self.roles, "*"}
         if unknown_roles:
             raise UnknownNameError("role", min(unknown_roles), {*self.roles})
         self.menu = {role: menu.get(role, menu.get("*", [HONEST])) for role in self.roles}
@@ -91,109 +93,127 @@ class Players:
         """Return the scenario in which a whole role plays a strategy. Raise InputError if the model refuses it."""
         seating = [choice if seat_role == role else HONEST for seat_role in self.roles]
         space = self.stages.space
-        return space.model.Scenario(**{**space.settings, **self._point(seating, self._first, choice.parts)})
+        point = self._build_point(seating, self._first_seats, choice.parts)
+        return space.model.Scenario(**{**space.settings, **point})
 
     def gains(self, seatings: Sequence[Sequence[Seating]], stage: Stage) -> Floats:
         """Run the seatings of each replicate. Return the gain in each seat, which is NaN if the run failed.
 
         The result has the shape (replicates, seatings, seats).
         """
+        # `seatings` has a row for each replicate, and a column for each case to compare. Equal columns run only once.
         columns = [*zip(*seatings, strict=True)]
-        distinct = {column: place for place, column in enumerate(dict.fromkeys(columns))}
-        all_seatings = [seating for column in distinct for seating in column]
+        column_numbers = {column: number for number, column in enumerate(dict.fromkeys(columns))}
+        all_seatings = [seating for column in column_numbers for seating in column]
         choices = [choice for seating in all_seatings for choice in seating]
         parameters = {name for choice in {*choices} for name in choice.parts}
         seats = [self._seated(stage, replicate) for replicate in range(len(seatings))]
         points = [
-            self._point(column[replicate], of_replicate, parameters)
-            for replicate, of_replicate in enumerate(seats)
-            for column in distinct
+            self._build_point(column[replicate], replicate_seats, parameters)
+            for replicate, replicate_seats in enumerate(seats)
+            for column in column_numbers
         ]
 
         # the name depends on the runs, so that one folder can serve several menus and sizes
         checksum = crc32(str([len(seats), *self.roles, *(choice.text for choice in choices)]).encode())
         name = f"{stage.name.lower()}/{checksum:08x}"
-        shown = self.progress if stage is Stage.TABLE else False
-        self.sweeps[name] = self.stages.sweep(points, name, 1, stage, len(distinct), shown)
+        progress = self.progress if stage is Stage.TABLE else False
+        # The points of one replicate form a block, which shares its random numbers.
+        self.sweeps[name] = self.stages.sweep(
+            points, name, replicates=1, stage=stage, block=len(column_numbers), progress=progress
+        )
 
-        gains = accounts(self.sweeps[name].parties)[0].reindex(columns=range(len(self.roles)), fill_value=0)
-        by_node = gains.reindex(range(len(points))).to_numpy().reshape(len(seats), len(distinct), -1)
-        nodes = np.array([[[seat.node for seat in of_replicate]] for of_replicate in seats])
+        gains, _, _ = accounts(self.sweeps[name].parties)  # a row for each run, and a column for each node
+        gains = gains.reindex(columns=range(len(self.roles)), fill_value=0)
+        by_node = gains.reindex(range(len(points))).to_numpy().reshape(len(seats), len(column_numbers), -1)
+        nodes = np.array([[[seat.node for seat in replicate_seats]] for replicate_seats in seats])
         by_seat = np.take_along_axis(by_node, nodes, axis=2)
-        return by_seat[:, [distinct[column] for column in columns]]
+        return by_seat[:, [column_numbers[column] for column in columns]]
 
     @property
     def errors(self) -> list[str]:
         """The error of each run that has failed so far."""
         return [error for result in self.sweeps.values() for error in result.failed["error"]]
 
-    def _point(
+    def _build_point(
         self, seating: Iterable[Choice], seats: list[_Seat], parameters: Collection[str]
     ) -> dict[str, Any]:
         """Return the values of the parameters that give single parties their conducts, tactics and traders."""
         players = sorted(zip((seat.label for seat in seats), seating, strict=True), key=lambda pair: pair[0])
         point = {}
         for name in sorted({"conduct", *parameters}):
+            # Start from the parts that the settings give to parties by name, and add those of the players' strategies.
             value = self.stages.space.settings.get(name, {})
             parts = text_to_value(value) if isinstance(value, str) else getattr(value, "by_name", value)
             point[name] = {str(label): part for label, part in parts.items()}
             point[name] |= {label: choice.parts[name] for label, choice in players if name in choice.parts}
 
-        chosen = {label for label, choice in players if "tactics" in choice.parts}
+        labels_with_tactics = {label for label, choice in players if "tactics" in choice.parts}
         for seat in seats:
-            if seat.role_in_model in chosen and seat.label not in point["tactics"]:
+            if seat.role_in_model in labels_with_tactics and seat.label not in point["tactics"]:
                 raise InputError(
                     f"{seat.role_in_model} is the name of a party and of a role, so its tactic would also apply to "
                     f"{seat.label}; rename the party"
                 )
 
-        # the conduct of a party that is named like a role would also apply to the other parties of this role
-        namesakes = {seat.label: Honest() for seat in seats if seat.role_in_model in point["conduct"]}
-        point["conduct"] = dict(sorted((namesakes | point["conduct"]).items()))
-        return point | {"conduct": Named.given(point["conduct"] or {players[0][0]: Honest()})}
+        # The conduct of a party that is named like a role would also apply to the other parties of this role. They are
+        # therefore made honest explicitly, unless they have their own conduct.
+        honest = {seat.label: Honest() for seat in seats if seat.role_in_model in point["conduct"]}
+        conduct_by_label = dict(sorted((honest | point["conduct"]).items()))
+        if not conduct_by_label:
+            first_label, _ = players[0]
+            conduct_by_label = {first_label: Honest()}
+        return point | {"conduct": Named.given(conduct_by_label)}
 
     def _seated(self, stage: Stage, replicate: int) -> list[_Seat]:
         """Return the seats in one replicate of a stage. Names and roles can depend on the random numbers."""
         seed = int(derive_seeds(self.stages.seed_of(stage), np.array([replicate]))[0])
-        if seed not in self._seats:
-            kind = self.stages.space.model
-            model = kind(kind.Scenario(**self.stages.space.settings), rng=Seed(seed, 0), record=("parties",))
-            assert has_network(model)
-            labels = model.network.node_labels
-            roles = _roles_in(model)
-            order = np.random.default_rng(seed).permutation(len(labels)).tolist()
-            singles = self._named - {*roles, PARTY, "*"}  # a key that names a role and a party means the role
-            played = [
-                label if label in singles else self._role(role)
-                for label, role in zip(labels, roles, strict=True)
-            ]
-            seats = [_Seat(played[node], node, labels[node], roles[node]) for node in order]
-            seats.sort(key=lambda seat: seat.role)
-            if self._seats and self.roles != [seat.role for seat in seats]:
+        if seed not in self._seats_by_seed:
+            seats = self._draw_seats(seed)
+            if self._seats_by_seed and self.roles != [seat.role for seat in seats]:
                 raise InputError(
                     "the number of parties in a role differs between runs; fix the network and the roles, or pool all "
                     f"parties with menu={{'{PARTY}': [...]}}"
                 )
-            self._seats[seed] = seats
-        return self._seats[seed]
+            self._seats_by_seed[seed] = seats
+        return self._seats_by_seed[seed]
 
-    def _role(self, role: str) -> str:
+    def _draw_seats(self, seed: int) -> list[_Seat]:
+        """Return a seat for each node of the run with this seed, sorted by role, and at random within each role."""
+        model_class = self.stages.space.model
+        scenario = model_class.Scenario(**self.stages.space.settings)
+        model = model_class(scenario, rng=Seed(seed, 0), record=("parties",))
+        assert has_network(model)
+        labels = model.network.node_labels
+        model_roles = _list_model_roles(model)
+
+        # A party that the menu names has a role of its own. A key that names a role and a party means the role.
+        named_parties = self._menu_keys - {*model_roles, PARTY, "*"}
+        game_roles = [
+            label if label in named_parties else self._choose_game_role(role)
+            for label, role in zip(labels, model_roles, strict=True)
+        ]
+        order = np.random.default_rng(seed).permutation(len(labels)).tolist()
+        seats = [_Seat(game_roles[node], node, labels[node], model_roles[node]) for node in order]
+        return sorted(seats, key=lambda seat: seat.role)
+
+    def _choose_game_role(self, role: str) -> str:
         """Return a party's role in the game. The order of moves is a role only if the menu names it."""
-        if role in ORDER_OF_MOVES and self._named.isdisjoint(ORDER_OF_MOVES):
+        if role in ORDER_OF_MOVES and self._menu_keys.isdisjoint(ORDER_OF_MOVES):
             role = ""
-        if role in self._named:
+        if role in self._menu_keys:
             return role
-        if PARTY in self._named:
+        if PARTY in self._menu_keys:
             return PARTY
         return role or PARTY
 
 
-def _roles_in(model: AgreementModel) -> list[str]:
+def _list_model_roles(model: AgreementModel) -> list[str]:
     """Return the role of each node before a run; empty texts if parties have none, or change sides."""
     assert isinstance(model, DealingModel)
     if len(model.node_roles):
         return [str(role or "") for role in model.node_roles]
     rows = pd.DataFrame(model.party_columns())
     sides: Any = rows.groupby("party")["side"].unique() if "side" in rows else []
-    is_fixed = len(sides) == model.network.n and all(len(of_party) == 1 for of_party in sides)
-    return [str(of_party[0]) for of_party in sides] if is_fixed else [""] * model.network.n
+    is_fixed = len(sides) == model.network.n and all(len(party_sides) == 1 for party_sides in sides)
+    return [str(party_sides[0]) for party_sides in sides] if is_fixed else [""] * model.network.n

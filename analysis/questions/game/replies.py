@@ -27,21 +27,25 @@ def space_of(players: Players, choices: Sequence[Choice], lies: Mapping[str, Any
     `lies` has the user's factors for conducts. By default, the search varies the parameters of the conducts on the
     menu. The user's own classes need a range for this, because their parameters have no known bounds.
     """
-    ranged = {name.removeprefix("conduct.") for name in lies}
+    ranged_fields = {name.removeprefix("conduct.") for name in lies}
     conducts: Any = (choice.parts["conduct"] for choice in choices if "conduct" in choice.parts)
-    free = []
-    for kinds in dict.fromkeys(tuple(part.__class__ for part in conduct.joined) for conduct in conducts):
-        if ranged <= {name for kind in kinds for name in kind.model_fields}:
-            if all(map(is_of_accord, kinds)):
-                free.append(" + ".join(map(get_public_name, kinds)))
-            elif ranged:
-                free.append(reduce(add, (kind() for kind in kinds)))
-    if len(choices) < 2 or not (free or "conduct" in lies):
+    searched_conducts = []
+    # A conduct can join several ones, as in "bluff + breach". Each distinct combination of classes is searched once.
+    combinations = dict.fromkeys(tuple(part.__class__ for part in conduct.joined) for conduct in conducts)
+    for classes in combinations:
+        fields = {name for conduct_class in classes for name in conduct_class.model_fields}
+        if not ranged_fields <= fields:
+            continue
+        if all(map(is_of_accord, classes)):
+            searched_conducts.append(" + ".join(map(get_public_name, classes)))
+        elif ranged_fields:
+            searched_conducts.append(reduce(add, (conduct_class() for conduct_class in classes)))
+    if len(choices) < 2 or not (searched_conducts or "conduct" in lies):
         return None
 
     space = players.stages.space
-    liar = {"traitors": 1, "placement": "random"}
-    return Strategies.of(space.model, {**space.settings, "conduct": free, **lies, **liar})
+    one_traitor = {"traitors": 1, "placement": "random"}
+    return Strategies.of(space.model, {**space.settings, "conduct": searched_conducts, **lies, **one_traitor})
 
 
 @dataclass(frozen=True)
@@ -68,32 +72,36 @@ class Search:
         """
         players = self.players
         shares = [
-            f"{choice.text} {share:.6f}" for of_role in mixture.values() for choice, share in of_role.items()
+            f"{choice.text} {share:.6f}"
+            for role_mixture in mixture.values()
+            for choice, share in role_mixture.items()
         ]
-        key = crc32(str([role, *space.candidates, *shares, self.replicates]).encode())
-        folder = players.stages.folder and players.stages.folder / f"proposals/{key:08x}"
-        search = replace(players.stages, space=space, folder=folder, seed=players.stages.seed + key)
+        # The checksum of the question gives each search its own folder and its own seed.
+        checksum = crc32(str([role, *space.candidates, *shares, self.replicates]).encode())
+        folder = players.stages.folder / f"proposals/{checksum:08x}" if players.stages.folder else None
+        search = replace(players.stages, space=space, folder=folder, seed=players.stages.seed + checksum)
 
-        scores: dict[Choice, float] = {}
+        mean_gains: dict[Choice, float] = {}
         for _, strategies in search.batches(trials, "best reply", players.progress):
             choices = [Choice.of(conduct=strategy["conduct"]) for strategy in strategies]
-            untried = [choice for choice in dict.fromkeys(choices) if choice not in scores]
-            new = []
+            untried = [choice for choice in dict.fromkeys(choices) if choice not in mean_gains]
+            accepted = []
             for choice in untried:
                 with suppress(InputError):  # some conducts cannot belong to single parties
                     players.scenario(role, choice)
-                    new.append(choice)
-            if new:
+                    accepted.append(choice)
+            if accepted:
                 gains = deviations(
-                    players, mixture, {role: new}, self.replicates, Stage.REPLIES, self.situations
+                    players, mixture, {role: accepted}, self.replicates, Stage.REPLIES, self.situations
                 )
-                scores |= dict(zip(new, gains.mean(), strict=True))
-            search.optimiser.learn(scores.get(choice, np.nan) for choice in choices)
+                mean_gains |= dict(zip(accepted, gains.mean(), strict=True))
+            search.optimiser.learn(mean_gains.get(choice, np.nan) for choice in choices)
 
-        scored = [choice for choice in scores if np.isfinite(scores[choice])]
+        scored = [choice for choice in mean_gains if np.isfinite(mean_gains[choice])]
         if not scored:
             return None, {}
-        best = max(scored, key=scores.__getitem__)
+        best = max(scored, key=mean_gains.__getitem__)
         gains = deviations(players, mixture, {role: [best]}, self.checks, Stage.REPLY_CHECKS, self.situations)
+        # Each end of the 95 % interval may err in 2.5 % of all cases. `0 - x` avoids the negative zero of `-x`.
         limits = {"gain_low": 0 - upper_bound(-gains, 0.025), "gain_high": upper_bound(gains, 0.025)}
         return best, {"role": role, "reply": best.name, "gain": gains.mean().iloc[0], **limits}

@@ -16,9 +16,10 @@ if TYPE_CHECKING:
 __all__ = ["accusations"]
 
 TRUE, FALSE, IGNORED = "True accusation", "False accusation", "Not counted"
-_LINES: dict[str, Any] = {TRUE: ("line", BLUE), FALSE: ("dashed", VERMILION), IGNORED: ("dotted", GREY)}
-_IN_BROWSER, _IN_FIGURE = 2_000, 500  # largest numbers of traders
-_LINKS = 1_000  # largest number of links; more would be a grey area
+_LINE_STYLES: dict[str, Any] = {TRUE: ("line", BLUE), FALSE: ("dashed", VERMILION), IGNORED: ("dotted", GREY)}
+_MAX_TRADERS_IN_BROWSER = 2_000
+_MAX_TRADERS_IN_FIGURE = 500
+_MAX_LINKS = 1_000  # more links would be a grey area, so none are drawn then
 
 
 def _has_community(model: object) -> "TypeGuard[Market]":
@@ -56,10 +57,11 @@ class Accusations(NamedTuple):
         arrows[IGNORED] -= arrows[TRUE] | arrows[FALSE]
 
         drawn = {kind: sorted(pairs) for kind, pairs in arrows.items() if pairs}
-        return cls(drawn, sorted(model.community.banned), _story(model))
+        return cls(drawn, sorted(model.community.banned), _describe_ban(model))
 
 
-def _story(model: "Market") -> str:
+def _describe_ban(model: "Market") -> str:
+    """Return a sentence about the first ban of an honest trader, or else about the latest ban."""
     traitors = set(model.traitors.tolist())
     assert model.community is not None
     bans = model.community.bans
@@ -79,26 +81,39 @@ def _has_few_accusers(model: object, most: int) -> bool:
 @diagram(
     "Accusations",
     features=("network",),
-    fits=lambda model: _has_few_accusers(model, _IN_BROWSER),
+    fits=lambda model: _has_few_accusers(model, _MAX_TRADERS_IN_BROWSER),
     place=0,
-    main=lambda model: _has_few_accusers(model, _IN_FIGURE),
+    main=lambda model: _has_few_accusers(model, _MAX_TRADERS_IN_FIGURE),
 )
 def accusations(model: "Market") -> Plot:
     """Arrows lead from accusers to the accused, for all periods so far. Other traders cannot see which are false."""
     summary = Accusations.of(model)
     network = model.network
     buys = model.session.buys
-    where = layout(network)
-    size = float(np.clip(8 / np.sqrt(network.n), 0.4, 1.9))
+    positions = layout(network)
+    node_size = float(np.clip(8 / np.sqrt(network.n), 0.4, 1.9))
     names = np.array([shortened(model.label(node), 16) for node in range(network.n)])
 
     sources = targets = np.empty(0, dtype=int)
-    if network.m <= _LINKS:
-        sources, targets = network.edge_list[:2]
-    marks = [Mark("line", "", GREY, ways(where[sources], where[targets]), size=choose_link_size(network.m))]
+    if network.m <= _MAX_LINKS:
+        sources, targets, _ = network.edge_list
+    # `ways` joins separate segments into the points of one line.
+    marks = [
+        Mark("line", "", GREY, ways(positions[sources], positions[targets]), size=choose_link_size(network.m))
+    ]
     for kind, pairs in summary.arrows.items():
-        line, colour = _LINES[kind]
-        marks.append(Mark(line, kind, colour, ways(*where[np.transpose(pairs)]), size=0.8, arrows_to=size))
+        line_style, colour = _LINE_STYLES[kind]
+        accusers, accused = np.transpose(pairs)
+        marks.append(
+            Mark(
+                line_style,
+                kind,
+                colour,
+                ways(positions[accusers], positions[accused]),
+                size=0.8,
+                arrows_to=node_size,
+            )
+        )
 
     roles: Any = (
         ("dot", "Buyer", "#b8b8b8", buys),
@@ -106,12 +121,17 @@ def accusations(model: "Market") -> Plot:
         ("ring", "Traitor", VERMILION, model.traitors),
         ("cross", "Banned", BLACK, summary.banned),
     )
-    for kind, name, colour, nodes in roles:
-        side: Any = "around" if network.n <= NAMED and kind in ("dot", "square") else "tooltip"
-        symbol_size = size * (0.6 if kind == "cross" else 1)
-        marks.append(Mark(kind, name, colour, where[nodes], names[nodes].tolist(), symbol_size, side))
+    for symbol, name, colour, nodes in roles:
+        # In a small network, names stand next to the nodes. Otherwise, only the browser shows them, as tooltips.
+        side: Any = "around" if network.n <= NAMED and symbol in ("dot", "square") else "tooltip"
+        symbol_size = node_size * (0.6 if symbol == "cross" else 1)
+        marks.append(Mark(symbol, name, colour, positions[nodes], names[nodes].tolist(), symbol_size, side))
 
     title = f"Period {model.clock}: {plural(len(summary.banned), 'banned trader')}"
     return Plot(
-        title, Axis.around("", where[:, 0], 0.1), Axis.around("", where[:, 1], 0.1), marks, nodes=where
+        title,
+        Axis.around("", positions[:, 0], 0.1),
+        Axis.around("", positions[:, 1], 0.1),
+        marks,
+        nodes=positions,
     )

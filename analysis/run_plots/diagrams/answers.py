@@ -15,51 +15,56 @@ if TYPE_CHECKING:
 
 __all__ = ["answers"]
 
-_COMMANDS, _CLIENTS, _LETTERS = 12, 4, 12
+_MAX_COMMANDS = 12  # of each client
+_MAX_CLIENTS = 4
+_MAX_LETTERS = 12  # of a value that was read
 _WRITE, _READ, _WRONG, _OPEN = "write", "read", "wrong answer", "no answer"
 
 
-def _fits(model: "StoreModel") -> bool:
-    # the clients of a disk check proofs, which have their own view
-    return not hasattr(model, "audits") and len(model.party_setup.clients) <= _CLIENTS
+def _can_show_answers(model: "StoreModel") -> bool:
+    # Only disks have `audits`. Their clients check proofs, which another diagram shows.
+    return not hasattr(model, "audits") and len(model.party_setup.clients) <= _MAX_CLIENTS
 
 
-@diagram("Answers", features=("store",), fits=_fits, place=1)
+@diagram("Answers", features=("store",), fits=_can_show_answers, place=1)
 def answers(model: "StoreModel") -> Sketch:
     """Columns are the latest commands of the clients. A red read returned an old value, or one that no client wrote."""
     history: list[Operation] = model.history
     # a safe register may return anything while a write is in progress
     is_safe = getattr(model.scenario.protocol, "promise", None) is Consistency.SAFE
-    wrong = set(wrong_reads(history, initial=0, overlapping=not is_safe))
+    wrong_answers = set(wrong_reads(history, initial=0, overlapping=not is_safe))
 
     clients = [client for client in model.party_setup.clients if client not in model.party_setup.liars]
     commands = {}
     for client in clients:
         commands[client] = [command for command in history if command.client == client]
-    most = max(map(len, commands.values()), default=0)
-    first = max(most - _COMMANDS, 0)
+    longest_history = max(map(len, commands.values()), default=0)
+    first_shown = max(longest_history - _MAX_COMMANDS, 0)
     has_keys = len({command.key for command in history}) > 1
 
     columns = {}
     for client in clients:
-        shown = commands[client][first:]
-        cells = [_cell(command, is_wrong=command in wrong, has_keys=has_keys) for command in shown]
+        shown = commands[client][first_shown:]
+        cells = [
+            _build_cell(command, is_wrong=command in wrong_answers, has_keys=has_keys) for command in shown
+        ]
         columns[model.label(client)] = cells
 
     sketch = Sketch()
     colours = {_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _OPEN: GREY}
-    sketch.grid([f"command {place + 1}" for place in range(first, most)], columns, colours)
+    sketch.grid([f"command {index + 1}" for index in range(first_shown, longest_history)], columns, colours)
     return sketch
 
 
-def _cell(command: Operation, *, is_wrong: bool, has_keys: bool) -> tuple[str, str]:
+def _build_cell(command: Operation, *, is_wrong: bool, has_keys: bool) -> tuple[str, str]:
+    """Return the meaning of a command's cell, which decides its colour, and its text."""
     key = f"key {command.key}: " if has_keys else ""
     is_open = command.returned is None
     if command.access is not Access.READ:
         return (_OPEN if is_open else _WRITE, f"{key}writes {command.value}")
     if is_open:
         return (_OPEN, f"{key}reads ?")
-    result = "nothing" if command.result is None else shortened(str(command.result), _LETTERS)
+    result = "nothing" if command.result is None else shortened(str(command.result), _MAX_LETTERS)
     if is_wrong:
         return (_WRONG, f"{key}reads {result} (wrong)")
     return (_READ, f"{key}reads {result}")

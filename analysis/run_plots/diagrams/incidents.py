@@ -22,8 +22,8 @@ _MAX_VALUES = 10  # number of a server's latest values that are kept
 class Incidents:
     """The outages of each party (begin, end, whether it lost its disk), and the latest values that it told clients."""
 
-    events: int = 0
-    choices: int = 0
+    events: int = 0  # number of events that have been read
+    choices: int = 0  # number of entries of the trace that have been read, which include coin flips
     outages: defaultdict[int, list[tuple[float, float, bool]]] = field(
         default_factory=lambda: defaultdict(list)
     )
@@ -35,8 +35,10 @@ class Incidents:
         """Add the events since the last call, so that late steps of a run cost no more than early ones."""
         trace = run.simulation.trace
         assert trace is not None
-        new = [entry for entry in trace[self.choices :] if isinstance(entry, Choice)]
-        for event, effects in zip(new, run.simulation.deeds[self.events :], strict=True):
+        # A `Choice` is an event: a start, a message or a timer. `deeds` has a list of effects for each event.
+        new_events = [entry for entry in trace[self.choices :] if isinstance(entry, Choice)]
+        for event, effects in zip(new_events, run.simulation.deeds[self.events :], strict=True):
+            # The servers are the nodes below n, and the clients follow them. Starts and timers have a negative sender.
             is_from_server_to_client = 0 <= event.sender < run.network.n <= event.node
             if is_from_server_to_client:
                 value = getattr(event.what, "about", None)
@@ -44,14 +46,14 @@ class Incidents:
                     self.said[event.sender].append(value)
 
             for effect in effects:
-                if isinstance(effect, Stop):
+                if isinstance(effect, Stop):  # the end of the outage is infinite until the party restarts
                     self.outages[event.node].append((event.time, inf, effect.loses == "disk"))
                 elif isinstance(effect, Restart) and self.outages[event.node]:
                     begin, _, lost_disk = self.outages[event.node][-1]
                     self.outages[event.node][-1] = (begin, event.time, lost_disk)
 
         self.choices = len(trace)
-        self.events += len(new)
+        self.events += len(new_events)
         return self
 
 

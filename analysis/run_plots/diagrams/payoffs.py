@@ -18,17 +18,23 @@ __all__ = ["payoffs"]
 def payoffs(model: "Coalition") -> list[Plot]:
     """Bars show what each country earns now. Marks show what it earns if no country cooperates, and if all do."""
     columns = model.party_columns()
-    inside = columns["member"]
-    sizes = [len(members) for members in model.memberships]
-    compared: Any = [
+    is_member = columns["member"]
+    member_counts = [len(members) for members in model.memberships]
+    benchmarks: Any = [
         ("diamond", "No cooperation", ORANGE, columns["payoff_alone"]),
         ("diamond", "Full cooperation", GREEN, columns["payoff_full"]),
     ]
-    title = f"Step {model.clock}: the treaty has {plural(sizes[-1], 'member')} among {len(inside)} countries"
-    kinds = {"Member": (BLUE, inside), "Outside": (GREY, ~inside)}
-    notes = {node: ", in" if member else ", out" for node, member in enumerate(inside.tolist())}
-    bars = rows(title, "Payoff", model, columns["payoff"], kinds, compared, role="country", notes=notes)
+    title = f"Step {model.clock}: the treaty has {plural(member_counts[-1], 'member')} among {len(is_member)} countries"
+    bar_groups = {"Member": (BLUE, is_member), "Outside": (GREY, ~is_member)}
+    notes = {node: ", in" if member else ", out" for node, member in enumerate(is_member.tolist())}
+    bars = rows(
+        title, "Payoff", model, columns["payoff"], bar_groups, benchmarks, role="country", notes=notes
+    )
 
-    marks = [Mark("line", "", BLUE, by_step(sizes)), Mark("dot", "", BLUE, [(model.clock, sizes[-1])])]
+    marks = [
+        Mark("line", "", BLUE, by_step(member_counts)),
+        Mark("dot", "", BLUE, [(model.clock, member_counts[-1])]),
+    ]
     story = "Some countries still want to join or leave" if model.movers else "Nobody wants to join or leave"
-    return [bars, course(story, "Members", marks, model.clock, 0, len(inside), counts=True)]
+    # The second panel runs over the steps, and its vertical axis reaches from 0 to the number of countries.
+    return [bars, course(story, "Members", marks, model.clock, 0, len(is_member), counts=True)]

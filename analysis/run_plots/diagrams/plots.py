@@ -30,7 +30,7 @@ __all__ = [
 
 NAMED = 30
 """The largest number of parties whose names fit a panel."""
-_ROWS = 120  # largest number of bars
+_MAX_BARS = 120  # a few more can be added for traitors
 
 Line = Literal["line", "dashed", "dotted"]
 Symbol = Literal["dot", "ring", "square", "triangle", "diamond", "star", "cross"]
@@ -91,11 +91,12 @@ class Axis(NamedTuple):
     @classmethod
     def around(cls, name: str, values: Any, below: float = 0.06, above: float = 0.1) -> "Axis":
         """Return an axis for some values, with room at both ends as shares of their range. NaN is ignored."""
-        known = np.asarray(values, dtype=float)
-        known = known[np.isfinite(known)]
-        low, high = (float(known.min()), float(known.max())) if len(known) else (0.0, 1.0)
-        room = high - low or abs(high) or 1.0
-        return cls(name, low - below * room, high + above * room)
+        finite = np.asarray(values, dtype=float)
+        finite = finite[np.isfinite(finite)]
+        low, high = (float(finite.min()), float(finite.max())) if len(finite) else (0.0, 1.0)
+        # Equal values have no range, so their size serves instead, or 1 if they are 0.
+        extent = (high - low) or abs(high) or 1.0
+        return cls(name, low - below * extent, high + above * extent)
 
 
 class Plot(NamedTuple):
@@ -128,6 +129,7 @@ class Plot(NamedTuple):
             lasting = [mark for mark in self.marks if not mark.is_transient]
             lines = [mark.xy for mark in lasting if mark.kind in ("line", "dashed", "dotted")]
         links = np.reshape([ends for line in lines for ends in pairwise(line.tolist())], (-1, 2, 2))
+        # A segment with NaN is a gap in its line.
         return labels, links[np.isfinite(links).all(axis=(1, 2))]
 
 
@@ -182,38 +184,49 @@ def rows(
     the values of some parties.
     """
     n = len(values)
-    is_named = n <= NAMED
-    shown = np.arange(n)
-    if not is_named:
-        order = np.argsort(-values, kind="stable")
-        traitors = np.flatnonzero(np.isin(order, traitors_of(model)))
-        # the traitors keep their share of the bars, but at least one
-        few = traitors[some(len(traitors), 1 + _ROWS * len(traitors) // n)]
-        shown = order[np.union1d(some(n, _ROWS), few)]
+    has_names = n <= NAMED
+    shown = np.arange(n) if has_names else _sample_parties(model, values)
 
-    places = np.arange(len(shown))
-    drawn = []
-    for name, (colour, has) in kinds.items():
-        drawn.append(Mark("bar", name, colour, np.column_stack([values[shown], places])[has[shown]]))
-    for kind, name, colour, others in marks:
-        points = np.column_stack([others[shown], places])[np.isfinite(others[shown])]
-        drawn.append(Mark(kind, name, colour, points, size=0.7 if is_named else 0.35, is_raised=is_named))
+    bar_rows = np.arange(len(shown))
+    all_marks = []
+    for name, (colour, has_meaning) in kinds.items():
+        all_marks.append(
+            Mark("bar", name, colour, np.column_stack([values[shown], bar_rows])[has_meaning[shown]])
+        )
+    for kind, name, colour, mark_values in marks:
+        points = np.column_stack([mark_values[shown], bar_rows])[np.isfinite(mark_values[shown])]
+        all_marks.append(
+            Mark(kind, name, colour, points, size=0.7 if has_names else 0.35, is_raised=has_names)
+        )
 
-    compared = [others[shown] for _, _, _, others in marks]
+    compared = [mark_values[shown] for _, _, _, mark_values in marks]
     extent = np.array([np.zeros(len(shown)), values[shown], *compared])
     room_below = 0.05 if np.nanmin(extent) < 0 else 0.0
     x = Axis.around(quantity, extent, room_below, 0.5 if notes else 0.25)
 
-    if is_named:
+    if has_names:
+        notes = notes or {}
         numbers = [number(round(value, 9), short=True) for value in values.tolist()]
-        texts = np.array([text + (notes or {}).get(node, "") for node, text in enumerate(numbers)])
-        ends = np.column_stack([values, places])
-        is_left = values < 0
-        drawn.append(Mark("text", "", "", ends[~is_left], texts[~is_left].tolist(), side="right"))
-        drawn.append(Mark("text", "", "", ends[is_left], texts[is_left].tolist(), side="left"))
-        room = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
-        x = x._replace(low=float(np.min((values - room)[is_left], initial=x.low)))
-        return Plot(title, x, Axis("", names=names_of(model, range(n), role)), drawn)
+        texts = np.array([text + notes.get(node, "") for node, text in enumerate(numbers)])
+        ends = np.column_stack([values, bar_rows])
+        is_negative = values < 0
+        all_marks.append(Mark("text", "", "", ends[~is_negative], texts[~is_negative].tolist(), side="right"))
+        all_marks.append(Mark("text", "", "", ends[is_negative], texts[is_negative].tolist(), side="left"))
+        # Extend the axis for the texts of negative bars. A letter takes about 2.5 % of its width.
+        text_widths = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
+        x = x._replace(low=float(np.min((values - text_widths)[is_negative], initial=x.low)))
+        return Plot(title, x, Axis("", names=names_of(model, range(n), role)), all_marks)
 
-    part = f"{len(shown)} of " if len(shown) < n else ""
-    return Plot(title, x, Axis(f"{part}{n:,} parties, sorted", names=[""] * len(shown)), drawn)
+    selection = f"{len(shown)} of " if len(shown) < n else ""
+    return Plot(title, x, Axis(f"{selection}{n:,} parties, sorted", names=[""] * len(shown)), all_marks)
+
+
+def _sample_parties(model: "AgreementModel", values: Any) -> Any:
+    """Return the nodes that get a bar, in falling order of their values. They are spread evenly over the ranking."""
+    n = len(values)
+    order = np.argsort(-values, kind="stable")
+    traitor_ranks = np.flatnonzero(np.isin(order, traitors_of(model)))
+    # The traitors keep their share of the bars, and get at least one.
+    traitor_bars = 1 + _MAX_BARS * len(traitor_ranks) // n
+    shown_traitor_ranks = traitor_ranks[some(len(traitor_ranks), traitor_bars)]
+    return order[np.union1d(some(n, _MAX_BARS), shown_traitor_ranks)]

@@ -15,41 +15,53 @@ if TYPE_CHECKING:
 
 __all__ = ["schedule"]
 
-_LIARS = 3  # largest number of lies in the key
+_MAX_LIARS = 3  # whose lies appear in the legend
+_MAX_LINES = 12  # of the honest units, and of the traitors
 
 
 @diagram("Schedule", model="dispatch", place=0, main=True)
 def schedule(model: "Dispatch") -> list[Plot]:
     """Each unit chooses its power by its own price. The schedule is cheapest when all have the same, right price."""
     power = model.delivered
-    gap = round(model.mismatch, 1)
+    surplus = round(model.mismatch, 1)
     balance = "the demand is met"
-    if gap:
-        balance = f"{number(abs(gap), short=True)} MW too {'much' if gap > 0 else 'little'}"
-    notes = dict.fromkeys(np.flatnonzero(power != model.powers[-1]).tolist(), ", breaks the deal")
-    best: Any = [("diamond", "Cheapest schedule", GREY, model.best.powers)]
+    if surplus:
+        balance = f"{number(abs(surplus), short=True)} MW too {'much' if surplus > 0 else 'little'}"
+    breaking_units = np.flatnonzero(
+        power != model.powers[-1]
+    ).tolist()  # they deliver another power than agreed
+    notes = dict.fromkeys(breaking_units, ", breaks the deal")
+    benchmarks: Any = [("diamond", "Cheapest schedule", GREY, model.best.powers)]
     heading = f"Step {model.clock}: {balance}"
-    bars = rows(heading, "Power (MW)", model, power, sides(model), best, role="unit", notes=notes)
+    bars = rows(heading, "Power (MW)", model, power, sides(model), benchmarks, role="unit", notes=notes)
 
-    true = model.units.marginal(model.powers[-1])
-    claimed = model.claimed.marginal(model.powers[-1])
-    liars = np.flatnonzero(~np.isclose(true, claimed)).tolist()
+    true_costs = model.units.marginal(model.powers[-1])
+    claimed_costs = model.claimed.marginal(model.powers[-1])
+    liars = np.flatnonzero(~np.isclose(true_costs, claimed_costs)).tolist()
     if len(power) <= NAMED:
-        for node in liars[:_LIARS]:
+        for node in liars[:_MAX_LIARS]:
             lie = f"{party_name(model.label(node), 'unit')} claims a cost of "
-            lie += f"{number(claimed[node], short=True)}, truly {number(true[node], short=True)}"
+            lie += f"{number(claimed_costs[node], short=True)}, truly {number(true_costs[node], short=True)}"
             bars.marks.append(Mark("ring", lie, VERMILION, [(power[node], node)], size=0.6))
 
-    steps = some(len(model.prices), POINTS // 2).tolist()
-    prices = np.array([*(model.prices[at] for at in steps), np.full(len(power), np.nan)])
+    return [bars, _plot_prices(model, len(power))]
+
+
+def _plot_prices(model: "Dispatch", unit_count: int) -> Plot:
+    """Return the panel with the prices of some units over time, and the price of the cheapest schedule."""
+    steps = some(len(model.prices), POINTS // 2).tolist()  # evenly spaced indices
+    # A last row of NaN ends the line of each unit, so that one mark can have the lines of several units.
+    prices = np.array([*(model.prices[step] for step in steps), np.full(unit_count, np.nan)])
     marks = []
-    for name, (colour, has) in sides(model).items():
-        units = np.flatnonzero(has)
-        lines = [np.column_stack([[*steps, np.nan], prices[:, unit]]) for unit in units[some(len(units), 12)]]
+    for name, (colour, is_on_side) in sides(model).items():  # the honest units, and the traitors
+        units = np.flatnonzero(is_on_side)
+        shown_units = units[some(len(units), _MAX_LINES)]
+        lines = [np.column_stack([[*steps, np.nan], prices[:, unit]]) for unit in shown_units]
+        latest_points = [line[-2] for line in lines]
         marks.append(Mark("line", name, colour, lines, size=0.7))
-        marks.append(Mark("dot", "", colour, [line[-2] for line in lines], size=0.6))
-    marks.append(
-        Mark("dashed", "Price of the cheapest schedule", GREY, [(at, model.optima[at].price) for at in steps])
-    )
+        marks.append(Mark("dot", "", colour, latest_points, size=0.6))
+
+    best_prices = [(step, model.optima[step].price) for step in steps]
+    marks.append(Mark("dashed", "Price of the cheapest schedule", GREY, best_prices))
     title = f"The median price is {number(model.price, short=True)}; the best is {number(model.best.price, short=True)}"
-    return [bars, course(title, "Price (money/MWh)", marks, model.clock)]
+    return course(title, "Price (money/MWh)", marks, model.clock)

@@ -24,14 +24,22 @@ if TYPE_CHECKING:
 
 __all__ = ["server_logs"]
 
-_SERVERS, _CLIENTS, _COLUMNS = 7, 3, 10  # largest numbers that are drawn
-_RECENT = 60  # number of a server's latest entries that are read
-_LEFT = 0.2
+_MAX_SERVERS, _MAX_CLIENTS, _MAX_COLUMNS = 7, 3, 10  # largest numbers that are drawn
+_RECENT = 60  # number of the latest log entries, leaders and faults that are read
+# The coordinates of a sketch run from 0 to 1, from left to right and from top to bottom.
+_LEFT = 0.2  # the rows begin here, and their names are on the left
+_TIME_ROW = 0.034  # height of a server's row in the time line
 _WRITE, _READ, _WRONG, _EMPTY = "W: write", "R: read", "wrong or in conflict", "empty or waiting"
 _SAID, _LEADS, _CUT, _DOWN = "traitor's answer", "leader", "cut off", "down"
 _COLOURS = {
-    **{_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _EMPTY: "#c8c8c8", _SAID: "#f2c6a6"},
-    **{_LEADS: PURPLE, _CUT: ORANGE, _DOWN: "#555555"},
+    _WRITE: GREEN,
+    _READ: BLUE,
+    _WRONG: VERMILION,
+    _EMPTY: "#c8c8c8",
+    _SAID: "#f2c6a6",
+    _LEADS: PURPLE,
+    _CUT: ORANGE,
+    _DOWN: "#555555",
 }
 
 Cell = tuple[str, str]
@@ -48,21 +56,23 @@ def server_logs(model: "StoreModel") -> Sketch:
     incidents = read_incidents(run)
     n = run.network.n
     traitors = set(run.traitors.tolist())
-    leader = [server for _, server, _ in run.simulation.led[-1:]]
+    # `led` has the time, the server and the term of each new leader. This list is empty if there has been none.
+    latest_leader = [server for _, server, _ in run.simulation.led[-1:]]
     faulty_servers = sorted(node for node in traitors if node < n)
-    servers = first_of(_SERVERS, leader, faulty_servers[:3], run.honest_servers, range(n))
-    clients = [*run.party_setup.clients][:_CLIENTS]
+    # If not all servers fit, those of the earlier groups are preferred.
+    servers = first_of(_MAX_SERVERS, latest_leader, faulty_servers[:3], run.honest_servers, range(n))
+    clients = [*run.party_setup.clients][:_MAX_CLIENTS]
 
-    answers, summary = _answers(run, clients)
-    logs = _logs(run, servers, incidents)
+    answers, summary = _build_client_rows(run, clients)
+    logs = _build_log_rows(run, servers, incidents)
     for server in set(servers).difference(run.truthful_servers):
-        logs[server] = [(_SAID, _short(value)) for value in incidents.said[server]] or logs[server]
-    spans = list(_spans(run, servers, incidents))
+        if incidents.said[server]:
+            logs[server] = [(_SAID, _shorten_value(value)) for value in incidents.said[server]]
+    spans = list(_list_spans(run, servers, incidents))
 
     sketch = Sketch(summary, scale=(1.2, 1.45))
-    bottom = 0.89 - 0.034 * len(servers) if spans else 1.0
+    bottom = 0.89 - _TIME_ROW * len(servers) if spans else 1.0  # the time line is below the rows
     height = min((bottom - 0.1) / (len(servers) + len(clients)), 0.12)
-    width = (1 - _LEFT) / _COLUMNS
     y = 0.0
     selection = f" of {len(servers)} of the {n:,} servers" if len(servers) < n else ""
     for heading, rows in (
@@ -74,75 +84,92 @@ def server_logs(model: "StoreModel") -> Sketch:
         for node, cells in rows.items():
             middle = y + height / 2
             y += height
-            row_name = _name(run, node)
-            if node in leader:
+            row_name = _name_party(run, node)
+            if node in latest_leader:
                 row_name = f"★ {row_name}"
             sketch.name((_LEFT - 0.02, middle), row_name, is_traitor=node in traitors)
             if not any(cells):
+                # A server may have committed entries, although it has none of those that are shown.
                 is_behind = node < n and len(run.simulation.ledgers[node])
                 sketch.texts.append(
                     Text((_LEFT, middle), "none of these" if is_behind else "none", "left", GREY)
                 )
-            for column, cell in enumerate(cells):
-                if cell:
-                    at = (_LEFT + (column + 0.5) * width, middle)
-                    sketch.box(at, (0.94 * width, 0.86 * height), _COLOURS[cell[0]], cell[1], cell[0])
+            _draw_cells(sketch, cells, middle, height)
     if spans:
-        _time_line(sketch, run, servers, spans, bottom)
+        _draw_time_line(sketch, run, servers, spans, bottom)
     return sketch
 
 
-def _name(run: "StoreModel", node: int) -> str:
+def _draw_cells(sketch: Sketch, cells: Sequence[Cell | None], y: float, height: float) -> None:
+    """Add the boxes of one row. None leaves its column empty."""
+    width = (1 - _LEFT) / _MAX_COLUMNS
+    for column, cell in enumerate(cells):
+        if cell:
+            meaning, text = cell
+            centre = (_LEFT + (column + 0.5) * width, y)
+            sketch.box(centre, (0.94 * width, 0.86 * height), _COLOURS[meaning], text, meaning)
+
+
+def _name_party(run: "StoreModel", node: int) -> str:
     return shortened(party_name(run.label(node), "server"), 12)
 
 
-def _short(value: Any) -> str:
+def _shorten_value(value: Any) -> str:
     """Return a value as a text that fits a box."""
     return shortened(number(value), 4)
 
 
-def _logs(
+def _build_log_rows(
     run: "StoreModel", servers: Sequence[int], incidents: Incidents
 ) -> dict[int, Sequence[Cell | None]]:
     """Return the cells of each server. Entries for the same place of the log are in the same column."""
-    is_disk = hasattr(run, "audits")
+    is_disk = hasattr(run, "audits")  # only disks have audits
     truthful = set(run.truthful_servers)
-    held: dict[int, dict[Any, Any]] = {server: {} for server in servers}
+    # the latest entry in each column that a server has committed since it last lost its disk
+    current_entries: dict[int, dict[Any, Any]] = {server: {} for server in servers}
+    # all entries that truthful servers have committed in each column; two different ones are a conflict
+    committed_entries: defaultdict[Any, set[Any]] = defaultdict(set)
     column: object
-    ever: defaultdict[Any, set[Any]] = defaultdict(set)
     for server in servers:
-        lost = max((begin for begin, _, disk in incidents.outages[server] if disk), default=-inf)
-        for time, place, entry in islice(reversed(run.simulation.ledgers[server]), _RECENT):
+        last_disk_loss = max(
+            (begin for begin, _, lost_disk in incidents.outages[server] if lost_disk), default=-inf
+        )
+        for time, log_index, entry in islice(reversed(run.simulation.ledgers[server]), _RECENT):
             # registers order their values by stamps, and each client has its own disk
             if is_disk:
                 column = (entry.number, entry.client)
             elif hasattr(entry, "stamp"):
                 column = (entry.stamp, entry.key)
             else:
-                column = place
+                column = log_index
             if server in truthful:
-                ever[column].add(entry)
-            if time > lost:
-                held[server].setdefault(column, entry)
+                committed_entries[column].add(entry)
+            if time > last_disk_loss:
+                current_entries[server].setdefault(column, entry)
 
     def cell(column: Any, entry: Any) -> Cell:
         is_invented = isinstance(entry, Command) and entry not in run.simulation.invoked
         if entry is None:
-            kind, text = _EMPTY, "–"
+            meaning, text = _EMPTY, "–"
         elif entry.value is None:
-            kind, text = _READ, "R"
+            meaning, text = _READ, "R"
         else:
-            kind, text = _WRITE, f"W{_short(entry.value)}"
-        return _WRONG if is_invented or len(ever[column]) > 1 else kind, text
+            meaning, text = _WRITE, f"W{_shorten_value(entry.value)}"
+        is_in_conflict = len(committed_entries[column]) > 1
+        if is_invented or is_in_conflict:
+            meaning = _WRONG
+        return meaning, text
 
-    columns = sorted({column for entries in held.values() for column in entries})[-_COLUMNS:]
+    columns = sorted({column for entries in current_entries.values() for column in entries})[-_MAX_COLUMNS:]
     rows: dict[int, Sequence[Cell | None]] = {}
-    for server, entries in held.items():
+    for server, entries in current_entries.items():
         rows[server] = [cell(column, entries[column]) if column in entries else None for column in columns]
     return rows
 
 
-def _answers(run: "StoreModel", clients: Sequence[int]) -> tuple[dict[int, Sequence[Cell | None]], list[str]]:
+def _build_client_rows(
+    run: "StoreModel", clients: Sequence[int]
+) -> tuple[dict[int, Sequence[Cell | None]], list[str]]:
     """Return the cells of each client, and sentences about all answers."""
     history = run.history
     summary = [
@@ -153,82 +180,90 @@ def _answers(run: "StoreModel", clients: Sequence[int]) -> tuple[dict[int, Seque
     for client in clients:
         commands[client] = [command for command in history if command.client == client]
 
+    # a safe register may return anything while a write is in progress
     is_safe = getattr(run.scenario.protocol, "promise", None) is Consistency.SAFE
     # each client has its own disk, but all clients share the keys of the other stores
     is_disk = hasattr(run, "audits")
     stores = list(commands.values()) if is_disk else [history]
-    wrong = {read for store in stores for read in wrong_reads(store, initial=0, overlapping=not is_safe)}
+    wrong_answers = {
+        read for store in stores for read in wrong_reads(store, initial=0, overlapping=not is_safe)
+    }
 
     lies = []
     if is_disk and hasattr(run, "told"):
-        lies = [answer.claim.believed for answer in run.told() if answer.is_lie]
+        lies = [answer.claim.believed for answer in run.told() if answer.is_lie]  # a truth value for each lie
     if lies:
         summary.append(f"Servers told {plural(len(lies), 'lie')}, and clients believed {sum(lies):,}.")
-    elif wrong:
-        summary.append(f"{plural(len(wrong), 'read')} got a wrong answer.")
+    elif wrong_answers:
+        summary.append(f"{plural(len(wrong_answers), 'read')} got a wrong answer.")
 
     rows: dict[int, Sequence[Cell | None]] = {}
     for client in clients:
         cells = []
-        for command in commands[client][-_COLUMNS:]:
+        for command in commands[client][-_MAX_COLUMNS:]:
             if command.access is Access.READ:
-                kind, text = _READ, f"R{_short(command.result) or '?'}"
+                meaning, text = _READ, f"R{_shorten_value(command.result) or '?'}"
             else:
-                kind, text = _WRITE, f"W{_short(command.value)}"
+                meaning, text = _WRITE, f"W{_shorten_value(command.value)}"
             if command.returned is None:
-                kind = _EMPTY
-            elif command in wrong:
-                kind = _WRONG
-            cells.append((kind, text))
+                meaning = _EMPTY
+            elif command in wrong_answers:
+                meaning = _WRONG
+            cells.append((meaning, text))
         rows[client] = cells
     return rows, summary
 
 
-def _spans(
+def _list_spans(
     run: "StoreModel", servers: Sequence[int], incidents: Incidents
 ) -> Iterator[tuple[str, int, float, float]]:
-    """Yield the latest times in which servers were the newest leader, were down, or were cut off from a majority."""
-    n = run.network.n
-    led = run.simulation.led[-_RECENT:]
-    successions = [begin for begin, _, _ in led[1:]]
-    for (begin, server, _), end in zip(led, [*successions, inf], strict=False):
-        falls = [start for start, _, _ in incidents.outages[server] if start >= begin]
-        if server in servers:
-            yield _LEADS, server, begin, min([end, *falls])
+    """Yield the latest times in which servers were the newest leader, were down, or were cut off from a majority.
 
+    Each span has its meaning, the server, the beginning and the end.
+    """
+    n = run.network.n
+    leaders = run.simulation.led[-_RECENT:]
+    # A leadership ends when the next leader appears, or when the leader crashes.
+    successions = [begin for begin, _, _ in leaders[1:]]
+    for (begin, server, _), end in zip(leaders, [*successions, inf], strict=False):
+        crashes = [start for start, _, _ in incidents.outages[server] if start >= begin]
+        if server in servers:
+            yield _LEADS, server, begin, min([end, *crashes])
+
+    # A channel is a row of stages. A `Border` is a stage that blocks some links during its spans of time.
     for stage in Row.of(run.scenario.channel.among(n, run.party_setup.parties)).stages:
         if isinstance(stage, Border):
             for server in servers:
-                beyond = sum(
+                unreachable = sum(
                     stage.crosses(server, other) or stage.crosses(other, server) for other in range(n)
                 )
-                if 2 * beyond >= n:
-                    yield from ((_CUT, server, *span) for span in deque(stage.spans(run.clock), _RECENT))
+                if 2 * unreachable >= n:
+                    latest_spans = deque(stage.spans(run.clock), maxlen=_RECENT)
+                    yield from ((_CUT, server, *span) for span in latest_spans)
 
     for server in servers:
         yield from ((_DOWN, server, begin, end) for begin, end, _ in incidents.outages[server][-_RECENT:])
 
 
-def _time_line(
+def _draw_time_line(
     sketch: Sketch, run: "StoreModel", servers: Sequence[int], spans: Sequence[Any], top: float
 ) -> None:
     """Add a thin row for each server, with time from left to right."""
     now = max(run.clock, 1)
-    rows = {server: top + 0.075 + 0.034 * place for place, server in enumerate(servers)}
+    rows = {server: top + 0.075 + _TIME_ROW * index for index, server in enumerate(servers)}
     sketch.texts += [
         Text((_LEFT, top + 0.03), "Leaders and faults over time", "left"),
         Text((_LEFT, 0.97), "step 0", "left", size=10),
         Text((1, 0.97), f"step {now}", "right", size=10),
     ]
     for server, y in rows.items():
-        sketch.texts.append(Text((_LEFT - 0.04, y), _name(run, server), "right", size=10))
+        sketch.texts.append(Text((_LEFT - 0.04, y), _name_party(run, server), "right", size=10))
         sketch.strokes.append(Stroke((_LEFT, y + 0.015), (1, y + 0.015), GREY, 0.5))
 
-    for kind, server, *times in spans:
+    for meaning, server, *times in spans:
         left, right = (_LEFT + (1 - _LEFT) * min(time / now, 1) for time in times)
-        # a leader can be cut off, so both must be visible
-        upper = rows[server] - (0 if kind == _CUT else 0.013)
-        sketch.boxes.append(
-            Box((min(left, right - 0.004), upper), (right, rows[server] + 0.013), _COLOURS[kind])
-        )
-        sketch.key["★ leader" if kind == _LEADS else kind] = _COLOURS[kind]
+        left = min(left, right - 0.004)  # a short span stays visible
+        # A leader can be cut off, and both must be visible, so a cut fills only the lower half of the row.
+        upper = rows[server] - (0 if meaning == _CUT else 0.013)
+        sketch.boxes.append(Box((left, upper), (right, rows[server] + 0.013), _COLOURS[meaning]))
+        sketch.key["★ leader" if meaning == _LEADS else meaning] = _COLOURS[meaning]

@@ -19,17 +19,18 @@ POINTS = 200  # largest number of points in a line
 def sides(model: "AgreementModel") -> dict[str, Any]:
     """Return the colour of the honest parties and of the traitors, and whether each party is one."""
     assert has_network(model)
-    lies = np.isin(np.arange(model.network.n), model.traitors)
-    return {"Honest party": (BLUE, ~lies), "Traitor": (VERMILION, lies)}
+    is_traitor = np.isin(np.arange(model.network.n), model.traitors)
+    return {"Honest party": (BLUE, ~is_traitor), "Traitor": (VERMILION, is_traitor)}
 
 
 def course(title: str, name: str, marks: list[Mark], steps: int, *also: float, counts: bool = False) -> Plot:
     """Return a panel over time, whose vertical axis `also` contains some values."""
     values = np.concatenate([also, *(mark.xy[:, 1] for mark in marks)])
-    along = Axis("Step", 0, 1.03 * max(steps, 4), counts=True)
-    return Plot(title, along, Axis.around(name, values)._replace(counts=counts), marks)
+    step_axis = Axis("Step", 0, 1.03 * max(steps, 4), counts=True)
+    return Plot(title, step_axis, Axis.around(name, values)._replace(counts=counts), marks)
 
 
 def by_step(values: Any) -> Any:
     """Return the points of a line with a value for each step."""
-    return [(at, values[at]) for at in some(len(values), POINTS).tolist()]
+    steps = some(len(values), POINTS).tolist()  # evenly spaced indices
+    return [(step, values[step]) for step in steps]

@@ -17,22 +17,23 @@ if TYPE_CHECKING:
 
 __all__ = ["supply_and_demand"]
 
-_POINTS = 400  # largest number of deals of each kind, of periods, and of units in a curve
-_NAMED, _LIARS = 12, 3  # largest numbers of units with the name of their trader: of all, and of traitors
+_MAX_POINTS = 400  # largest number of deals of each kind, of periods, and of units in a curve
+_MAX_NAMED_UNITS = 12  # in a market with at most so many units, all traders are named
+_MAX_NAMED_TRAITORS = 3  # in a larger one, only the traitors are named, if there are at most so many
 
 
 @diagram("Supply and demand", model="market", place=0, main=True)
 def supply_and_demand(model: "Market") -> list[Plot]:
     """Curves show what buyers would pay and what sellers need. Theory expects deals where they meet."""
-    curves = [*_curves(model)]
-    deals = [*_deals(model)]
-    units = max(float(curve.xy[:, 0].max(initial=1)) for curve in curves)
+    curve_marks = [*_mark_curves(model)]
+    deal_marks = [*_mark_deals(model)]
+    units = max(float(curve.xy[:, 0].max(initial=1)) for curve in curve_marks)
     periods = max(model.scenario.held_periods, 1)
-    if periods > max(4 * model.clock, 50):
+    if periods > max(4 * model.clock, 50):  # the end of the run is too far away for the axis
         periods = max(model.clock, 10)
-    for kind, name, colour, price in limits(model.scenario.interventions):
-        curves.append(Mark(kind, name, colour, [(0, price), (units, price)], size=0.7))
-        deals.append(Mark(kind, "", colour, [(0.5, price), (periods + 0.5, price)], size=0.7))
+    for kind, name, colour, price in limits(model.scenario.interventions):  # such as a price ceiling
+        curve_marks.append(Mark(kind, name, colour, [(0, price), (units, price)], size=0.7))
+        deal_marks.append(Mark(kind, "", colour, [(0.5, price), (periods + 0.5, price)], size=0.7))
 
     equilibrium = model.equilibrium
     title = "Supply and demand allow no deal"
@@ -40,95 +41,121 @@ def supply_and_demand(model: "Market") -> list[Plot]:
         title = f"Supply and demand meet at {plural(equilibrium.quantity, 'unit')}"
         title += f" and a price of {number(equilibrium.price, short=True)}"
         level = [(0, equilibrium.price), (units, equilibrium.price)]
-        curves.append(Mark("dashed", "Equilibrium price", GREY, level, size=0.7))
-    prices = Axis.around("Price (money)", np.concatenate([mark.xy[:, 1] for mark in (*curves, *deals)]))
+        curve_marks.append(Mark("dashed", "Equilibrium price", GREY, level, size=0.7))
+    price_axis = Axis.around(
+        "Price (money)", np.concatenate([mark.xy[:, 1] for mark in (*curve_marks, *deal_marks)])
+    )
 
+    story = _describe_deals(model)
+    return [
+        Plot(title, Axis("Units", 0, 1.02 * units, counts=True), price_axis, curve_marks),
+        Plot(story, Axis("Period", 0.4, periods + 0.6, counts=True), price_axis, deal_marks),
+    ]
+
+
+def _describe_deals(model: "Market") -> str:
+    """Return the title of the panel with the deals."""
     broken = model.breached
     story = f"{plural(len(model.deals), 'deal')} in {plural(model.clock, 'period')}"
     if broken:
         story += f", {broken:,} of them broken"
-    if max(broken, len(model.deals) - broken) > _POINTS:
+    if max(broken, len(model.deals) - broken) > _MAX_POINTS:
         story += " (some are shown)"
     outcome = model.outcome()
     if outcome["stolen"]:  # efficiency would count the stolen units
         story += f"; traitors stole {number(outcome['stolen'], short=True)}"
     elif model.clock and np.isfinite(outcome["efficiency"]):
         story += f"; {share(outcome['efficiency'], short=True)} of the possible gains"
-
-    return [
-        Plot(title, Axis("Units", 0, 1.02 * units, counts=True), prices, curves),
-        Plot(story, Axis("Period", 0.4, periods + 0.6, counts=True), prices, deals),
-    ]
+    return story
 
 
-def _curves(model: "Market") -> Iterator[Mark]:
+def _mark_curves(model: "Market") -> Iterator[Mark]:
     """Yield the true curves, and the claimed curves if traitors change them. Traitors' units have rings."""
-    session = model.session
-    tax = model.scenario.tax
     traitors = set(model.traitors.tolist())
-    liars = set(model.liars.tolist())
-    count = sum(map(len, session.worths))
+    unit_count = sum(map(len, model.session.worths))
     for buys in (True, False):
-        nodes = np.flatnonzero(session.buys == buys).tolist()
-        owners = np.array([node for node in nodes for _ in session.worths[node]])
-        true = np.array([worth for node in nodes for worth in session.worths[node]])
-        claimed = true.copy()
-        for node in liars.intersection(nodes):
-            claims = np.array([*map(session.accounts.amount, session.claims[node])]) - (0 if buys else tax)
-            # claims are rounded to ticks, which is no lie
-            is_false = np.abs(claims - true[owners == node]) >= model.scenario.tick
-            claimed[owners == node] = np.where(is_false, claims, true[owners == node])
+        owners, true_worths, claimed_worths = _list_units(model, buys=buys)
+        curves = side_curves(true_worths, model.scenario.tax, buys=buys)
+        yield from (
+            Mark(kind, name, colour, _build_stairs(amounts)) for kind, name, colour, amounts in curves
+        )
+        _, name, colour, _ = curves[0]
+        is_lie = claimed_worths != true_worths
+        if is_lie.any():
+            sign = -1 if buys else 1  # demand falls, and supply rises
+            sorted_claims = sign * np.sort(sign * claimed_worths)
+            yield Mark("dashed", f"Claimed {name.lower()}", colour, _build_stairs(sorted_claims), size=0.7)
 
-        sign = -1 if buys else 1
-        order = np.argsort(sign * true, kind="stable")
-        lines = side_curves(true[order], tax, buys=buys)
-        yield from (Mark(kind, name, colour, _stairs(amounts)) for kind, name, colour, amounts in lines)
-        _, name, colour, _ = lines[0]
-        lies = claimed[order] != true[order]
-        if lies.any():
-            yield Mark(
-                "dashed", f"Claimed {name.lower()}", colour, _stairs(sign * np.sort(sign * claimed)), size=0.7
-            )
-
-        owners = owners[order]
-        points = np.column_stack([np.arange(len(true)) + 0.5, true[order]])
-        of_traitors = np.flatnonzero(np.isin(owners, [*traitors]))
-        of_traitors = of_traitors[some(len(of_traitors), _POINTS // 4)]
-        if count <= _NAMED:
-            named = np.arange(len(true))
-        elif len(traitors) <= _LIARS:
-            named = of_traitors
+        points = np.column_stack(
+            [np.arange(len(owners)) + 0.5, true_worths]
+        )  # the middle of each unit's step
+        traitor_units = np.flatnonzero(np.isin(owners, [*traitors]))
+        traitor_units = traitor_units[some(len(traitor_units), _MAX_POINTS // 4)]
+        if unit_count <= _MAX_NAMED_UNITS:
+            named_units = np.arange(len(owners))
+        elif len(traitors) <= _MAX_NAMED_TRAITORS:
+            named_units = traitor_units
         else:
-            named = of_traitors[:0]
-        named = named[np.unique(owners[named], return_index=True)[1]]
-        texts = [shortened(model.label(node), 12) for node in owners[named].tolist()]
-        yield Mark("text", "", "", points[named], texts, side="top" if buys else "bottom")
-        yield Mark("ring", "Unit of a traitor", VERMILION, points[of_traitors], size=0.7)
+            named_units = np.empty(0, dtype=np.intp)
+        _, first_of_owner = np.unique(owners[named_units], return_index=True)  # each trader is named once
+        named_units = named_units[first_of_owner]
+        texts = [shortened(model.label(node), 12) for node in owners[named_units].tolist()]
+        yield Mark("text", "", "", points[named_units], texts, side="top" if buys else "bottom")
+        yield Mark("ring", "Unit of a traitor", VERMILION, points[traitor_units], size=0.7)
 
-        false = of_traitors[lies[of_traitors]]
-        said = np.column_stack([points[false, 0], claimed[order][false]])
-        yield Mark("dotted", "", VERMILION, ways(points[false], said), size=0.7)
-        yield Mark("diamond", "What it claims", VERMILION, said)
+        # A dotted line leads from the true worth of a unit to the claimed one.
+        false_units = traitor_units[is_lie[traitor_units]]
+        claim_points = np.column_stack([points[false_units, 0], claimed_worths[false_units]])
+        yield Mark("dotted", "", VERMILION, ways(points[false_units], claim_points), size=0.7)
+        yield Mark("diamond", "What it claims", VERMILION, claim_points)
 
 
-def _stairs(amounts: Any) -> Any:
-    shown = some(len(amounts), _POINTS)
+def _list_units(model: "Market", *, buys: bool) -> tuple[Any, Any, Any]:
+    """Return the owner, the true worth and the claimed worth of each unit of one side, in the order of its curve."""
+    session = model.session
+    nodes = np.flatnonzero(session.buys == buys).tolist()
+    owners = np.array([node for node in nodes for _ in session.worths[node]])
+    true_worths = np.array([worth for node in nodes for worth in session.worths[node]])
+    claimed_worths = true_worths.copy()
+    tax = 0 if buys else model.scenario.tax  # the claims of sellers include it
+    for node in set(model.liars.tolist()).intersection(nodes):
+        is_owned = owners == node
+        claims = np.array([*map(session.accounts.amount, session.claims[node])]) - tax
+        # claims are rounded to ticks, which is no lie
+        is_false = np.abs(claims - true_worths[is_owned]) >= model.scenario.tick
+        claimed_worths[is_owned] = np.where(is_false, claims, true_worths[is_owned])
+
+    order = np.argsort(-true_worths if buys else true_worths, kind="stable")
+    return owners[order], true_worths[order], claimed_worths[order]
+
+
+def _build_stairs(amounts: Any) -> Any:
+    """Return the corners of a staircase with a step for each amount. Many amounts are thinned out evenly."""
+    shown = some(len(amounts), _MAX_POINTS)
     edges = np.append(shown, len(amounts))
     return np.column_stack([np.repeat(edges, 2)[1:-1], np.repeat(amounts[shown], 2)])
 
 
-def _deals(model: "Market") -> Iterator[Mark]:
+def _mark_deals(model: "Market") -> Iterator[Mark]:
     """Yield the equilibrium prices and the deals. The deals of a period are spread over its width, in their order."""
-    closes = np.array([0, *model.closes])
-    shown = some(len(model.closes), _POINTS).tolist()
-    levels = [(at + end, model.predictions[at].equilibrium.price) for at in shown for end in (0.5, 1.5)]
+    closes = np.array(
+        [0, *model.closes]
+    )  # the number of deals until the end of each period, from period 0 on
+    shown = some(len(model.closes), _MAX_POINTS).tolist()
+    # The period with the index i is drawn from i + 0.5 to i + 1.5.
+    levels = [
+        (index + end, model.predictions[index].equilibrium.price) for index in shown for end in (0.5, 1.5)
+    ]
     yield Mark("dashed", "Equilibrium price", GREY, levels, size=0.7)
     is_kept = np.array([deal.ending is Ending.AGREED for deal in model.deals[: closes[-1]]], dtype=bool)
     looks: Any = (("dot", "Deal", GREEN, is_kept, 0.6), ("cross", "Broken deal", VERMILION, ~is_kept, 0.75))
-    for kind, name, colour, chosen, size in looks:
-        numbers = np.flatnonzero(chosen)
-        numbers = numbers[some(len(numbers), _POINTS)]
-        period = np.searchsorted(closes, numbers, side="right")
-        within = (numbers - closes[period - 1] + 0.5) / np.diff(closes)[period - 1]
-        prices = [model.deals[at].outcome for at in numbers.tolist()]
-        yield Mark(kind, name, colour, np.column_stack([period + 0.7 * (within - 0.5), prices]), size=size)
+    for kind, name, colour, is_of_kind, size in looks:
+        deal_numbers = np.flatnonzero(is_of_kind)
+        deal_numbers = deal_numbers[some(len(deal_numbers), _MAX_POINTS)]
+        periods = np.searchsorted(closes, deal_numbers, side="right")
+        # the position of each deal among those of its period, from 0 to 1
+        positions = (deal_numbers - closes[periods - 1] + 0.5) / np.diff(closes)[periods - 1]
+        prices = [model.deals[deal_number].outcome for deal_number in deal_numbers.tolist()]
+        yield Mark(
+            kind, name, colour, np.column_stack([periods + 0.7 * (positions - 0.5), prices]), size=size
+        )
