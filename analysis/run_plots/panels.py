@@ -37,8 +37,8 @@ __all__ = [
 ]
 
 MAX_NODES = 500  # largest network that is drawn
-_KINDS = 7  # number of different colours
-_ROWS = 40  # largest number of parties that have a row each
+_COLOUR_COUNT = 7  # number of different colours
+_MAX_ROWS = 40  # largest number of parties that have a row each
 
 
 # Places ---------------------------------------------------------------------------------------------
@@ -47,70 +47,78 @@ _ROWS = 40  # largest number of parties that have a row each
 def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None:
     """Draw the network of a run, with its parties at the present step."""
     assert has_network(model)
-    where = draw_links(model.network, ax)
-    values = held(model)
+    positions = draw_links(model.network, ax)
+    values = held(model)  # the number that each party holds now, such as its opinion
     size = node_size(model.network)
 
-    known = np.zeros(len(where), dtype=bool)
+    has_value = np.zeros(len(positions), dtype=bool)
     if values is not None and trail is not None:
-        known = np.isfinite(values[: len(where)])
-        x, y = where[known].T
-        drawn = ax.scatter(x, y, s=size, c=values[: len(where)][known], cmap=colour_map(), zorder=2)
-        drawn.set_clim(trail.hull)  # of the whole run, so that equal opinions have equal colours
-        if known.any():
-            ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
-    ax.scatter(where[~known][:, 0], where[~known][:, 1], s=size, color=GREY, zorder=2)
+        has_value = np.isfinite(values[: len(positions)])
+        x, y = positions[has_value].T
+        dots = ax.scatter(x, y, s=size, c=values[: len(positions)][has_value], cmap=colour_map(), zorder=2)
+        dots.set_clim(trail.hull)  # the range of the whole run, so that equal opinions have equal colours
+        if has_value.any():
+            ax.figure.colorbar(dots, ax=ax, shrink=0.6)
+    x, y = positions[~has_value].T
+    ax.scatter(x, y, s=size, color=GREY, zorder=2)
 
-    rings = where[[node for node in traitors_of(model).tolist() if node < len(where)]]
-    ax.scatter(rings[:, 0], rings[:, 1], s=size, color="none", edgecolors=VERMILION, linewidths=1.8, zorder=3)
-    name_nodes(model.network, where, ax)
+    traitor_positions = positions[[node for node in traitors_of(model).tolist() if node < len(positions)]]
+    x, y = traitor_positions.T
+    ax.scatter(x, y, s=size, color="none", edgecolors=VERMILION, linewidths=1.8, zorder=3)
+    name_nodes(model.network, positions, ax)
 
-    what = f"{quantity(model)[0].capitalize()} on the network" if known.any() else "Network"
-    title = f"{what} at step {model.clock}"
-    if len(rings):
+    subject = "Network"
+    if has_value.any():
+        noun, _ = quantity(model)
+        subject = f"{noun.capitalize()} on the network"
+    title = f"{subject} at step {model.clock}"
+    if len(traitor_positions):
         title += "\nRings mark traitors"
     ax.set_title(title)
 
 
 def draw_space(ax: Axes, model: "mesa.Model") -> None:
     """Draw the space of a Mesa model, with its agents."""
-    placed = agents_in(model)
-    where = space_of(model)
-    graph = getattr(where, "G", None)
+    agents_with_places = agents_in(model)
+    space = space_of(model)
+    graph = getattr(space, "G", None)
     if graph is not None:
-        order = {node: place for place, node in enumerate(graph)}
-        spots = draw_links(Network.from_networkx(graph), ax)[[order[at] for _, at in placed]]
+        index_by_node = {node: index for index, node in enumerate(graph)}
+        node_positions = draw_links(Network.from_networkx(graph), ax)
+        positions = node_positions[[index_by_node[node] for _, node in agents_with_places]]
     else:
-        spots = scaled(where, np.array([at for _, at in placed], dtype=float).reshape(-1, 2))
+        coordinates = np.array([place for _, place in agents_with_places], dtype=float).reshape(-1, 2)
+        positions = scaled(space, coordinates)
         ax.set_aspect("equal")
 
-    values = traits(model, [agent for agent, _ in placed])
-    size = float(np.clip(2400 / len(placed), 4, 70))
+    # An agent's colour shows its trait: its first reporter, its state, or else the name of its class.
+    values = traits(model, [agent for agent, _ in agents_with_places])
+    size = float(np.clip(2400 / len(agents_with_places), 4, 70))
     palette = Palette().add_model(model).add_values(values)
-    ground = find_ground(model)
-    is_ground = np.array([type(agent) in ground for agent, _ in placed])
+    ground_classes = find_ground(model)  # agents that others stand on, such as grass
+    is_ground = np.array([type(agent) in ground_classes for agent, _ in agents_with_places])
 
-    if palette.is_numeric and not {*palette.kinds} <= {"0", "1", "0.0", "1.0"}:
-        upwards = np.argsort(~is_ground, kind="stable")
-        x, y = spots[upwards].T
-        numbers = np.array(values, dtype=float)[upwards]
-        drawn = ax.scatter(x, y, s=size, c=numbers, cmap=colour_map(), zorder=2)
-        drawn.set_clim(palette.ends)
-        ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
+    is_binary = {*palette.kinds} <= {"0", "1", "0.0", "1.0"}
+    if palette.is_numeric and not is_binary:
+        ground_first = np.argsort(~is_ground, kind="stable")
+        x, y = positions[ground_first].T
+        numbers = np.array(values, dtype=float)[ground_first]
+        dots = ax.scatter(x, y, s=size, c=numbers, cmap=colour_map(), zorder=2)
+        dots.set_clim(palette.ends)
+        ax.figure.colorbar(dots, ax=ax, shrink=0.6)
         if np.isnan(numbers).any():
             ax.scatter(x[np.isnan(numbers)], y[np.isnan(numbers)], s=size, color=GROUND, zorder=1.5)
     else:
         texts = np.array([text_of(value) for value in values])
-        pale = min((kind.__name__ for kind in ground), default=None)
-        for place, kind in enumerate(palette.list_kinds(values)):
+        ground_name = min((agent_class.__name__ for agent_class in ground_classes), default=None)
+        for index, kind in enumerate(palette.list_kinds(values)):
             is_of_kind = texts == kind
-            if not is_of_kind.any() and place >= _KINDS:
+            if not is_of_kind.any() and index >= _COLOUR_COUNT:
                 continue
-            x, y = spots[is_of_kind].T
+            x, y = positions[is_of_kind].T
             area, layer = (size, 1.5) if is_ground[is_of_kind].any() else (max(size, 12), 2)
-            ax.scatter(
-                x, y, label=kind, s=area, color=GROUND if kind == pale else colour_of(place), zorder=layer
-            )
+            colour = GROUND if kind == ground_name else colour_of(index)
+            ax.scatter(x, y, label=kind, s=area, color=colour, zorder=layer)
         ax.legend(loc="upper center", bbox_to_anchor=(0.5, 0), ncols=3)
     ax.set_axis_off()
 
@@ -120,26 +128,31 @@ def draw_space(ax: Axes, model: "mesa.Model") -> None:
 
 def held_so_far(model: "AgreementModel") -> Trail | None:
     """Repeat a run up to its present step, and return what its parties held. Return None if they held no numbers."""
-    if held(model) is None or not quantity(model)[0]:
+    if held(model) is None:
         return None
+    noun, _ = quantity(model)
+    if not noun:
+        return None
+
     with guard_repeat(type(model), model.scenario):
         trail = Trail()
-        again = type(model)(model.scenario, rng=model.seed, record=())
-        trail.note(again)
-        while again.running and again.clock < model.clock:
-            again.step()
-            trail.note(again)
+        repetition = type(model)(model.scenario, rng=model.seed, record=())
+        trail.note(repetition)
+        while repetition.running and repetition.clock < model.clock:
+            repetition.step()
+            trail.note(repetition)
     return trail
 
 
 def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     """Draw what each party held at each step, or for many parties how many held each value."""
     noun, unit = quantity(model)
-    title = axis_label(noun[:1].upper() + noun[1:], unit)
+    value_label = axis_label(noun[:1].upper() + noun[1:], unit)
     ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True, steps=[1, 2, 5, 10], min_n_ticks=1))
-    if trail.values and len(trail.values[0]) <= _ROWS and _is_yes_or_no(np.array(trail.values)):
-        _rows(trail, ax, model)
-        ax.set_title(f"{title}\nBlue is 1, and white is 0")
+    # A trail has `values` for each party if there are few parties, and otherwise histograms in `counts`.
+    if trail.values and len(trail.values[0]) <= _MAX_ROWS and _is_yes_or_no(np.array(trail.values)):
+        _draw_rows(trail, ax, model)
+        ax.set_title(f"{value_label}\nBlue is 1, and white is 0")
         return
 
     if trail.values:
@@ -154,19 +167,20 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
             keep_in_legend(ax)
             ax.legend()
     elif trail.hull and len(_find_filled_bins(trail)) == 2:  # as in a vote
-        both = np.array(trail.counts)[:, _find_filled_bins(trail)]
-        shares = both / np.maximum(both.sum(axis=1, keepdims=True), 1)
+        counts = np.array(trail.counts)[:, _find_filled_bins(trail)]
+        shares = counts / np.maximum(counts.sum(axis=1, keepdims=True), 1)
         share_by_value = {f"{value:g}": share for value, share in zip(trail.hull, shares.T, strict=True)}
-        _curves(ax, trail.steps, share_by_value)
+        _draw_curves(ax, trail.steps, share_by_value)
         ax.lines[-1].set_color(ORANGE)  # red would mean a traitor
-        ax.legend(title=title)
-        title = "Share of parties"
+        ax.legend(title=value_label)
+        value_label = "Share of parties"
     else:
-        ends = (trail.steps[0] - 0.5, trail.steps[-1] + 0.5, trail.low, trail.low + trail.width * trail.BINS)
-        counts = np.log1p(np.array(trail.counts).T)
-        ax.imshow(counts, origin="lower", aspect="auto", extent=ends, cmap="Blues", interpolation="nearest")
+        highest = trail.low + trail.width * trail.BINS
+        extent = (trail.steps[0] - 0.5, trail.steps[-1] + 0.5, trail.low, highest)
+        shades = np.log1p(np.array(trail.counts).T)
+        ax.imshow(shades, origin="lower", aspect="auto", extent=extent, cmap="Blues", interpolation="nearest")
         ax.set_title("Darker colours mean more parties")
-    ax.set(xlabel="Step", ylabel=title)
+    ax.set(xlabel="Step", ylabel=value_label)
 
 
 def _find_filled_bins(trail: Trail) -> Any:
@@ -178,15 +192,16 @@ def _is_yes_or_no(values: Any) -> bool:
     return {*np.unique(values).tolist()} == {0, 1}
 
 
-def _rows(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
+def _draw_rows(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     """Draw a row for each party, which is filled at the steps at which its value is 1."""
     values = np.array(trail.values).T
     colours = ListedColormap(["#f7f7f7", BLUE])
     ax.pcolormesh(trail.steps, range(len(values)), values, shading="nearest", cmap=colours, rasterized=True)
 
     traitors = {*traitors_of(model).tolist()}
-    rows = range(0, len(values), 1 + len(values) // 20)
-    ax.set_yticks(rows, [f"traitor {party}" if party in traitors else f"{party}" for party in rows])
+    labelled_rows = range(0, len(values), 1 + len(values) // 20)
+    labels = [f"traitor {party}" if party in traitors else f"{party}" for party in labelled_rows]
+    ax.set_yticks(labelled_rows, labels)
     ax.set(xlabel="Step" if trail.every == 1 else f"Step (one in {trail.every} is shown)", ylabel="Party")
 
 
@@ -194,38 +209,39 @@ def draw_columns(ax: Axes, model: "AgreementModel") -> None:
     """Draw the columns that a model records in each step."""
     recorded = dict(model.step_columns())
     steps = recorded.pop("step")
-    _curves(ax, steps, {heading(name): values for name, values in recorded.items()})
+    _draw_curves(ax, steps, {heading(name): values for name, values in recorded.items()})
     units = {model.step_outcomes[name].unit for name in recorded if name in model.step_outcomes}
     ax.set_ylabel(axis_label("Value", units.pop() if len(units) == 1 else "1"))
 
 
 def draw_reporters(ax: Axes, model: "mesa.Model") -> None:
     """Draw the model reporters of a Mesa model."""
-    _curves(ax, None, read_reporters(model))
+    _draw_curves(ax, None, read_reporters(model))
 
 
 def read_reporters(model: "mesa.Model") -> dict[str, Any]:
     """Return the values of the model reporters that have collected numbers."""
     recorded = getattr(getattr(model, "datacollector", None), "model_vars", {})
-    # lists have no curve, and those of different lengths form no array
-    single = {name: values for name, values in recorded.items() if all(map(_is_number, values))}
-    return {name: np.array(values) for name, values in single.items() if len(values)}
+    # only single numbers have a curve; lists of different lengths would not even form an array
+    numeric = {name: values for name, values in recorded.items() if all(map(_is_number, values))}
+    return {name: np.array(values) for name, values in numeric.items() if len(values)}
 
 
 def _is_number(value: Any) -> bool:
     return isinstance(value, Real | np.bool_) or (isinstance(value, np.ndarray) and value.ndim == 0)
 
 
-def _curves(ax: Axes, steps: Any, recorded: dict[str, Any]) -> None:
+def _draw_curves(ax: Axes, steps: Any, recorded: dict[str, Any]) -> None:
+    """Draw a curve for each numeric array. If `steps` is None, the values belong to the steps 0, 1, 2 and so on."""
     numeric = {name: values for name, values in recorded.items() if values.dtype.kind in "biuf"}
-    numbers = {name: values for name, values in numeric.items() if len(values)}
-    for place, (name, values) in enumerate(numbers.items()):
-        along = np.arange(len(values)) if steps is None else steps
-        dashes = ("-", "--", ":")[place // _KINDS % 3]
+    curves = {name: values for name, values in numeric.items() if len(values)}
+    for index, (name, values) in enumerate(curves.items()):
+        x = np.arange(len(values)) if steps is None else steps
+        dashes = ("-", "--", ":")[index // _COLOUR_COUNT % 3]  # the dashes change when the colours repeat
         marker = "o" if len(values) == 1 else ""  # a line through one point is invisible
-        ax.plot(along, values, color=colour_of(place), linestyle=dashes, label=name, marker=marker)
+        ax.plot(x, values, color=colour_of(index), linestyle=dashes, label=name, marker=marker)
     ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True, steps=[1, 2, 5, 10], min_n_ticks=1))
     ax.set_xlabel("Step")
-    if numbers:
+    if curves:
         keep_in_legend(ax)
-        ax.legend(ncols=1 + len(numbers) // _KINDS)
+        ax.legend(ncols=1 + len(curves) // _COLOUR_COUNT)

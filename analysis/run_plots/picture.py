@@ -48,10 +48,10 @@ __all__ = ["picture", "picture_on"]
 Paint = Callable[[Axes, Any], None]
 """A function that draws one panel of a run at its present step."""
 
-_FEW = 10  # largest number of parties that fit a panel of the usual size
+_MAX_PARTIES_AT_USUAL_SIZE = 10
 _MAX_CONDUCT_LENGTH = 120
 _LETTERS_PER_INCH = 15
-_SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
+_MIN_WIDTH_FOR_TWO_PANELS = 5  # in inches; in a narrower picture, one panel is above the other
 
 
 class _Content(NamedTuple):
@@ -69,7 +69,7 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
     two panels: where the parties are, and what they held over time. The model itself is not changed; for values over
     time, the run is repeated.
     """
-    run = getattr(model, "mesa_model", model)
+    run = getattr(model, "mesa_model", model)  # for a wrapped Mesa model, the panels draw the model inside
     panels, plots, chart = _choose_content(model, panel)
     with style():
         if chart is not None:
@@ -82,16 +82,17 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
         inches = width or (PAGE if len(panels) > 1 else 0.65 * PAGE)
         height = 0.42 * PAGE
         if width is None and plots:
-            wider, higher = _scale(model, plots)
-            inches *= wider
-            height *= higher
+            width_factor, height_factor = _choose_scale(model, plots)
+            inches *= width_factor
+            height *= height_factor
         page = Page(figsize=(inches, height), layout="constrained")
 
-        across = len(panels) if inches >= _SIDE_BY_SIDE else 1
-        grid = []
-        for place, paint in enumerate(panels, start=1):
-            grid.append(page.add_subplot(len(panels) // across, across, place))
-            paint(grid[-1], run)
+        columns = len(panels) if inches >= _MIN_WIDTH_FOR_TWO_PANELS else 1
+        all_axes = []
+        for number, paint in enumerate(panels, start=1):
+            ax = page.add_subplot(len(panels) // columns, columns, number)
+            all_axes.append(ax)
+            paint(ax, run)
 
         conducts = _name_conducts(model)
         if conducts:
@@ -99,7 +100,7 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
         recolour(page)
         keep_as_text(page)
         if width is not None:
-            fit(page, grid, 0.75)
+            fit(page, all_axes, aspect=0.75)
     return page
 
 
@@ -114,12 +115,12 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
             "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
             "values over time"
         )
-    earlier = ax.figure.findobj()
-    formulas = formulas_in(ax.figure)
+    user_artists = ax.figure.findobj()
+    user_formulas = formulas_in(ax.figure)
     with style():
         panels[0](ax, getattr(model, "mesa_model", model))
-        recolour(ax.figure, but=earlier)
-        keep_as_text(ax.figure, but=formulas)
+        recolour(ax.figure, but=user_artists)
+        keep_as_text(ax.figure, but=user_formulas)
     return ax
 
 
@@ -133,25 +134,28 @@ def _name_conducts(model: "mesa.Model") -> str:
     )
 
 
-def _paint(plot: Plot, ax: Axes, model: "mesa.Model") -> None:
+def _draw_diagram(plot: Plot, ax: Axes, model: "mesa.Model") -> None:
+    """Draw a finished plot. The parameter `model` is there because every `Paint` takes it."""
     draw_plot(ax, plot)
 
 
-def _scale(model: "mesa.Model", plots: list[Plot]) -> tuple[float, float]:
-    """Return factors for the usual size of a figure. Networks and rows with many names need more room."""
+def _choose_scale(model: "mesa.Model", plots: list[Plot]) -> tuple[float, float]:
+    """Return factors for the usual width and height of a figure. Networks and rows with many names need more room."""
     first = plots[0]
     if first.scale:
         return first.scale
-    is_network = not (first.x.name or first.y.names) and has_network(model) and model.network.n > _FEW
-    if is_network:
+    has_labelled_axes = first.x.name or first.y.names  # the plot of a network has none
+    if not has_labelled_axes and has_network(model) and model.network.n > _MAX_PARTIES_AT_USUAL_SIZE:
         return 1.5, 1.8
 
     named_rows = sum(1 for name in first.y.names if name)
-    wider = 1.0 if len(plots) > 1 else 1.15
-    return wider, 1.2 + 0.035 * max(named_rows - _FEW, 0)
+    width_factor = 1.0 if len(plots) > 1 else 1.15
+    extra_rows = max(named_rows - _MAX_PARTIES_AT_USUAL_SIZE, 0)
+    return width_factor, 1.2 + 0.035 * extra_rows
 
 
 def _has_chart(model: "mesa.Model") -> TypeGuard[AgreementModel]:
+    """Return whether the picture is a sequence chart: the run has messages and has begun, and has no main diagram."""
     if not isinstance(model, AgreementModel) or Feature.MESSAGES not in features(model):
         return False
     return model.clock > 0 and not main_diagrams(model)
@@ -171,7 +175,7 @@ def _choose_content(model: "mesa.Model", panel: int | None) -> _Content:
     if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
         raise InputError(
             f"panel={quote_value(panel)}: the picture of this run has {plural(len(panels), 'panel')}; use "
-            f"{' or '.join(f'panel={place}' for place in range(len(panels)))}"
+            f"{' or '.join(f'panel={index}' for index in range(len(panels)))}"
         )
     return content._replace(panels=[panels[panel]])
 
@@ -188,15 +192,17 @@ def _build_content(model: "mesa.Model") -> _Content:
     if isinstance(model, AgreementModel):
         diagrams = main_diagrams(model)
         plots = [plot for diagram in diagrams for plot in diagram.plots(model)]
-    del plots[1:-1]  # two panels fit
+    del plots[1:-1]  # only two panels fit, so keep the first and the last plot
     if not plots:
         run = getattr(model, "mesa_model", model)
-        return _Content(_panels(run) if isinstance(run, AgreementModel) else _mesa_panels(run), [])
+        if isinstance(run, AgreementModel):
+            return _Content(_choose_panels(run), [])
+        return _Content(_choose_mesa_panels(run), [])
 
     assert isinstance(model, AgreementModel)  # other models have no plots
-    panels: list[Paint] = [partial(_paint, plot) for plot in plots]
+    panels: list[Paint] = [partial(_draw_diagram, plot) for plot in plots]
     if len(plots) == 1 and diagrams[0].with_history:
-        panels.append(_history(held_so_far(model)))
+        panels.append(_choose_history_panel(held_so_far(model)))
     return _Content(panels, plots)
 
 
@@ -215,16 +221,17 @@ def _draw_chart(chart: SequenceChart, ax: Axes, model: "mesa.Model") -> None:
     sheet.paint(ax)
 
 
-def _panels(model: AgreementModel) -> list[Paint]:
+def _choose_panels(model: AgreementModel) -> list[Paint]:
     """Return the panels for a model of accord."""
     trail = held_so_far(model)
     network = getattr(model, "network", None)
     if isinstance(network, Network) and network.n <= MAX_NODES and not _is_complete(network):
-        return [partial(draw_network, trail), _history(trail)]
-    return [_history(trail)]
+        return [partial(draw_network, trail), _choose_history_panel(trail)]
+    return [_choose_history_panel(trail)]
 
 
-def _history(trail: Trail | None) -> Paint:
+def _choose_history_panel(trail: Trail | None) -> Paint:
+    """Return the panel with the values of the parties over time, or without a trail that with the recorded columns."""
     return draw_columns if trail is None else partial(draw_values, trail)
 
 
@@ -236,10 +243,11 @@ def _is_complete(network: Network) -> bool:
     return all(len({*graph[node]} - {node}) == network.n - 1 for node in graph)
 
 
-def _mesa_panels(model: "mesa.Model") -> list[Paint]:
+def _choose_mesa_panels(model: "mesa.Model") -> list[Paint]:
     """Return the panels for a model that was written for Mesa."""
     has_data = bool(getattr(getattr(model, "datacollector", None), "model_vars", {}))
-    panels: list[Paint] = [draw_space] if space_of(model) is not None and len(agents_in(model)) else []
+    has_agents_in_space = space_of(model) is not None and len(agents_in(model)) > 0
+    panels: list[Paint] = [draw_space] if has_agents_in_space else []
     if isinstance(model, Society) and not (panels or read_reporters(model)):
         return [draw_society]
     if has_data or not panels:

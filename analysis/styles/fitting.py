@@ -45,8 +45,9 @@ __all__ = [
 NARROWEST = 1.2
 """Smallest width of a panel with its share of the labels, in inches."""
 
-_COMFORTABLE = 1.6  # width in inches that panels get if they can move to the next row
+_COMFORTABLE_WIDTH = 1.6  # width in inches that panels get if they can move to the next row
 _MARGIN = 0.6  # inches that the label and the numbers of a vertical axis need
+# the points at which a long word can be broken: before a bracket, and after "-", "_" or "/" between letters
 _BREAKS = re.compile(r"(?<=\w)(?=\()|(?<=[a-z]{2}[-_/])(?=[a-z]{2})")
 
 
@@ -75,7 +76,9 @@ def panels_across(count: int, width: float, needed: float = 0) -> int:
     >>> panels_across(3, 3.4), panels_across(3, 7.2), panels_across(5, 7.2)
     (2, 3, 3)
     """
-    return math.ceil(count / math.ceil(count / max(int(width / max(needed, _COMFORTABLE)), 1)))
+    most_across = max(int(width / max(needed, _COMFORTABLE_WIDTH)), 1)
+    rows = math.ceil(count / most_across)
+    return math.ceil(count / rows)
 
 
 def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
@@ -93,16 +96,17 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
     if not hasattr(page.canvas, "get_renderer"):
         FigureCanvasAgg(page)  # otherwise, each measurement makes a new renderer
     cell: Any = panels[0].get_subplotspec()
-    down, across = cell.get_gridspec().get_geometry()
+    rows, columns = cell.get_gridspec().get_geometry()
     engine: Any = page.get_layout_engine()
-    whole = page.bbox.width - 2 * EDGE * page.dpi
+    usable_width = page.bbox.width - 2 * EDGE * page.dpi  # in pixels, like all measured sizes
 
-    texts = {text: text.get_text() for ax in panels for text in _titles(ax)}
+    original_titles = {text: text.get_text() for ax in panels for text in _find_titles(ax)}
     for text in page.texts:
-        _wrap(text, text.get_text().replace("\n", " "), whole)
+        _set_wrapped_text(text, text.get_text().replace("\n", " "), usable_width)
     for legend in page.legends:
-        _reflow(legend, whole)
+        _reflow_legend(legend, usable_width)
 
+    # The legends of the panels stay out of the layout until they move below their panels.
     legends = []
     for ax in panels:
         panel_legend = ax.get_legend()
@@ -110,50 +114,64 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
             panel_legend.set_in_layout(False)
             legends.append((ax, panel_legend))
 
+    # Begin with an estimated width of the panels, and with 2.5 spare inches in each row, which suffice for all labels.
     for ax in panels:
-        wrap_rows(ax, whole / 3)
-        for text in _titles(ax):
-            _wrap(text, texts[text], (whole - _MARGIN * page.dpi) / across)
-    extra = sum(artist.get_window_extent().height for artist in (*page.texts, *page.legends)) / page.dpi
-    page.set_figheight(down * (aspect * page.get_figwidth() / across + 2.5) + extra)  # enough for all labels
-
-    # Labels that still overprint would take room from the panels, so the first measurements leave them out.
-    hidden = [ax.xaxis for ax in panels if ax.xaxis.get_visible()]
-    for axis in hidden:
-        axis.set_visible(False)
-    inner_texts = [text for ax in panels for text in ax.texts]
-    margins = [text for text in inner_texts if text.get_rotation() == 270]
-    upright = {text: text.get_text() for text in (*(ax.yaxis.label for ax in page.axes), *margins)}
-    bars = [ax.yaxis.label for ax in page.axes if ax not in panels]  # a colour bar stands beside all rows
-    for _ in range(2):  # further lines of these labels make the panels smaller
-        engine.execute(page)
-        height = max(aspect * _box(panels[0]).width, page.dpi)
-        for text, words in upright.items():
-            _wrap(text, words, height * (down if text in bars else 1))
-    for axis in hidden:
-        axis.set_visible(True)
+        wrap_rows(ax, usable_width / 3)
+        for text in _find_titles(ax):
+            _set_wrapped_text(text, original_titles[text], (usable_width - _MARGIN * page.dpi) / columns)
+    outer_height = sum(artist.get_window_extent().height for artist in (*page.texts, *page.legends))
+    page.set_figheight(rows * (aspect * page.get_figwidth() / columns + 2.5) + outer_height / page.dpi)
+    panel_height = _wrap_vertical_labels(page, panels, aspect, rows)
 
     for ax in panels:
         _separate_ticks(ax)
     engine.execute(page)  # the outer labels can narrow a panel
     for ax in panels:
         _separate_ticks(ax)
-    room = _box(panels[0]).width
-    for text, words in texts.items():
-        _wrap(text, words, room)
-
-    # panels with equal legends need only the last one
-    last = {tuple(entry.get_text() for entry in legend.get_texts()): legend for _, legend in legends}
-    for ax, legend in legends:
-        if legend in last.values():
-            _move_below(ax, legend, room)
-        else:
-            legend.remove()
+    panel_width = _measure_panel(panels[0]).width
+    for text, words in original_titles.items():
+        _set_wrapped_text(text, words, panel_width)
+    _place_legends(legends, panel_width)
 
     for _ in range(2):  # the gaps between panels depend on the height
         engine.execute(page)
-        page.set_figheight(page.get_figheight() + down * (height - _box(panels[0]).height) / page.dpi)
+        missing_height = panel_height - _measure_panel(panels[0]).height
+        page.set_figheight(page.get_figheight() + rows * missing_height / page.dpi)
     keep_width(page)
+
+
+def _wrap_vertical_labels(page: Figure, panels: Sequence[Axes], aspect: float, rows: int) -> float:
+    """Break the vertical texts into lines that fit the height that a panel will have. Return this height in pixels."""
+    # Labels that still overprint would take room from the panels, so these measurements leave them out.
+    x_axes = [ax.xaxis for ax in panels if ax.xaxis.get_visible()]
+    for axis in x_axes:
+        axis.set_visible(False)
+
+    y_labels = [ax.yaxis.label for ax in page.axes]
+    margin_titles = [text for ax in panels for text in ax.texts if text.get_rotation() == 270]
+    originals = {text: text.get_text() for text in (*y_labels, *margin_titles)}
+    colour_bar_labels = [ax.yaxis.label for ax in page.axes if ax not in panels]
+    engine: Any = page.get_layout_engine()
+    for _ in range(2):  # further lines of these labels make the panels smaller
+        engine.execute(page)
+        panel_height: float = max(aspect * _measure_panel(panels[0]).width, page.dpi)  # at least one inch
+        for text, words in originals.items():
+            spanned_rows = rows if text in colour_bar_labels else 1
+            _set_wrapped_text(text, words, panel_height * spanned_rows)
+
+    for axis in x_axes:
+        axis.set_visible(True)
+    return panel_height
+
+
+def _place_legends(legends: Sequence[tuple[Axes, Legend]], panel_width: float) -> None:
+    """Move the legends below their panels. Of several legends with the same texts, only the last one stays."""
+    last_by_texts = {tuple(text.get_text() for text in legend.get_texts()): legend for _, legend in legends}
+    for ax, legend in legends:
+        if legend in last_by_texts.values():
+            _move_legend_below(ax, legend, panel_width)
+        else:
+            legend.remove()
 
 
 def add_cautions(drawn: Figure | Axes, cautions: Sequence[str]) -> None:
@@ -164,19 +182,19 @@ def add_cautions(drawn: Figure | Axes, cautions: Sequence[str]) -> None:
     """
     if not cautions:
         return
-    earlier = drawn.get_title("left") if isinstance(drawn, Axes) else drawn.get_suptitle()
-    words = "\n".join([*cautions, earlier.replace("\n", " ")]).strip()
+    earlier_note = drawn.get_title("left") if isinstance(drawn, Axes) else drawn.get_suptitle()
+    words = "\n".join([*cautions, earlier_note.replace("\n", " ")]).strip()
     font: dict[str, Any] = {"fontsize": font_size(6.5), "fontweight": "bold"}
     if isinstance(drawn, Axes):
         keep_as_text(drawn.set_title(words, loc="left", **font))
         return
 
     earlier_height = sum(
-        text.get_window_extent().height for text in drawn.texts if text.get_text() == earlier
+        text.get_window_extent().height for text in drawn.texts if text.get_text() == earlier_note
     )
     note = drawn.suptitle(words, **font)
     keep_as_text(note)
-    _wrap(note, words, drawn.bbox.width - 2 * EDGE * drawn.dpi)
+    _set_wrapped_text(note, words, drawn.bbox.width - 2 * EDGE * drawn.dpi)
     drawn.set_figheight(
         drawn.get_figheight() + (note.get_window_extent().height - earlier_height) / drawn.dpi
     )
@@ -184,8 +202,8 @@ def add_cautions(drawn: Figure | Axes, cautions: Sequence[str]) -> None:
 
 def wrap_titles(ax: Axes) -> None:
     """Break the horizontal texts around the user's Axes into lines. A later layout may narrow the Axes a little."""
-    for text in _titles(ax):
-        _wrap(text, text.get_text(), 0.95 * ax.bbox.width)
+    for text in _find_titles(ax):
+        _set_wrapped_text(text, text.get_text(), 0.95 * ax.bbox.width)
 
 
 def fit_axes(ax: Axes) -> None:
@@ -193,7 +211,7 @@ def fit_axes(ax: Axes) -> None:
 
     Call it outside `style()`, because the user's settings decide how many ticks these Axes get.
     """
-    originals = {text: text.get_text() for text in (*_titles(ax), ax.yaxis.label)}
+    originals = {text: text.get_text() for text in (*_find_titles(ax), ax.yaxis.label)}
     for _ in range(4):  # further lines make the Axes smaller, so that other texts may need further lines too
         earlier_size = ax.bbox.size
         for text, words in originals.items():
@@ -211,14 +229,14 @@ def _arrange_texts(ax: Axes) -> None:
     _separate_ticks(ax)
     legend = ax.get_legend()
     if legend is not None:
-        _move_below(ax, legend, ax.bbox.width)
-    # the label is centred, and may reach beside the texts above and below the Axes
-    whole = measure_with_texts(ax)
-    overhang = min(whole.y1 - ax.bbox.y1, ax.bbox.y0 - whole.y0)
+        _move_legend_below(ax, legend, ax.bbox.width)
+    # the label of the vertical axis is centred, and may reach beside the texts above and below the Axes
+    outer_box = measure_with_texts(ax)
+    overhang = min(outer_box.y1 - ax.bbox.y1, ax.bbox.y0 - outer_box.y0)
     room = ax.bbox.height + overhang
     if len(ax.figure.axes) > 1:  # the texts of later panels can make this one lower
         room *= 0.8
-    _wrap(ax.yaxis.label, ax.get_ylabel(), room)
+    _set_wrapped_text(ax.yaxis.label, ax.get_ylabel(), room)
 
 
 def keep_width(page: Figure) -> None:
@@ -235,26 +253,28 @@ def spread_apart(heights: Sequence[float], gap: float) -> list[float]:
     """
     from scipy.optimize import isotonic_regression
 
-    steps = gap * np.arange(len(heights))
-    places: list[float] = (isotonic_regression(np.subtract(heights, steps)).x + steps).tolist()
+    # Without these offsets, the places only need to ascend, and isotonic regression finds the closest such places.
+    offsets = gap * np.arange(len(heights))
+    places: list[float] = (isotonic_regression(np.subtract(heights, offsets)).x + offsets).tolist()
     return places
 
 
-def _box(ax: Axes) -> Any:
+def _measure_panel(ax: Axes) -> Any:
     """Return the space of a panel in pixels. A panel with equal scales may fill only a part of it."""
     return ax.get_position(original=True).transformed(ax.figure.transSubfigure)
 
 
-def _titles(ax: Axes) -> list[Text]:
+def _find_titles(ax: Axes) -> list[Text]:
     """Return the horizontal texts around a panel: its three titles, and the label of the horizontal axis."""
-    titles = {ax.get_title(loc=place) for place in ("left", "center", "right")}
-    wanted = {*titles, ax.get_xlabel()} - {""}
+    # matplotlib has no public attributes for the left and the right title, so they are recognised by their words
+    titles = {ax.get_title(loc=side) for side in ("left", "center", "right")}
+    wanted_words = {*titles, ax.get_xlabel()} - {""}
     texts = [child for child in ax.get_children() if isinstance(child, Text)]
-    around = [text for text in texts if text not in ax.texts]
-    return [text for text in (*around, ax.xaxis.label) if text.get_text() in wanted]
+    outer_texts = [text for text in texts if text not in ax.texts]
+    return [text for text in (*outer_texts, ax.xaxis.label) if text.get_text() in wanted_words]
 
 
-def _length(text: Text, words: str) -> float:
+def _measure_words(text: Text, words: str) -> float:
     """Return the length in pixels that some words have in the font of a text."""
     probe = Text(text=words, fontproperties=text.get_fontproperties(), parse_math=text.get_parse_math())
     probe.set_figure(text.figure)
@@ -263,21 +283,21 @@ def _length(text: Text, words: str) -> float:
 
 def _wrap_words(text: Text, words: str, room: float) -> str:
     """Break words into lines of at most `room` pixels. A longer word is broken before a bracket or after a hyphen."""
-    if not words or _length(text, words) <= room:
+    if not words or _measure_words(text, words) <= room:
         return words
     lines = []
     for paragraph in words.split("\n"):
         lines.append("")
-        for word in re.split("(?<= )", paragraph):
-            pieces = [word] if _length(text, word.rstrip()) <= room else _BREAKS.split(word)
+        for word in re.split("(?<= )", paragraph):  # each word keeps the blank after it
+            pieces = [word] if _measure_words(text, word.rstrip()) <= room else _BREAKS.split(word)
             for piece in pieces:
-                if lines[-1] and _length(text, (lines[-1] + piece).rstrip()) > room:
+                if lines[-1] and _measure_words(text, (lines[-1] + piece).rstrip()) > room:
                     lines.append("")
                 lines[-1] += piece
     return "\n".join(line.rstrip() for line in lines)
 
 
-def _wrap(text: Text, words: str, room: float) -> None:
+def _set_wrapped_text(text: Text, words: str, room: float) -> None:
     text.set_text(_wrap_words(text, words, room))
 
 
@@ -290,70 +310,77 @@ def wrap_rows(ax: Axes, room: float) -> None:
             ax.set_yticks(ax.get_yticks(), wrapped)
 
 
-def _shown_ticks(ax: Axes, *, minor: bool = False) -> list[Text]:
+def _list_shown_ticks(ax: Axes, *, minor: bool = False) -> list[Text]:
     low, high = sorted(ax.get_xlim())
     labels = ax.get_xticklabels(minor=minor) if ax.axison else []
     in_range = [label for label in labels if low <= label.get_position()[0] <= high]
     return [label for label in in_range if label.get_text()]
 
 
-def _overprint(labels: Sequence[Text]) -> bool:
+def _are_crowded(labels: Sequence[Text]) -> bool:
+    """Return whether two neighbouring labels overprint, or are less than 1/25 inch apart."""
     boxes = sorted((label.get_window_extent() for label in labels), key=lambda box: box.x0)
     return any(right.x0 - left.x1 < labels[0].figure.dpi / 25 for left, right in pairwise(boxes))
 
 
-def _apart(fixed: Sequence[Text], labels: Sequence[Text]) -> list[Text]:
+def _thin_out_labels(fixed: Sequence[Text], labels: Sequence[Text]) -> list[Text]:
     """Return the labels that overprint neither a fixed label nor an earlier one."""
-    kept: list[Text] = []
+    remaining: list[Text] = []
     for label in labels:
-        if not any(_overprint([other, label]) for other in (*fixed, *kept[-1:])):
-            kept.append(label)
-    return kept
+        if not any(_are_crowded([other, label]) for other in (*fixed, *remaining[-1:])):
+            remaining.append(label)
+    return remaining
 
 
 def _separate_ticks(ax: Axes) -> None:
     """Make room between the labels of the horizontal axis. Numbers are thinned out, and names are broken or turned."""
-    labels = _shown_ticks(ax)
-    minor = _shown_ticks(ax, minor=True)
-    if minor and _overprint([*labels, *minor]):  # a short logarithmic axis also names its minor ticks
-        names = {label.get_position()[0]: label.get_text() for label in _apart(labels, minor)}
-        ax.xaxis.set_minor_formatter(lambda place, _: names.get(place, ""))
+    labels = _list_shown_ticks(ax)
+    minor_labels = _list_shown_ticks(ax, minor=True)
+    # a short logarithmic axis also names its minor ticks
+    if minor_labels and _are_crowded([*labels, *minor_labels]):
+        remaining = _thin_out_labels(labels, minor_labels)
+        text_by_position = {label.get_position()[0]: label.get_text() for label in remaining}
+        ax.xaxis.set_minor_formatter(lambda position, _: text_by_position.get(position, ""))
 
     locator = ax.xaxis.get_major_locator()
     # a name that reaches far beyond its panel would make the panel narrower
-    reach = max((label.get_window_extent().x1 - ax.bbox.x1 for label in labels), default=0) / ax.figure.dpi
-    reaches_out = reach > 0.15 and isinstance(locator, FixedLocator)
-    if not _overprint(labels) and not reaches_out:
+    overhang = max((label.get_window_extent().x1 - ax.bbox.x1 for label in labels), default=0)
+    reaches_out = overhang / ax.figure.dpi > 0.15 and isinstance(locator, FixedLocator)  # 0.15 inches
+    if not _are_crowded(labels) and not reaches_out:
         return
 
     are_numbers = all(re.fullmatch(r"[-\u2212+.,e\d %]+", label.get_text()) for label in labels)
     if isinstance(locator, MaxNLocator):
         for bins in range(len(labels) - 2, 0, -1):
             locator.set_params(nbins=bins)
-            if not _overprint(_shown_ticks(ax)):
+            if not _are_crowded(_list_shown_ticks(ax)):
                 break
     elif are_numbers or not isinstance(locator, FixedLocator):
-        kept = _apart([], labels)
-        ax.set_xticks([label.get_position()[0] for label in kept], [label.get_text() for label in kept])
+        remaining = _thin_out_labels([], labels)
+        ax.set_xticks(
+            [label.get_position()[0] for label in remaining], [label.get_text() for label in remaining]
+        )
     else:
         _break_or_turn_names(ax, labels)
 
 
 def _break_or_turn_names(ax: Axes, labels: Sequence[Text]) -> None:
     """Break the names on the horizontal axis into lines. If that is not enough, turn them upright."""
-    places = [label.get_position()[0] for label in labels]
+    positions = [label.get_position()[0] for label in labels]
     names = [label.get_text() for label in labels]
-    ticks = sorted(ax.transData.transform([(x, 1) for x in places])[:, 0])
-    gap = min((right - left for left, right in pairwise(ticks)), default=ax.bbox.width)
-    broken = [_wrap_words(labels[0], name, 0.85 * gap) for name in names]
-    ax.set_xticks(places, broken, rotation=0, ha="center")
-    if not _overprint(_shown_ticks(ax)) and max(name.count("\n") for name in broken) < 4:
+    tick_pixels = sorted(ax.transData.transform([(x, 1) for x in positions])[:, 0])
+    gap = min((right - left for left, right in pairwise(tick_pixels)), default=ax.bbox.width)
+    wrapped = [_wrap_words(labels[0], name, 0.85 * gap) for name in names]
+    ax.set_xticks(positions, wrapped, rotation=0, ha="center")
+    if not _are_crowded(_list_shown_ticks(ax)) and max(name.count("\n") for name in wrapped) < 4:
         return
 
-    line = 1.25 * float(labels[0].get_fontsize()) * ax.figure.dpi / 72
-    broken = [_wrap_words(labels[0], name, 1.1 * ax.figure.dpi) for name in names]
-    fits = line * max(1 + name.count("\n") for name in broken) < gap
-    every = math.ceil(0.85 * line / gap)  # with very many levels, even upright names have no room
+    # Upright names are at most 1.1 inches long if their lines fit between two ticks. An inch has 72 points.
+    line_height = 1.25 * float(labels[0].get_fontsize()) * ax.figure.dpi / 72
+    wrapped = [_wrap_words(labels[0], name, 1.1 * ax.figure.dpi) for name in names]
+    most_lines = max(1 + name.count("\n") for name in wrapped)
+    shown_names = wrapped if line_height * most_lines < gap else names
+    stride = math.ceil(0.85 * line_height / gap)  # with very many levels, even upright names have no room
     upright: dict[str, Any] = {
         "rotation": 90,
         "ha": "center",
@@ -361,39 +388,42 @@ def _break_or_turn_names(ax: Axes, labels: Sequence[Text]) -> None:
         "ma": "right",
         "rotation_mode": "default",
     }
-    ax.set_xticks(places[::every], (broken if fits else names)[::every], **upright)
+    ax.set_xticks(positions[::stride], shown_names[::stride], **upright)
 
 
-def _reflow(legend: Legend, room: float) -> None:
+def _reflow_legend(legend: Legend, room: float) -> None:
     """Give a legend as few rows as its room allows."""
-    size = legend.prop.get_size_in_points()
-    symbol = (legend.handlelength + legend.handletextpad + 2) * size * legend.figure.dpi / 72
+    points = legend.prop.get_size_in_points()
+    # The symbol of an entry, its gap, and 2 units to spare. A legend measures them in units of its font size.
+    symbol_width = (legend.handlelength + legend.handletextpad + 2) * points * legend.figure.dpi / 72
     for text in (*legend.get_texts(), legend.get_title()):
-        _wrap(text, text.get_text(), room - symbol)
+        _set_wrapped_text(text, text.get_text(), room - symbol_width)
     # A new legend would lose marks with several parts, such as error bars. The entries therefore move between columns.
-    box: Any = legend.get_children()[0].get_children()[1]
-    columns = box.get_children()
+    content_box = legend.get_children()[0]
+    entries_box: Any = content_box.get_children()[1]  # the first child is the title
+    columns = entries_box.get_children()
     entries = [entry for column in columns for entry in column.get_children()]
     for rows in range(1, len(entries) + 1):
         columns[:] = [
             VPacker(
                 pad=0,
-                sep=legend.labelspacing * size,
+                sep=legend.labelspacing * points,
                 align="baseline",
                 children=entries[first : first + rows],
             )
             for first in range(0, len(entries), rows)
         ]
-        box.set_figure(legend.figure)
+        entries_box.set_figure(legend.figure)
         if legend.get_window_extent().width <= room:
             break
 
 
-def _move_below(ax: Axes, legend: Legend, room: float) -> None:
+def _move_legend_below(ax: Axes, legend: Legend, room: float) -> None:
     """Move the legend of a panel below the labels of its horizontal axis."""
     legend.set_loc("upper center")
-    _reflow(legend, room)
-    labels = ax.xaxis.get_tightbbox() if ax.axison else None
-    drop = 0 if labels is None else max(ax.get_window_extent().y0 - labels.y0, 0) / ax.figure.dpi
-    legend.set_bbox_to_anchor((0.5, 0), ax.transAxes + ScaledTranslation(0, -drop, ax.figure.dpi_scale_trans))
+    _reflow_legend(legend, room)
+    labels_box = ax.xaxis.get_tightbbox() if ax.axison else None
+    drop = 0 if labels_box is None else max(ax.get_window_extent().y0 - labels_box.y0, 0) / ax.figure.dpi
+    below_labels = ax.transAxes + ScaledTranslation(0, -drop, ax.figure.dpi_scale_trans)
+    legend.set_bbox_to_anchor((0.5, 0), below_labels)
     legend.set_in_layout(True)

@@ -16,7 +16,8 @@ from matplotlib.ft2font import FaceFlags
 __all__ = ["font_for"]
 
 _LOG = getLogger(__name__)
-# whether the user knows that a font is missing; the processes that draw a report share this byte
+# This byte is 1 after the warning of a missing font. It is shared memory, so that the processes that draw a report
+# warn only once together.
 _told = mmap(-1, 1)
 
 
@@ -25,31 +26,33 @@ def font_for(text: str, font: FontProperties) -> FontProperties:
 
     If no installed font has a letter, the log says so once. matplotlib would warn of each letter in each drawing.
     """
+    # only letters other than printable ASCII can be missing
     missing = {letter for letter in set(text) - {"\n"} if not " " <= letter <= "~"}
     families = font.get_family()
     if missing:
         for family in families:
-            missing -= _letters(family, frozenset(missing))
+            missing -= _find_letters(family, frozenset(missing))
 
-    _silence({letter for letter in missing if not letter.isprintable()})
+    _silence_glyph_warnings({letter for letter in missing if not letter.isprintable()})
     missing = {letter for letter in missing if letter.isprintable()}
+    # Add the family with most of the missing letters, until none is missing or no family helps.
     while missing:
-        supplied = {family: _letters(family, frozenset(missing)) for family in _families()}
-        best = max(supplied, key=lambda family: len(supplied[family]))
-        if not supplied[best]:
-            _tell(missing)
-            _silence(missing)
+        letters_by_family = {family: _find_letters(family, frozenset(missing)) for family in _families()}
+        best_family = max(letters_by_family, key=lambda family: len(letters_by_family[family]))
+        if not letters_by_family[best_family]:
+            _warn_once(missing)
+            _silence_glyph_warnings(missing)
             break
-        families = [*families, best]
-        missing = missing - supplied[best]
+        families = [*families, best_family]
+        missing = missing - letters_by_family[best_family]
 
     extended = font.copy()
     extended.set_family(families)
     return extended
 
 
-def _letters(family: str, wanted: frozenset[str]) -> frozenset[str]:
-    """Return those letters that a family has."""
+def _find_letters(family: str, wanted: frozenset[str]) -> frozenset[str]:
+    """Return those of the wanted letters that a family has. Bitmap fonts and colour fonts count as having none."""
     with suppress(OSError, RuntimeError, ValueError):  # its file is missing or damaged
         font = get_font(findfont(FontProperties(family=[family]), fallback_to_default=False))
         if FaceFlags.SCALABLE in font.face_flags and FaceFlags.COLOR not in font.face_flags:
@@ -64,10 +67,10 @@ def _families() -> list[str]:
         with suppress(OSError, RuntimeError, ValueError):  # matplotlib cannot read every kind of font
             fontManager.addfont(path)
     upright = (font for font in fontManager.ttflist if font.style == "normal")
-    names = {font.name for font in upright if font.weight == 400}
+    names = {font.name for font in upright if font.weight == 400}  # the regular weight
     # "Last Resort" claims to have all letters, but it shows only boxes
-    real = (name for name in names if "lastresort" not in name.replace(" ", "").lower())
-    return sorted(real, key=lambda name: ("Sans" not in name, "Mono" in name, name))
+    usable_names = (name for name in names if "lastresort" not in name.replace(" ", "").lower())
+    return sorted(usable_names, key=lambda name: ("Sans" not in name, "Mono" in name, name))
 
 
 def _find_unlisted_fonts() -> Iterator[str]:
@@ -76,7 +79,7 @@ def _find_unlisted_fonts() -> Iterator[str]:
     yield from (path for path in sorted(findSystemFonts()) if path not in listed)
 
 
-def _tell(missing: set[str]) -> None:
+def _warn_once(missing: set[str]) -> None:
     if not _told[0]:
         _told[0] = 1
         _LOG.warning(
@@ -86,7 +89,7 @@ def _tell(missing: set[str]) -> None:
         )
 
 
-def _silence(missing: set[str]) -> None:
+def _silence_glyph_warnings(missing: set[str]) -> None:
     """Turn off matplotlib's warnings of these letters. They would appear later, when the user saves the figure."""
     for letter in missing:
         warnings.filterwarnings("ignore", f"Glyph {ord(letter)} ", UserWarning)

@@ -31,13 +31,14 @@ def keep_as_text(drawn: Artist, but: Collection[str] = ()) -> None:
 
     The texts in `but` stay formulas. `formulas_in` finds those that the user has put into a figure.
     """
-    for words, artists in _texts(drawn):
-        is_literal = any("$" in text and text not in but for text in words)
-        letters = "".join(words)
+    for texts, artists in _walk_texts(drawn):
+        is_literal = any("$" in text and text not in but for text in texts)
+        letters = "".join(texts)
+        is_plain_ascii = letters.isascii() and letters.replace("\n", "").isprintable()
         for artist in artists:
             if is_literal:
                 artist.set_parse_math(False)
-            if not (letters.isascii() and letters.replace("\n", "").isprintable()):
+            if not is_plain_ascii:
                 artist.set_fontproperties(font_for(letters, artist.get_fontproperties()))
 
 
@@ -53,8 +54,8 @@ def keep_in_legend(ax: Axes) -> None:
 def formulas_in(drawn: Artist) -> set[str]:
     """Return the texts of a drawing that matplotlib may read as formulas."""
     formulas: set[str] = set()
-    for words, artists in _texts(drawn):
-        for text in words:
+    for texts, artists in _walk_texts(drawn):
+        for text in texts:
             if "$" in text and artists[0].get_parse_math():
                 formulas.add(text)
     return formulas
@@ -68,7 +69,7 @@ def text_width(text: str, size: float) -> float:
         )
 
 
-def _texts(artist: Artist) -> Iterator[tuple[list[str], list[Text]]]:
+def _walk_texts(artist: Artist) -> Iterator[tuple[list[str], list[Text]]]:
     """Yield texts, with the artists that show them.
 
     The names on an axis form one group, because they move between its ticks. Axes with numbers are left out, because
@@ -77,11 +78,12 @@ def _texts(artist: Artist) -> Iterator[tuple[list[str], list[Text]]]:
     if isinstance(artist, Text):
         yield [artist.get_text()], [artist]
     elif isinstance(artist, Axis):
-        yield from _texts(artist.label)
+        yield from _walk_texts(artist.label)
         formatter = artist.get_major_formatter()
         if isinstance(formatter, FixedFormatter | FuncFormatter | StrCategoryFormatter):
             labels = [label for tick in artist.get_major_ticks() for label in (tick.label1, tick.label2)]
-            yield list(map(str, formatter.format_ticks(list(artist.get_majorticklocs())))), labels
+            names = formatter.format_ticks(list(artist.get_majorticklocs()))
+            yield list(map(str, names)), labels
     else:
         for child in artist.get_children():
-            yield from _texts(child)
+            yield from _walk_texts(child)

@@ -13,7 +13,7 @@ __all__ = ["LINES", "period_bands"]
 
 LINES: Final = ("trader", "sellers", "mix", "mix_side", "traders", "ceiling", "floor", "tax")
 """The settings of a market whose levels have their own lines."""
-_COLOURS: Final = 6  # the seventh colour is grey, which marks the equilibrium
+_COLOUR_COUNT: Final = 6  # the seventh colour is grey, which marks the equilibrium
 
 
 def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, DataFrame]]:
@@ -22,28 +22,28 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
     Return the colour and the rows of each line.
     """
     steps = steps[steps["step"] > 0]
-    present = [name for name in LINES if name in steps.columns]
-    varied = [name for name in present if steps[name].nunique(dropna=False) > 1]
+    setting_columns = [name for name in LINES if name in steps.columns]
+    varied = [name for name in setting_columns if steps[name].nunique(dropna=False) > 1]
     groups = steps.groupby(varied, sort=False, dropna=False, observed=True) if varied else [((), steps)]
 
     lines = []
-    for place, (levels, part) in enumerate(groups):
-        colour = colour_of(place % _COLOURS)
-        named = (f"{name} = {number(level) or 'none'}" for name, level in zip(varied, levels, strict=True))
-        label = ", ".join(named) or "Mean of the runs"
-        values = part[shown].astype(float).groupby(part["step"])
+    for index, (levels, rows) in enumerate(groups):
+        colour = colour_of(index % _COLOUR_COUNT)
+        settings = (f"{name} = {number(level) or 'none'}" for name, level in zip(varied, levels, strict=True))
+        label = ", ".join(settings) or "Mean of the runs"
+        values = rows[shown].astype(float).groupby(rows["step"])
         mean = values.mean()
         ax.plot(
-            mean.index, mean, color=colour, marker=marker_of(place), markersize=3, linewidth=1.2, label=label
+            mean.index, mean, color=colour, marker=marker_of(index), markersize=3, linewidth=1.2, label=label
         )
 
         low, high = values.quantile(0.05), values.quantile(0.95)
         ax.fill_between(mean.index, low, high, color=colour, alpha=0.18, linewidth=0)
         # a band has no width in a period whose neighbours have no values, so this period gets a bar
-        alone = mean.index[mean.notna() & mean.shift(1).isna() & mean.shift(-1).isna()]
-        if len(alone):
-            ax.vlines(alone, low[alone], high[alone], color=colour, alpha=0.18, linewidth=8)
-        lines.append((colour, part))
+        isolated = mean.index[mean.notna() & mean.shift(1).isna() & mean.shift(-1).isna()]
+        if len(isolated):
+            ax.vlines(isolated, low[isolated], high[isolated], color=colour, alpha=0.18, linewidth=8)
+        lines.append((colour, rows))
 
     ax.xaxis.set_major_locator(MaxNLocator(6, integer=True, min_n_ticks=1))
     ax.set_xlabel("Period")

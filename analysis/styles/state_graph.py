@@ -16,7 +16,7 @@ from .style import BLACK, BLUE, GREEN, GREY, ORANGE, PAGE, VERMILION, style
 __all__ = ["check_format", "save_states"]
 
 _FORMATS = (".graphml", ".svg", ".pdf", ".png")
-_DRAWN = 2_000  # most states of a figure
+_MAX_DRAWN_STATES = 2_000
 _COLOURS = (BLUE, ORANGE, GREEN, BLACK)
 
 
@@ -31,10 +31,10 @@ def save_states(graph: "nx.DiGraph[int]", path: Path | str) -> Path:
     """
     path = Path(path)
     check_format(path)
-    if path.suffix != ".graphml" and len(graph) > _DRAWN:
+    if path.suffix != ".graphml" and len(graph) > _MAX_DRAWN_STATES:
         raise InputError(
             f"{path}: a figure of {len(graph):,} states is not readable; use {path.stem}.graphml, or at most "
-            f"{_DRAWN:,} states"
+            f"{_MAX_DRAWN_STATES:,} states"
         )
     path.parent.mkdir(parents=True, exist_ok=True)
     if path.suffix == ".graphml":
@@ -57,30 +57,36 @@ def _is_single_value(decisions: str) -> bool:
 
 
 def _draw_graph(graph: "nx.DiGraph[int]") -> Figure:
+    """Return the figure of a graph.
+
+    Each state has the attributes `step`, its distance from the initial state, and `decisions`, a text with the decided
+    values, separated by blanks.
+    """
     columns: dict[int, list[int]] = defaultdict(list)
-    for state, steps in nx.get_node_attributes(graph, "step").items():
-        columns[steps].append(state)
-    places = {
-        state: (steps, row - (len(states) - 1) / 2)
-        for steps, states in columns.items()
+    for state, step in nx.get_node_attributes(graph, "step").items():
+        columns[step].append(state)
+    # each column is centred at the height 0
+    positions = {
+        state: (step, row - (len(states) - 1) / 2)
+        for step, states in columns.items()
         for row, state in enumerate(states)
     }
 
     figure = Figure(figsize=(PAGE, 0.6 * PAGE))
     ax = figure.subplots()
-    lines = [(places[before], places[after]) for before, after in graph.edges]
+    lines = [(positions[before], positions[after]) for before, after in graph.edges]
     ax.add_collection(LineCollection(lines, colors=GREY, linewidths=0.3, alpha=0.5))
 
-    groups: dict[str, list[int]] = defaultdict(list)
+    states_by_decisions: dict[str, list[int]] = defaultdict(list)
     for state, decisions in nx.get_node_attributes(graph, "decisions").items():
-        groups[decisions].append(state)
-    values = sorted(decisions for decisions in groups if _is_single_value(decisions))
-    for decisions in sorted(groups):
-        x, y = zip(*(places[state] for state in groups[decisions]), strict=True)
+        states_by_decisions[decisions].append(state)
+    single_values = sorted(decisions for decisions in states_by_decisions if _is_single_value(decisions))
+    for decisions in sorted(states_by_decisions):
+        x, y = zip(*(positions[state] for state in states_by_decisions[decisions]), strict=True)
         if " " in decisions:
             ax.scatter(x, y, s=22, marker="x", color=VERMILION, label=f"decided {decisions}", zorder=3)
         elif decisions:
-            colour = _COLOURS[values.index(decisions) % len(_COLOURS)]
+            colour = _COLOURS[single_values.index(decisions) % len(_COLOURS)]
             ax.scatter(x, y, s=9, color=colour, label=f"decided {decisions}", zorder=2)
         else:
             ax.scatter(x, y, s=9, color=GREY, label="no decision", zorder=2)

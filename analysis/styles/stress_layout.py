@@ -25,7 +25,7 @@ Places = NDArray[np.float64]
 _PIVOTS = 50
 _ROUNDS = 50  # rounds of majorization; further rounds hardly change a layout of 2,000 nodes
 _PUSHES = 30  # rounds in which nodes that are too close to each other are moved apart
-_DENSE = 60  # mean number of neighbours above which the pivots alone are sufficient
+_MAX_MEAN_DEGREE = 60  # mean number of neighbours above which the pivots alone are sufficient
 
 
 def stress_layout(links: csr_array) -> Places:
@@ -39,23 +39,24 @@ def stress_layout(links: csr_array) -> Places:
 
     sizes = np.bincount(component)
     members = np.split(np.argsort(component, kind="stable"), np.cumsum(sizes)[:-1])
-    width = 1.2 * max(np.sqrt(links.shape[0]), np.sqrt(sizes.max()))
-    where = np.empty((links.shape[0], 2))
+    row_width = 1.2 * max(np.sqrt(links.shape[0]), np.sqrt(sizes.max()))
+    positions = np.empty((links.shape[0], 2))
 
-    left = top = height = 0.0
-    for number in np.argsort(-sizes, kind="stable").tolist():  # fill rows, the largest component first
-        side = float(np.sqrt(sizes[number]))
-        if left and left + side > width:
-            top += height
-            left = height = 0.0
-        nodes = members[number]
-        placed = _place_nodes(links[nodes][:, nodes])
-        span = max(float(np.ptp(placed, axis=0).max()), 1e-9)
-        room = placed - (placed.min(axis=0) + placed.max(axis=0)) / 2
-        where[nodes] = 0.85 * side * room / span + [left + side / 2, -top - side / 2]
+    # Each component gets a square whose area is its number of nodes, and fills 85 % of the side of this square.
+    left = top = row_height = 0.0
+    for index in np.argsort(-sizes, kind="stable").tolist():  # fill rows, the largest component first
+        side = float(np.sqrt(sizes[index]))
+        if left and left + side > row_width:
+            top += row_height
+            left = row_height = 0.0
+        nodes = members[index]
+        component_layout = _place_nodes(links[nodes][:, nodes])
+        span = max(float(np.ptp(component_layout, axis=0).max()), 1e-9)
+        centred = component_layout - (component_layout.min(axis=0) + component_layout.max(axis=0)) / 2
+        positions[nodes] = 0.85 * side * centred / span + [left + side / 2, -top - side / 2]
         left += side
-        height = max(height, side)
-    return where
+        row_height = max(row_height, side)
+    return positions
 
 
 def _place_nodes(links: csr_array) -> Places:
@@ -63,76 +64,93 @@ def _place_nodes(links: csr_array) -> Places:
     n = links.shape[0]
     if n < 3:
         return np.column_stack([np.arange(n), np.zeros(n)])
-    pivots, far = _distances(links)
-    where = _scale_from_pivots(far)
+    pivots, distances = _choose_pivots(links)
+    positions = _scale_from_pivots(distances)
     # nodes with equal distances from all pivots have the same position, so move all nodes slightly
-    where += 0.02 * far.mean() * np.random.default_rng(0).standard_normal((n, 2))
-    return _push_nodes_apart(_reduce_stress(links, where, pivots, far), links)
+    positions += 0.02 * distances.mean() * np.random.default_rng(0).standard_normal((n, 2))
+    return _push_nodes_apart(_reduce_stress(links, positions, pivots, distances), links)
 
 
-def _distances(links: csr_array) -> tuple[NDArray[np.intp], Places]:
+def _choose_pivots(links: csr_array) -> tuple[NDArray[np.intp], Places]:
     """Return pivots that are far from each other, (k,), and the distance of each node from each pivot, (n, k)."""
     n = links.shape[0]
+    # The first pivot has the most neighbours. Each further one is the node that is farthest from all earlier pivots.
     pivots = [int(np.diff(links.indptr).argmax())]
-    far = []
-    nearest = np.full(n, np.inf)
+    distances = []
+    to_nearest_pivot = np.full(n, np.inf)
     for _ in range(min(_PIVOTS, n)):
-        far.append(dijkstra(links, indices=pivots[-1:], unweighted=True)[0])
-        nearest = np.minimum(nearest, far[-1])
-        pivots.append(int(nearest.argmax()))
-    return np.array(pivots[:-1]), np.stack(far, axis=1)
+        distances.append(dijkstra(links, indices=pivots[-1:], unweighted=True)[0])
+        to_nearest_pivot = np.minimum(to_nearest_pivot, distances[-1])
+        pivots.append(int(to_nearest_pivot.argmax()))
+    return np.array(pivots[:-1]), np.stack(distances, axis=1)
 
 
-def _scale_from_pivots(far: Places) -> Places:
+def _scale_from_pivots(distances: Places) -> Places:
     """Return the positions from pivot multidimensional scaling."""
-    square = far**2
-    centred = square - square.mean(axis=0) - square.mean(axis=1, keepdims=True) + square.mean()
+    squares = distances**2
+    centred = squares - squares.mean(axis=0) - squares.mean(axis=1, keepdims=True) + squares.mean()
     _, vectors = np.linalg.eigh(centred.T @ centred)
-    where: Places = centred @ vectors[:, -2:]
-    # the sign of an eigenvector is arbitrary, so fix it
-    where *= np.sign(where[np.abs(where).argmax(axis=0), [0, 1]])
-    where *= far.mean() / max(float(np.sqrt((where**2).mean())), 1e-9)
-    return where
+    positions: Places = centred @ vectors[:, -2:]  # those with the two largest eigenvalues
+    # the sign of an eigenvector is arbitrary, so make the coordinate with the largest absolute value positive
+    positions *= np.sign(positions[np.abs(positions).argmax(axis=0), [0, 1]])
+    # scale the root mean square of the coordinates to the mean distance
+    positions *= distances.mean() / max(float(np.sqrt((positions**2).mean())), 1e-9)
+    return positions
 
 
-def _reduce_stress(links: csr_array, where: Places, pivots: NDArray[np.intp], far: Places) -> Places:
-    """Return a layout with less stress, computed by majorization."""
-    n = len(where)
-    if links.nnz > _DENSE * n:
+def _reduce_stress(
+    links: csr_array, positions: Places, pivots: NDArray[np.intp], distances: Places
+) -> Places:
+    """Return a layout with less stress, computed by majorization.
+
+    Each pivot and each neighbour of a node proposes a position for it: in the node's present direction, but at the
+    distance that they have in the network. In each round, the node moves to the weighted mean of these proposals.
+    """
+    n = len(positions)
+    if links.nnz > _MAX_MEAN_DEGREE * n:
         links = csr_array((n, n))
-    rows = np.repeat(np.arange(n), np.diff(links.indptr))
-    columns = links.indices
-    stands_for = np.bincount(far.argmin(axis=1), minlength=len(pivots))
-    weights = 0.5 * stands_for / np.where(far > 0, far, np.inf) ** 2
-    total = weights.sum(axis=1) + np.diff(links.indptr)
+    sources = np.repeat(np.arange(n), np.diff(links.indptr))
+    targets = links.indices
+
+    # A pivot's weight grows with the number of nodes for which it is the nearest pivot, and falls with the square of
+    # its distance. It is 0 for the pivot itself. A neighbour has the weight 1.
+    region_sizes = np.bincount(distances.argmin(axis=1), minlength=len(pivots))
+    weights = 0.5 * region_sizes / np.where(distances > 0, distances, np.inf) ** 2
+    total_weights = weights.sum(axis=1) + np.diff(links.indptr)
+
     for _ in range(_ROUNDS):
-        pull = np.empty_like(where)
-        apart = [where[:, [axis]] - where[pivots, axis] for axis in (0, 1)]
-        along = [where[rows, axis] - where[columns, axis] for axis in (0, 1)]
-        stretch = far / np.maximum(np.hypot(*apart), 1e-9)
-        shrink = 1 / np.maximum(np.hypot(*along), 1e-9)
+        weighted_sums = np.empty_like(positions)
+        from_pivots = [positions[:, [axis]] - positions[pivots, axis] for axis in (0, 1)]
+        from_neighbours = [positions[sources, axis] - positions[targets, axis] for axis in (0, 1)]
+        pivot_factors = distances / np.maximum(np.hypot(*from_pivots), 1e-9)
+        link_factors = 1 / np.maximum(np.hypot(*from_neighbours), 1e-9)
         for axis in (0, 1):
-            pull[:, axis] = (weights * (where[pivots, axis] + stretch * apart[axis])).sum(axis=1)
-            pull[:, axis] += np.bincount(rows, where[columns, axis] + shrink * along[axis], minlength=n)
-        where = pull / total[:, None]
-    return where
+            pivot_proposals = positions[pivots, axis] + pivot_factors * from_pivots[axis]
+            neighbour_proposals = positions[targets, axis] + link_factors * from_neighbours[axis]
+            weighted_sums[:, axis] = (weights * pivot_proposals).sum(axis=1)
+            weighted_sums[:, axis] += np.bincount(sources, neighbour_proposals, minlength=n)
+        positions = weighted_sums / total_weights[:, None]
+    return positions
 
 
-def _push_nodes_apart(where: Places, links: csr_array) -> Places:
+def _push_nodes_apart(positions: Places, links: csr_array) -> Places:
     """Move nodes apart that are too close to each other, so that their markers do not overlap."""
-    n = len(where)
-    rows = np.repeat(np.arange(n), np.diff(links.indptr))
-    length = float(np.median(np.hypot(*(where[rows] - where[links.indices]).T)))
-    room = min(0.75 * float(np.sqrt(np.ptp(where, axis=0).prod() / n)), 0.8 * length)
+    n = len(positions)
+    sources = np.repeat(np.arange(n), np.diff(links.indptr))
+    link_length = float(np.median(np.hypot(*(positions[sources] - positions[links.indices]).T)))
+    # the distance between the nodes if they filled their bounding box as a square grid
+    grid_spacing = float(np.sqrt(np.ptp(positions, axis=0).prod() / n))
+    min_gap = min(0.75 * grid_spacing, 0.8 * link_length)
     for _ in range(_PUSHES):
-        one, two = KDTree(where).query_pairs(room, output_type="ndarray").T
-        if not len(one):
+        first, second = KDTree(positions).query_pairs(min_gap, output_type="ndarray").T
+        if not len(first):
             break
-        apart = where[one] - where[two]
-        distance = np.maximum(np.hypot(*apart.T), 1e-9)[:, None]
-        push = 0.3 * apart * (room - distance) / distance
-        moved = np.column_stack(
-            [np.bincount(one, push[:, axis], n) - np.bincount(two, push[:, axis], n) for axis in (0, 1)]
+        offsets = positions[first] - positions[second]
+        distance = np.maximum(np.hypot(*offsets.T), 1e-9)[:, None]
+        # both nodes of a pair move by 30 % of the missing distance
+        push = 0.3 * offsets * (min_gap - distance) / distance
+        moves = np.column_stack(
+            [np.bincount(first, push[:, axis], n) - np.bincount(second, push[:, axis], n) for axis in (0, 1)]
         )
-        where = where + np.clip(moved, -room, room)
-    return where
+        positions = positions + np.clip(moves, -min_gap, min_gap)
+    return positions

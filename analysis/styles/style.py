@@ -59,6 +59,7 @@ PAGE = 7.2
 
 BLACK, GREY = "#000000", "#8c8c8c"
 BLUE, VERMILION, GREEN, ORANGE, PURPLE = "#0072B2", "#D55E00", "#009E73", "#E69F00", "#CC79A7"
+# the colour and the matplotlib marker of each level of a factor
 _LEVELS = tuple(zip((BLUE, VERMILION, GREEN, ORANGE, PURPLE, BLACK, GREY), "osD^vPX", strict=True))
 GROUND = "#d9d9d9"
 """Colour of the agents that others stand on, such as grass."""
@@ -95,7 +96,7 @@ _SETTINGS: dict[str, Any] = {
     "savefig.dpi": 200,
     "pdf.fonttype": 42,  # store letters as text, not as outlines
 }
-_COLOURED = {
+_COLOUR_PROPERTIES = {
     Line2D: ("color", "markerfacecolor", "markeredgecolor"),
     Shapes: ("facecolor", "edgecolor"),
     Patch: ("facecolor", "edgecolor"),
@@ -112,12 +113,12 @@ class Page(Figure):
     is_drawing = False
 
     def _repr_png_(self) -> bytes | None:
-        return None if self.is_drawing else self._written("png")
+        return None if self.is_drawing else self._render_image("png")
 
     def _repr_svg_(self) -> str | None:
-        return self._written("svg").decode() if self.is_drawing else None
+        return self._render_image("svg").decode() if self.is_drawing else None
 
-    def _written(self, form: str) -> bytes:
+    def _render_image(self, form: str) -> bytes:
         content = BytesIO()
         with style():
             self.savefig(content, format=form, bbox_inches="tight")
@@ -131,35 +132,40 @@ def style() -> Iterator[None]:
     Settings that the user has made in matplotlib or seaborn stay as they are.
     """
     settings = _SETTINGS | {name: font_size(points) for name, points in _SIZES.items()}
-    with mpl.rc_context(cast(Any, {name: value for name, value in settings.items() if not _is_set(name)})):
+    applied = {name: value for name, value in settings.items() if not _is_set_by_user(name)}
+    with mpl.rc_context(cast(Any, applied)):
         yield
         is_interactive = mpl.is_interactive()
-    # A notebook turns this setting on when pyplot makes its first figure. Without it, later figures do not appear.
+    # A notebook turns the interactive mode on when pyplot makes its first figure, which can be inside the block.
+    # `rc_context` has just undone this, and later figures would not appear.
     mpl.interactive(is_interactive)
 
 
-def _is_set(name: Any) -> bool:
+def _is_set_by_user(name: Any) -> bool:
     """Return whether the user has made a setting of matplotlib."""
     value = mpl.rcParams[name]
     default = mpl.rcParamsDefault[name]
-    # Papers often need 10 points, which is also matplotlib's default. A number that the user gave is another object.
+    # Floats are compared by identity, because a user can set the default value on purpose: papers often need a font
+    # size of 10 points. A number that the user gave is equal to the default then, but it is another object.
     return value is not default if isinstance(default, float) else bool(value != default)
 
 
 def font_size(points: float) -> float:
     """Return the size for a text that has this size in accord's style. It grows with the user's font size."""
-    return points * float(mpl.rcParams["font.size"]) / _FONT_SIZE if _is_set("font.size") else points
+    return points * float(mpl.rcParams["font.size"]) / _FONT_SIZE if _is_set_by_user("font.size") else points
 
 
 def colour_map(default: str = VALUES) -> Any:
     """Return the colour map that the user has set, or else the default."""
-    return mpl.rcParams["image.cmap"] if _is_set("image.cmap") else default
+    return mpl.rcParams["image.cmap"] if _is_set_by_user("image.cmap") else default
 
 
 def palette() -> list[Any]:
     """Return the colours for the levels of a factor: those that the user has set, or else accord's."""
-    of_user = mpl.rcParams["axes.prop_cycle"].by_key().get("color") if _is_set("axes.prop_cycle") else None
-    return list(of_user or (colour for colour, _ in _LEVELS))
+    user_colours = None
+    if _is_set_by_user("axes.prop_cycle"):
+        user_colours = mpl.rcParams["axes.prop_cycle"].by_key().get("color")
+    return list(user_colours or (colour for colour, _ in _LEVELS))
 
 
 def recolour(drawn: Artist, but: Collection[Artist] = ()) -> None:
@@ -168,18 +174,22 @@ def recolour(drawn: Artist, but: Collection[Artist] = ()) -> None:
     Black and grey stay, because they mark theory and background. The artists in `but` also stay as they are.
     """
     pairs = zip((BLUE, VERMILION, GREEN, ORANGE, PURPLE), palette(), strict=False)
-    others = {old.lower(): to_rgb(new) for old, new in pairs if old != new}
-    if not others:
+    new_rgb_by_hex = {old.lower(): to_rgb(new) for old, new in pairs if old != new}
+    if not new_rgb_by_hex:
         return
 
     for artist in set(drawn.findobj()).difference(but):
-        names = next((attributes for kind, attributes in _COLOURED.items() if isinstance(artist, kind)), ())
+        properties = next(
+            (attributes for kind, attributes in _COLOUR_PROPERTIES.items() if isinstance(artist, kind)), ()
+        )
         # read all colours first, because one can follow another, as a marker follows its line
-        colours = {name: to_rgba_array(getattr(artist, f"get_{name}")()).copy() for name in names}
-        for name, rows in colours.items():
-            replaced = [(*others.get(to_hex(row[:3]), row[:3]), row[3]) for row in rows]
-            if not np.array_equal(np.reshape(replaced, rows.shape), rows):
-                artist.set(**{name: replaced if isinstance(artist, Shapes) else replaced[0]})
+        colours = {name: to_rgba_array(getattr(artist, f"get_{name}")()).copy() for name in properties}
+        for name, old_rgba in colours.items():
+            # replace red, green and blue, and keep the opacity
+            new_rgba = [(*new_rgb_by_hex.get(to_hex(rgba[:3]), rgba[:3]), rgba[3]) for rgba in old_rgba]
+            if not np.array_equal(np.reshape(new_rgba, old_rgba.shape), old_rgba):
+                # a collection has a colour for each of its shapes, and other artists have only one
+                artist.set(**{name: new_rgba if isinstance(artist, Shapes) else new_rgba[0]})
 
 
 def axes(width: float = COLUMN, aspect: float = 0.75) -> Axes:
@@ -209,10 +219,13 @@ def ink(background: ColorType) -> str:
     >>> ink("yellow"), ink("navy"), ink("#808080")
     ('#000000', '#ffffff', '#000000')
     """
-    levels = np.array(to_rgb(background))
-    linear = np.where(levels <= 0.04045, levels / 12.92, ((levels + 0.055) / 1.055) ** 2.4)
+    # WCAG defines these constants: they convert sRGB to linear intensities, and those to a relative luminance.
+    rgb = np.array(to_rgb(background))
+    linear = np.where(rgb <= 0.04045, rgb / 12.92, ((rgb + 0.055) / 1.055) ** 2.4)
     luminance = float(linear @ (0.2126, 0.7152, 0.0722))
-    return BLACK if (luminance + 0.05) / 0.05 > 1.05 / (luminance + 0.05) else "#ffffff"
+    contrast_with_black = (luminance + 0.05) / 0.05
+    contrast_with_white = 1.05 / (luminance + 0.05)
+    return BLACK if contrast_with_black > contrast_with_white else "#ffffff"
 
 
 def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path]:
@@ -230,14 +243,14 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
     png, pdf = stem.with_name(f"{stem.name}.png"), stem.with_name(f"{stem.name}.pdf")
 
     engine = figure.get_layout_engine()
-    dpi = figure.dpi
+    screen_dpi = figure.dpi
     with style():
         # place the panels once for both files, because `savefig` would draw the whole figure to place them
         if engine is not None and figure.axes:
-            saved = mpl.rcParams["savefig.dpi"]
-            figure.set_dpi(dpi if saved == "figure" else saved)
+            file_dpi = mpl.rcParams["savefig.dpi"]
+            figure.set_dpi(screen_dpi if file_dpi == "figure" else file_dpi)
             engine.execute(figure)
-            figure.set_dpi(dpi)
+            figure.set_dpi(screen_dpi)
         figure.set_layout_engine(None)
         retry_while_in_use(figure.savefig, png, metadata={"Software": None})
         retry_while_in_use(

@@ -22,10 +22,13 @@ if TYPE_CHECKING:
 
 __all__ = ["told_values"]
 
-_ROWS, _STEPS = 10, 5  # largest numbers of generals and of steps that are drawn
-_LABELLED = 4  # with more generals, only the arrows of traitors have labels
-_SEARCHED = 5_000  # number of events after which the search for an earlier lie ends
-_LEFT, _RIGHT, _TOP = 0.22, 0.8, 0.06
+_MAX_ROWS, _MAX_STEPS = 10, 5  # largest numbers of generals and of steps that are drawn
+_MAX_LABELLED_ROWS = 4  # with more generals, only the arrows of traitors have labels
+_MAX_SEARCHED_EVENTS = 5_000  # number of events after which the search for an earlier lie ends
+# Positions are shares of the sketch's width and height, measured from its top left corner.
+_LEFT, _RIGHT, _TOP = 0.22, 0.8, 0.06  # edges of the area with the arrows
+_HEADER_Y = 0.02
+_DECISION_X = 0.905
 
 
 class _Told(NamedTuple):
@@ -46,96 +49,120 @@ def told_values(model: "Generals") -> Sketch:
     run = ensure_trace(model)
     n = run.network.n
     traitors = set(run.traitors.tolist())
-    decided = {node: values[0].value for node, values in enumerate(run.simulation.decisions) if values}
-    decided = {node: value for node, value in decided.items() if node not in traitors}
+    decided = {
+        node: decisions[0].value
+        for node, decisions in enumerate(run.simulation.decisions)
+        if decisions and node not in traitors
+    }
 
-    examples = [*{value: node for node, value in decided.items()}.values()]
-    shown = first_of(_ROWS, sorted(traitors)[:3], examples[:3], run.honest, range(n))
-    height = (1 - _TOP) / len(shown)
-    rows = {node: _TOP + height * (place + 0.5) for place, node in enumerate(shown)}
+    # If not all generals fit, prefer three traitors, and three honest generals with different decisions.
+    node_by_decision = {value: node for node, value in decided.items()}
+    examples = list(node_by_decision.values())
+    shown = first_of(_MAX_ROWS, sorted(traitors)[:3], examples[:3], run.honest, range(n))
+    row_height = (1 - _TOP) / len(shown)
+    y_by_node = {node: _TOP + row_height * (row + 0.5) for row, node in enumerate(shown)}
     names = {node: shortened(party_name(run.label(node), "general"), 12) for node in shown}
-    steps = _latest_steps(run, rows, traitors)
+    steps = _read_latest_steps(run, y_by_node, traitors)
 
-    sketch = Sketch([_result(decided.values(), n - len(traitors))], scale=(1.2, 1.25))
+    sketch = Sketch([_describe_decisions(decided.values(), n - len(traitors))], scale=(1.2, 1.25))
     if len(shown) < n:
-        sketch.texts.append(Text((1, 0.02), f"{len(shown)} of {n:,}", "right"))
-    said = [message.value for messages in steps.values() for message in messages]
-    colours = _colours([*run.inputs, *decided.values(), *said], sketch)
+        sketch.texts.append(Text((1, _HEADER_Y), f"{len(shown)} of {n:,}", "right"))
+    sent_values = [message.value for messages in steps.values() for message in messages]
+    colours = _choose_colours([*run.inputs, *decided.values(), *sent_values], sketch)
 
     width = (_RIGHT - _LEFT) / max(len(steps), 1)
     for column, (step, messages) in enumerate(steps.items()):
         left = _LEFT + column * width
-        sketch.texts.append(Text((left + width / 2, 0.02), f"step {step}", size=10))
-        pairs: Counter[tuple[int, int]] = Counter()
-        arrows = dict.fromkeys((message.sender, message.to, message.value) for message in messages)
-        # the arrows of traitors are drawn last, so that nothing hides them
-        for sender, to, value in sorted(arrows, key=lambda arrow: arrow[0] in traitors):
-            aside = 0.22 * height * min(pairs[sender, to], 2)
-            pairs[sender, to] += 1
-            start = (left + 0.06 * width, rows[sender] + aside)
-            end = (left + 0.96 * width, rows[to] + aside)
-            if sender in traitors:
-                thickness = 2.6
-            elif len(shown) <= _LABELLED:
-                thickness = 1
-            else:
-                thickness = 0.4
-            sketch.strokes.append(Stroke(start, end, colours[value], thickness, is_arrow=True))
+        sketch.texts.append(Text((left + width / 2, _HEADER_Y), f"step {step}", size=10))
+        _draw_arrows(sketch, messages, traitors, colours, y_by_node, left=left, size=(width, row_height))
 
-            if value is not None and (sender in traitors or len(shown) <= _LABELLED):
-                # each traitor has its labels at another distance, so that they do not cover each other
-                far = 0.8 if len(shown) <= _LABELLED else 0.88 - 0.22 * (sorted(traitors).index(sender) % 3)
-                at = (start[0] + far * (end[0] - start[0]), start[1] + far * (end[1] - start[1]))
-                if len(number(value)) <= 2:
-                    sketch.dot(at, colours[value], 12, number(value))
-                elif sender in traitors:
-                    sketch.box(at, (0.06, 0.04), colours[value], f"{value:.2g}")
-
-        lie = _two_faces(messages, traitors)
+        lie = _find_contradiction(messages, traitors)
         if lie:
-            one, other = (number(message.value) for message in lie)
-            sketch.title[1:] = [f"Step {step}: {names[lie[0].sender]} tells one {one}, and another {other}."]
+            one, other = lie
+            # this replaces the second line of the title, so that it describes the latest lie
+            sketch.title[1:] = [
+                f"Step {step}: {names[one.sender]} tells one {number(one.value)}, and another {number(other.value)}."
+            ]
 
-    for node, y in rows.items():
-        lies = node in traitors
+    for node, y in y_by_node.items():
+        is_traitor = node in traitors
+        text_colour = VERMILION if is_traitor else ""
+        sketch.texts.append(Text((_LEFT - 0.06, y), names[node], "right", text_colour))
+        sketch.strokes.insert(0, Stroke((_LEFT, y), (_RIGHT, y), VERMILION if is_traitor else GREY, 0.5))
+
         initial = run.inputs[node]
-        sketch.texts.append(Text((_LEFT - 0.06, y), names[node], "right", VERMILION if lies else ""))
-        sketch.strokes.insert(0, Stroke((_LEFT, y), (_RIGHT, y), VERMILION if lies else GREY, 0.5))
-        short = number(initial) if len(number(initial)) <= 2 else ""
-        sketch.dot((_LEFT - 0.025, y), colours[initial], 17, short, is_traitor=lies)
+        dot_text = number(initial) if len(number(initial)) <= 2 else ""
+        sketch.dot((_LEFT - 0.025, y), colours[initial], 17, dot_text, is_traitor=is_traitor)
+
         if node in decided:
-            sketch.box(
-                (0.905, y),
-                (0.19, min(0.8 * height, 0.1)),
-                colours[decided[node]],
-                f"decides {decided[node]:.3g}",
-            )
+            box_size = (0.19, min(0.8 * row_height, 0.1))
+            sketch.box((_DECISION_X, y), box_size, colours[decided[node]], f"decides {decided[node]:.3g}")
         else:
-            sketch.texts.append(
-                Text((0.905, y), "traitor" if lies else "undecided", colour=VERMILION if lies else "")
-            )
-    sketch.texts.append(Text((_LEFT - 0.01, 0.02), "input", "right", size=10))
+            status = "traitor" if is_traitor else "undecided"
+            sketch.texts.append(Text((_DECISION_X, y), status, colour=text_colour))
+    sketch.texts.append(Text((_LEFT - 0.01, _HEADER_Y), "input", "right", size=10))
     return sketch
 
 
-def _latest_steps(run: "Generals", shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
+def _draw_arrows(
+    sketch: Sketch,
+    messages: Iterable[_Told],
+    traitors: set[int],
+    colours: dict[Any, str],
+    y_by_node: dict[int, float],
+    *,
+    left: float,
+    size: tuple[float, float],
+) -> None:
+    """Draw the messages of one step in the column that begins at `left`. `size` is that of one row of the column."""
+    width, row_height = size
+    are_all_labelled = len(y_by_node) <= _MAX_LABELLED_ROWS
+    honest_thickness = 1 if are_all_labelled else 0.4
+    arrows = dict.fromkeys((message.sender, message.to, message.value) for message in messages)
+    earlier_arrows: Counter[tuple[int, int]] = Counter()
+
+    # the arrows of traitors are drawn last, so that nothing hides them
+    for sender, to, value in sorted(arrows, key=lambda arrow: arrow[0] in traitors):
+        # the second and the third arrow between the same generals are a little lower
+        shift = 0.22 * row_height * min(earlier_arrows[sender, to], 2)
+        earlier_arrows[sender, to] += 1
+        start_x, start_y = left + 0.06 * width, y_by_node[sender] + shift
+        end_x, end_y = left + 0.96 * width, y_by_node[to] + shift
+        thickness = 2.6 if sender in traitors else honest_thickness
+        stroke = Stroke((start_x, start_y), (end_x, end_y), colours[value], thickness, is_arrow=True)
+        sketch.strokes.append(stroke)
+
+        if value is not None and (sender in traitors or are_all_labelled):
+            # Each traitor has its labels at another share of the arrow's length, so that they do not cover each other.
+            share = 0.8 if are_all_labelled else 0.88 - 0.22 * (sorted(traitors).index(sender) % 3)
+            label_at = (start_x + share * (end_x - start_x), start_y + share * (end_y - start_y))
+            if len(number(value)) <= 2:
+                sketch.dot(label_at, colours[value], 12, number(value))
+            elif sender in traitors:
+                sketch.box(label_at, (0.06, 0.04), colours[value], f"{value:.2g}")
+
+
+def _read_latest_steps(run: "Generals", shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
     """Return the messages between the shown generals for the steps in the sketch, in the order of time."""
     assert run.simulation.trace is not None
+    # The trace is read backwards. A `Choice` in it is an event: the arrival of a message, a timer or a start.
     events = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
     steps: dict[int, list[_Told]] = {}
-    searched = 0
-    has_lie = False
+    searched_events = 0
+    has_found_lie = False
     for step, group in groupby(events, lambda event: max(ceil(event.time), 1)):
-        arrived = list(group)
-        searched += len(arrived)
-        messages = [_read_told_value(event) for event in arrived if _is_between(event, shown)]
-        lies = _two_faces(messages, traitors) is not None
-        if lies and len(steps) == _STEPS:
-            steps.popitem()
-        if messages and len(steps) < _STEPS:
+        step_events = list(group)
+        searched_events += len(step_events)
+        messages = [_read_told_value(event) for event in step_events if _is_between(event, shown)]
+        has_lie = _find_contradiction(messages, traitors) is not None
+        if has_lie and len(steps) == _MAX_STEPS:
+            steps.popitem()  # the earliest step makes room for the lie
+        if messages and len(steps) < _MAX_STEPS:
             steps[step] = messages[::-1]
-        has_lie |= lies
-        if len(steps) == _STEPS and (has_lie or not traitors or searched > _SEARCHED):
+
+        has_found_lie |= has_lie
+        is_search_over = has_found_lie or not traitors or searched_events > _MAX_SEARCHED_EVENTS
+        if len(steps) == _MAX_STEPS and is_search_over:
             break
     return dict(reversed(steps.items()))
 
@@ -146,8 +173,9 @@ def _is_between(event: Choice, generals: Collection[int]) -> bool:
 
 
 def _read_told_value(event: Choice) -> _Told:
+    """Return the value and the topic of a message. The value is None unless it is a finite number."""
     value = getattr(event.what, "about", None)
-    message = getattr(event.what, "message", event.what)
+    message = getattr(event.what, "message", event.what)  # a message can be wrapped in another one
     topic = (
         type(message),
         *(repr(getattr(message, name, None)) for name in ("round", "ballot", "path", "topic")),
@@ -157,8 +185,9 @@ def _read_told_value(event: Choice) -> _Told:
     )
 
 
-def _two_faces(messages: Iterable[_Told], traitors: set[int]) -> tuple[_Told, _Told] | None:
+def _find_contradiction(messages: Iterable[_Told], traitors: set[int]) -> tuple[_Told, _Told] | None:
     """Return two messages in which a traitor tells honest generals different values about the same topic."""
+    # the messages by their sender and topic, and then by their recipient
     heard: defaultdict[Any, dict[int, set[_Told]]] = defaultdict(lambda: defaultdict(set))
     for message in messages:
         if message.sender in traitors and message.to not in traitors and message.value is not None:
@@ -170,7 +199,7 @@ def _two_faces(messages: Iterable[_Told], traitors: set[int]) -> tuple[_Told, _T
     return None
 
 
-def _colours(values: Collection[Any], sketch: Sketch) -> dict[Any, str]:
+def _choose_colours(values: Collection[Any], sketch: Sketch) -> dict[Any, str]:
     """Return the colour of each value, and add the lowest and the highest one to the key."""
     numbers = sorted({value for value in values if value is not None})
     low, high = numbers[0], numbers[-1]
@@ -186,11 +215,11 @@ def _colours(values: Collection[Any], sketch: Sketch) -> dict[Any, str]:
     return {**colours, None: GREY}
 
 
-def _result(decisions: Collection[float], honest: int) -> str:
+def _describe_decisions(decisions: Collection[float], honest_count: int) -> str:
     """Return a sentence about the decisions of the honest generals."""
     if not decisions:
         return "No honest general has decided."
     low, high = number(min(decisions)), number(max(decisions))
     if low != high:
         return f"Honest generals decided both {low} and {high}."
-    return f"{len(decisions):,} of {honest:,} honest generals decided {low}."
+    return f"{len(decisions):,} of {honest_count:,} honest generals decided {low}."

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 __all__ = ["votes"]
 
-_ROWS = 100
+_MAX_ROWS = 100
 
 
 @diagram("Votes", model="treaty", place=0, main=True)
@@ -27,54 +27,60 @@ def votes(model: "Treaty") -> Plot:
     setup = model.party_setup
     honest = set(model.honest)
     n = model.network.n
-    names = dict(enumerate(map(str, setup.drafts)))  # draft 0 is the proposer's first choice
-    yes, other, no = f"For deal {names[0]}", "For another deal", "Against, or nothing yet"
+    draft_names = dict(enumerate(map(str, setup.drafts)))  # draft 0 is the proposer's first choice
+    yes, other, no = f"For deal {draft_names[0]}", "For another deal", "Against, or nothing yet"
+    # Each cell of the table has a kind, which is its text in the legend and decides its colour.
     colours = {yes: BLUE, other: GREEN, no: GREY, "Traitor": VERMILION}
+    # the point (column, row) and the text of each cell, by kind
     cells: dict[str, list[tuple[tuple[int, int], str]]] = {kind: [] for kind in colours}
-    shown = some(n, _ROWS).tolist()
-    sent = _sent(model)
+    shown = some(n, _MAX_ROWS).tolist()  # evenly spaced nodes
+    traitor_votes = _read_traitor_votes(model)
 
-    def cell(drafts: Sequence[Any]) -> tuple[str, str]:
+    def describe_cell(drafts: Sequence[Any]) -> tuple[str, str]:
+        """Return the kind and the text of a cell that shows some drafts."""
         if not drafts:
             return no, "none"
-        text = ", ".join(dict.fromkeys(names.get(draft, "invented") for draft in drafts))
-        return yes if 0 in drafts else other, text or "none"
+        text = ", ".join(dict.fromkeys(draft_names.get(draft, "invented") for draft in drafts))
+        kind = yes if 0 in drafts else other
+        return kind, text or "none"
 
     for row, node in enumerate(shown):
         gain = float(setup.surplus[0][node])
-        voted = model.drafts_of(node) if node in honest else sent.get(node, [])
+        voted = model.drafts_of(node) if node in honest else traitor_votes.get(node, [])
         ratified = [decision.value for decision in model.simulation.decisions[node][:1]]
-        columns = [(yes if gain >= 0 else no, f"{gain:+.2f}"), cell(voted), cell(ratified)]
-        for column, (kind, text) in enumerate(columns):  # a traitor's gain is true, whatever it says
-            cells[kind if node in honest or not column else "Traitor"].append(((column, row), text))
+        columns = [(yes if gain >= 0 else no, f"{gain:+.2f}"), describe_cell(voted), describe_cell(ratified)]
+        for column, (kind, text) in enumerate(columns):
+            # the first column keeps its colour, because a traitor's gain is true, whatever it says
+            is_traitor_cell = node not in honest and column > 0
+            cells["Traitor" if is_traitor_cell else kind].append(((column, row), text))
 
-    is_named = n <= NAMED
-    size = float(np.clip(20 / n, 0.6, 1.4))
+    has_labels = n <= NAMED  # with more countries, the rows have no names and the cells no texts
+    dot_size = float(np.clip(20 / n, 0.6, 1.4))
     marks = []
     for kind, entries in cells.items():
         points = [point for point, _ in entries]
-        texts = [text for _, text in entries] if is_named else []
-        marks.append(Mark("dot", kind, colours[kind], points, texts, side="right", size=size))
+        texts = [text for _, text in entries] if has_labels else []
+        marks.append(Mark("dot", kind, colours[kind], points, texts, side="right", size=dot_size))
 
-    heads = Axis("", -0.15, 2.7, [f"Gain from\ndeal {names[0]}", "Votes\nfor deal", "Has\nratified"])
-    rows = Axis("", names=names_of(model, shown, "country"))
-    if not is_named:
+    x_axis = Axis("", -0.15, 2.7, [f"Gain from\ndeal {draft_names[0]}", "Votes\nfor deal", "Has\nratified"])
+    y_axis = Axis("", names=names_of(model, shown, "country"))
+    if not has_labels:
         countries = f"{n} countries"
         if len(shown) < n:
             countries = f"{len(shown)} of {countries}"
-        rows = Axis(countries, names=[""] * len(shown))
+        y_axis = Axis(countries, names=[""] * len(shown))
 
     deals = model.deals
-    result = f"{sum(len(deal.parties) for deal in deals)} of {len(honest)} honest countries ratify"
+    summary = f"{sum(len(deal.parties) for deal in deals)} of {len(honest)} honest countries ratify"
     if len(deals) > 1:
-        result = f"{len(deals)} different treaties are ratified"
+        summary = f"{len(deals)} different treaties are ratified"
     title = (
-        f"Step {model.clock}: {result}; {setup.approving(0)} approve, {plural(setup.needed, 'vote')} needed"
+        f"Step {model.clock}: {summary}; {setup.approving(0)} approve, {plural(setup.needed, 'vote')} needed"
     )
-    return Plot(title, heads, rows, marks)
+    return Plot(title, x_axis, y_axis, marks)
 
 
-def _sent(model: "Treaty") -> dict[int, list[Any]]:
+def _read_traitor_votes(model: "Treaty") -> dict[int, list[Any]]:
     """Return the drafts in the votes of each traitor that have arrived. Its state does not show what it has sent."""
     drafts: dict[int, list[Any]] = {node: [] for node in model.traitors.tolist()}
     if not drafts:

@@ -32,9 +32,9 @@ FALLS = "crash", "lost disk"
 INCIDENTS = *FALLS, "restart", "leader", "partition"
 """Kinds of lines that show a fault, the end of a fault, or a new leader."""
 
-_TAIL = 1_000  # number of events at the end of the trace from which the latest lines are taken
-_LISTED = 4  # the greatest number of parties on the largest side of a partition that are listed
-_NAMED = 50  # the greatest number of parties for which a line names the sides of a partition
+_LATEST_EVENTS = 1_000  # number of events at the end of the trace from which the latest lines are taken
+_MAX_LISTED_PARTIES = 4  # if the largest side of a partition has more parties, it is called "all others"
+_MAX_PARTIES_FOR_SIDES = 50  # the greatest number of parties for which a line names the sides of a partition
 
 
 class Line(NamedTuple):
@@ -83,32 +83,35 @@ def lines_of(run: "MessageModel", lost: bool) -> tuple[Line, ...]:
     The run needs the attribute `simulation`. `lost` includes messages that never arrived. The run must then follow a
     schedule.
     """
-    missing = _lost(run) if lost else {}
+    lost_lines = _find_lost_messages(run) if lost else {}
     assert run.simulation.trace is not None
-    choices = (entry for entry in run.simulation.trace if isinstance(entry, Choice))
-    events = enumerate(zip(choices, run.simulation.deeds, strict=True), 1)
-    lines = (line for count, event in events for line in (*_event_lines(*event), *missing.get(count, ())))
-    return tuple(_with_outages(_merge_lines(_with_partitions(tuple(lines), run))))
+    # A `Choice` in the trace is an event, and `deeds` has the list of effects of each event.
+    events = (entry for entry in run.simulation.trace if isinstance(entry, Choice))
+    lines: list[Line] = []
+    for count, (event, effects) in enumerate(zip(events, run.simulation.deeds, strict=True), 1):
+        lines += _build_event_lines(event, effects)
+        lines += lost_lines.get(count, ())
+    return tuple(_add_outages(_merge_lines(_add_partitions(lines, run))))
 
 
 def latest_lines(run: "MessageModel", most: int) -> tuple[Line, ...]:
     """Return at most `most` latest lines. The function reads only the end of the trace, so it is fast for long runs."""
     assert run.simulation.trace is not None
-    choices = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
-    events = islice(zip(choices, reversed(run.simulation.deeds), strict=False), _TAIL)
-    backwards = chain.from_iterable(reversed(_event_lines(*event)) for event in events)
+    events = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
+    latest = islice(zip(events, reversed(run.simulation.deeds), strict=False), _LATEST_EVENTS)
+    backwards = (line for event, effects in latest for line in reversed(_build_event_lines(event, effects)))
     lines = tuple(islice(_merge_lines(backwards), most))[::-1]
-    return tuple(_with_partitions(lines, run))[-most:]
+    return tuple(_add_partitions(lines, run))[-most:]
 
 
 # Events of parties ------------------------------------------------------------------------------------------
 
 
-def _event_lines(event: Choice, effects: Sequence[Effect]) -> list[Line]:
+def _build_event_lines(event: Choice, effects: Sequence[Effect]) -> list[Line]:
     """Return the lines of an event and of its results."""
-    lines = (_result(event, effect) for effect in effects)
+    lines = (_build_result_line(event, effect) for effect in effects)
     results = [line for line in lines if line is not None]
-    if event.sender == event.node:
+    if event.sender == event.node:  # a message to oneself has no line
         return results
 
     if event.sender == TIMER:
@@ -117,10 +120,10 @@ def _event_lines(event: Choice, effects: Sequence[Effect]) -> list[Line]:
         is_visible = bool(results) or any(isinstance(effect, Send) for effect in effects)
         if is_of_fault or not is_visible:
             return results
-    return [_cause(event), *results]
+    return [_build_cause_line(event), *results]
 
 
-def _cause(event: Choice) -> Line:
+def _build_cause_line(event: Choice) -> Line:
     if event.sender == START:
         return Line(event.time, "start", (event.node,), "start")
     if event.sender == TIMER:
@@ -128,7 +131,7 @@ def _cause(event: Choice) -> Line:
     return Line(event.time, "message", (event.node,), str(event.what), event.sender)
 
 
-def _result(event: Choice, effect: Effect) -> Line | None:
+def _build_result_line(event: Choice, effect: Effect) -> Line | None:
     """Return the line for a result of an event; None for other effects."""
     if isinstance(effect, Decide):
         kind, text = "decision", f"decides {number(effect.value)}"
@@ -147,38 +150,40 @@ def _result(event: Choice, effect: Effect) -> Line | None:
     return Line(event.time, kind, (event.node,), text)
 
 
-def _lost(run: "MessageModel") -> dict[int, list[Line]]:
+def _find_lost_messages(run: "MessageModel") -> dict[int, list[Line]]:
     """Return the messages that never arrived. Each key is the number of events before these messages were sent."""
     assert run.script is not None
+    # The `place` of an event is its index in `script.sent`.
     arrived = {event.place for event in run.script.happened}
     lost: dict[int, list[Line]] = {}
-    for place, (before, (time, _, node, sender, what)) in enumerate(run.script.sent):
-        if place not in arrived and sender >= 0 and sender != node:
-            lost.setdefault(before, []).append(Line(time, "lost", (node,), str(what), sender))
+    for place, (events_before, (time, _, node, sender, what)) in enumerate(run.script.sent):
+        is_message_to_other = sender >= 0 and sender != node  # timers and starts have negative senders
+        if is_message_to_other and place not in arrived:
+            lost.setdefault(events_before, []).append(Line(time, "lost", (node,), str(what), sender))
     return lost
 
 
 def _merge_lines(lines: Iterable[Line]) -> Iterator[Line]:
     """Yield the lines, and merge consecutive lines that differ only in their parties."""
-    last: Line | None = None
+    pending: Line | None = None
     parties: set[int] = set()
     for line in lines:
         if (
-            last is not None
-            and line._replace(parties=last.parties) == last
+            pending is not None
+            and line._replace(parties=pending.parties) == pending
             and parties.isdisjoint(line.parties)
         ):
             parties.update(line.parties)
             continue
-        if last is not None:
-            yield last._replace(parties=tuple(sorted(parties)))
-        last = line
+        if pending is not None:
+            yield pending._replace(parties=tuple(sorted(parties)))
+        pending = line
         parties = set(line.parties)
-    if last is not None:
-        yield last._replace(parties=tuple(sorted(parties)))
+    if pending is not None:
+        yield pending._replace(parties=tuple(sorted(parties)))
 
 
-def _with_outages(lines: Iterable[Line]) -> Iterator[Line]:
+def _add_outages(lines: Iterable[Line]) -> Iterator[Line]:
     """Yield the lines with the parties that are down."""
     down: set[int] = set()
     for line in lines:
@@ -192,7 +197,7 @@ def _with_outages(lines: Iterable[Line]) -> Iterator[Line]:
 # Partitions -------------------------------------------------------------------------------------------------
 
 
-def _with_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Line]:
+def _add_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Line]:
     """Return the lines, and the partitions that began or ended since the first line.
 
     A partition comes before all other lines with the same time, because it stops the messages that are sent then.
@@ -204,13 +209,15 @@ def _with_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Lin
 
     channel = run.scenario.channel
     changes: list[Line] = []
-    stages = Row.of(channel.among(run.network.n, run.party_setup.parties)).stages
-    for named, stage in zip(Row.of(channel).stages, stages, strict=True):
+    # A channel is a row of stages. `among` adapts them to the parties, and can change their class: a bridge becomes
+    # a partition. The line has the name that the user wrote.
+    applied_stages = Row.of(channel.among(run.network.n, run.party_setup.parties)).stages
+    for written_stage, stage in zip(Row.of(channel).stages, applied_stages, strict=True):
         if isinstance(stage, Border):
-            name = get_public_name(type(named))
-            # other borders can move during the run
-            is_fixed = isinstance(stage, Partition) and len(parties) <= _NAMED
-            sides = _sides(stage, parties, run.label) if is_fixed else ""
+            name = get_public_name(type(written_stage))
+            # only a `Partition` has fixed sides; other borders can move during the run
+            shows_sides = isinstance(stage, Partition) and len(parties) <= _MAX_PARTIES_FOR_SIDES
+            sides = _describe_sides(stage, parties, run.label) if shows_sides else ""
             for begin, end in stage.spans(now):
                 changes += [
                     Line(begin, "partition", (), f"{name}: {sides}" if sides else f"{name} begins"),
@@ -221,28 +228,35 @@ def _with_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Lin
     return merge(shown, lines, key=attrgetter("time"))
 
 
-def _sides(border: Border, parties: Sequence[int], label: Callable[[int], str]) -> str:
+def _describe_sides(border: Border, parties: Sequence[int], label: Callable[[int], str]) -> str:
     """Return the sides of a border, such as "0, 1 | 2, 3"; empty if the border does not have such sides."""
-    stopped = {pair for pair in product(parties, repeat=2) if border.crosses(*pair)}
-    groups: dict[frozenset[int], list[int]] = {}
+    blocked_pairs = {pair for pair in product(parties, repeat=2) if border.crosses(*pair)}
+    # Parties form a side if they are cut off from the same other parties, in at least one direction.
+    side_by_cut_off: dict[frozenset[int], list[int]] = {}
     for party in parties:
-        beyond = frozenset(other for other in parties if {(party, other), (other, party)} & stopped)
-        if beyond:
-            groups.setdefault(beyond, []).append(party)
+        cut_off = frozenset(other for other in parties if {(party, other), (other, party)} & blocked_pairs)
+        if cut_off:
+            side_by_cut_off.setdefault(cut_off, []).append(party)
 
-    sides = list(groups.values())
-    if not sides or any(set(chain(*sides)) - set(side) != beyond for beyond, side in groups.items()):
+    # Each side must be cut off from all other sides.
+    sides = list(side_by_cut_off.values())
+    affected = set(chain(*sides))
+    if not sides or any(cut_off != affected - set(side) for cut_off, side in side_by_cut_off.items()):
         return ""
 
     names = [", ".join(map(label, side)) for side in sides]
     largest = max(sides, key=len)
-    if sum(map(len, sides)) == len(parties) and len(largest) > _LISTED:
+    if len(affected) == len(parties) and len(largest) > _MAX_LISTED_PARTIES:
         names[sides.index(largest)] = "all others"
 
-    if len(stopped) == sum(len(beyond) * len(side) for beyond, side in groups.items()):
+    pairs_across = sum(len(cut_off) * len(side) for cut_off, side in side_by_cut_off.items())
+    if len(blocked_pairs) == pairs_across:  # the border blocks both directions
         return " | ".join(names)
-    senders, recipients = ({pair[place] for pair in stopped} for place in (0, 1))
+
+    senders = {sender for sender, _ in blocked_pairs}
+    recipients = {recipient for _, recipient in blocked_pairs}
     if len(sides) > 2 or senders & recipients:
         return ""
-    first, second = names if sides[0][0] in senders else reversed(names)
-    return f"{first} cannot send to {second}"
+    is_first_side_blocked = sides[0][0] in senders
+    sending_side, receiving_side = names if is_first_side_blocked else reversed(names)
+    return f"{sending_side} cannot send to {receiving_side}"
