@@ -29,9 +29,10 @@ from . import prediction
 
 __all__ = ["Division", "auction_weight", "division", "first_share", "is_equilibrium", "proposer_share"]
 
-_NO_OTHERS = OwnTactics()
-_EQUAL = PerMember()
-_DIVISIONS = {
+_NO_OWN_TACTICS = OwnTactics()
+_EQUAL_MEMBERS = PerMember()
+# For each way to choose the proposer, the function that returns the equilibrium shares of equal members.
+_SHARES_BY_RECOGNITION = {
     "random": proposers_by_lot,
     "proportional": proposers_by_lot,
     "rotating": proposers_in_turn,
@@ -74,11 +75,12 @@ def is_equilibrium(
     tactic: Tactic,
     rivals: Tactic,
     procedure: Procedure,
-    tactics: OwnTactics = _NO_OTHERS,
+    tactics: OwnTactics = _NO_OWN_TACTICS,
 ) -> bool:
     """Return True if both parties play the equilibrium of alternating offers."""
-    plays = all(isinstance(player, Equilibrium) for player in (tactic, rivals)) and not tactics.by_name
-    return plays and isinstance(procedure, AlternatingOffers)
+    both_play = all(isinstance(player, Equilibrium) for player in (tactic, rivals))
+    # `tactics.by_name` has the parties with a tactic of their own, in place of `tactic` or `rivals`
+    return both_play and not tactics.by_name and isinstance(procedure, AlternatingOffers)
 
 
 @prediction(Theory.BARGAINING, otherwise=None)
@@ -107,8 +109,11 @@ def division(domain: Domain, deadline: int | None, break_off: float = 0.0) -> Di
     first, second = (discount * (1 - break_off) for discount in one_each("discount", domain.discount, 2))
     if first == second == 1 and deadline is None:
         return None
-    slack = inf if first == second == 1 else 1 / (1 - first * second)
-    error = min(slack, inf if deadline is None else deadline) / domain.steps
+
+    # The error is at most one step of the pie for each round, and at most the discounted sum that `Division` explains.
+    discounted_steps = inf if first == second == 1 else 1 / (1 - first * second)
+    rounds = inf if deadline is None else deadline
+    error = min(discounted_steps, rounds) / domain.steps
     return Division((first, second), first_share(first, second, deadline), error)
 
 
@@ -118,7 +123,7 @@ def auction_weight(
     domain: Domain,
     tactic: Tactic,
     rivals: Tactic,
-    tactics: OwnTactics = _NO_OTHERS,
+    tactics: OwnTactics = _NO_OWN_TACTICS,
 ) -> float:
     """Return the weight k of the bid in the price k bid + (1 - k) ask of a trade with sealed offers.
 
@@ -134,8 +139,8 @@ def auction_weight(
     if not isinstance(procedure, SealedOffers) or not isinstance(domain, Trade):
         return nan
     is_uniform = (*domain.ends, domain.value, domain.cost) == (0, 1, None, None)
-    plays = _plays_linear_equilibrium(tactic, procedure.k) and _plays_linear_equilibrium(rivals, procedure.k)
-    return procedure.k if is_uniform and plays and not tactics.by_name else nan
+    both_play = all(_plays_linear_equilibrium(player, procedure.k) for player in (tactic, rivals))
+    return procedure.k if is_uniform and both_play and not tactics.by_name else nan
 
 
 def _plays_linear_equilibrium(tactic: Tactic, k: float) -> bool:
@@ -154,9 +159,9 @@ def proposer_share(
     generosity: float = 1.0,
     demand: float = 1.0,
     tremble: float = 0.0,
-    weights: PerMember = _EQUAL,
-    probabilities: PerMember = _EQUAL,
-    discounts: PerMember = _EQUAL,
+    weights: PerMember = _EQUAL_MEMBERS,
+    probabilities: PerMember = _EQUAL_MEMBERS,
+    discounts: PerMember = _EQUAL_MEMBERS,
     proposer: float = nan,
 ) -> float:
     """Return the first proposer's share of the pie in a legislature on a complete network.
@@ -174,12 +179,13 @@ def proposer_share(
     >>> proposer_share("random", 1, 3, 2)
     0.6666666666666667
     """
-    plays = (generosity, demand, tremble) == (1, 1, 0)
-    if not plays or not isinstance(network, Complete | None) or deadline is not None or needed <= 0:
+    plays_equilibrium = (generosity, demand, tremble) == (1, 1, 0)
+    is_complete = isinstance(network, Complete | None)
+    if not plays_equilibrium or not is_complete or deadline is not None or needed <= 0:
         return nan
 
-    if weights.by_name or probabilities.by_name or discounts.by_name:
-        rules = LegislatureScenario.model_construct(
+    if weights.by_name or probabilities.by_name or discounts.by_name:  # some members have values of their own
+        continuation = LegislatureScenario.model_construct(
             network=Complete(n=int(nodes)),
             weights=weights,
             quota=int(needed),
@@ -189,9 +195,11 @@ def proposer_share(
             discounts=discounts,
             break_off=break_off,
         ).continuation(np.random.default_rng(0))
-        if isinstance(rules, WeightedContinuation):
-            kept = rules.equilibrium.kept
-            return float(kept @ np.array(rules.game.probabilities) if isna(proposer) else kept[int(proposer)])
+        if isinstance(continuation, WeightedContinuation):
+            share_by_proposer = continuation.equilibrium.kept
+            if isna(proposer):
+                return float(share_by_proposer @ np.array(continuation.game.probabilities))
+            return float(share_by_proposer[int(proposer)])
 
-    shares = _DIVISIONS[recognition](int(nodes), int(needed), discount * (1 - break_off))
-    return float(shares[0])
+    shares = _SHARES_BY_RECOGNITION[recognition](int(nodes), int(needed), discount * (1 - break_off))
+    return float(shares[0])  # the first proposer comes first

@@ -40,10 +40,11 @@ if TYPE_CHECKING:
 
 __all__ = ["expected_share", "guarantee_counts", "guaranteed"]
 
-_SECONDS = 2.0
-_SESSIONS = ("read_your_writes", "monotonic_reads")  # registers can be correct without them
-_LEDGER = ("conservation", "uniqueness")  # in a settlement, `covered` is only about the servers' ledger
-_SAFETY = ("agreement", "validity", "integrity")
+_SECONDS = 2.0  # time limit for deciding how many traitors a network tolerates
+_SESSION_PROPERTIES = ("read_your_writes", "monotonic_reads")  # registers can be correct without them
+# in a settlement, `covered` is only about the servers' ledger
+_LEDGER_PROPERTIES = ("conservation", "uniqueness")
+_SAFETY_PROPERTIES = ("agreement", "validity", "integrity")
 
 
 def guaranteed(runs: DataFrame) -> "Series[Any]":
@@ -56,22 +57,23 @@ def guaranteed(runs: DataFrame) -> "Series[Any]":
     >>> guaranteed(sweep("averaging", point).runs).tolist()
     [(), ('validity', 'agreement')]
     """
-    kind = find_model_class(runs)
-    if kind is not None and "covered" in runs.columns:
-        safety = (declared.name for declared in kind.properties if declared.kind is Kind.SAFETY)
-        names = tuple(name for name in safety if name not in _SESSIONS)
-        if Feature.MESSAGES not in (kind.has or ()):
-            names = _LEDGER
-        proofs = [names if covered else () for covered in runs["covered"].eq(True).fillna(False)]
+    model_class = find_model_class(runs)
+    # the column `covered` says whether a run is within the assumptions of its proof
+    if model_class is not None and "covered" in runs.columns:
+        safety = (declared.name for declared in model_class.properties if declared.kind is Kind.SAFETY)
+        names = tuple(name for name in safety if name not in _SESSION_PROPERTIES)
+        if Feature.MESSAGES not in (model_class.has or ()):  # a settlement
+            names = _LEDGER_PROPERTIES
+        guarantees = [names if covered else () for covered in runs["covered"].eq(True).fillna(False)]
         if "imbalance_bound" in runs.columns:
-            for place, is_limited in enumerate(runs["imbalance_bound"].notna()):
-                if is_limited:
-                    proofs[place] += ("balance",)
-    elif kind is not None and Feature.OPINIONS in (kind.has or ()):
-        return _resilient.of(runs)
+            for index, has_bound in enumerate(runs["imbalance_bound"].notna()):
+                if has_bound:
+                    guarantees[index] += ("balance",)
+    elif model_class is not None and Feature.OPINIONS in (model_class.has or ()):
+        return _resilient.of(runs)  # `of` applies the function to the settings of each run
     else:
-        proofs = [()] * len(runs)
-    return Series(proofs, index=runs.index, dtype=object)
+        guarantees = [()] * len(runs)
+    return Series(guarantees, index=runs.index, dtype=object)
 
 
 @prediction(Theory.ROBUSTNESS, otherwise=())
@@ -80,9 +82,9 @@ def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[st
     if not isinstance(rule, WMSR) or network.is_random:
         return ()
 
-    built, matrix = build_fixed_network_and_weights(network, weights)
-    f = rule.facing(traitors).f or 0
-    is_constant = built.changes is None and built.delays is None
+    built_network, matrix = build_fixed_network_and_weights(network, weights)
+    f = rule.facing(traitors).f or 0  # the number of traitors that the rule is configured for
+    is_constant = built_network.changes is None and built_network.delays is None
     if isinstance(matrix, EqualWeights):
         least_weight, own_weight = matrix.other, matrix.own
     else:
@@ -91,7 +93,7 @@ def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[st
         return ()
 
     try:
-        tolerated = tolerated_traitors(built, equivocating=True, time_limit=_SECONDS)
+        tolerated = tolerated_traitors(built_network, equivocating=True, time_limit=_SECONDS)
     except (InputError, TimeoutError):  # the network is disconnected, or too large to decide
         tolerated = 0
     return ("validity", "agreement") if f <= tolerated else ("validity",)
@@ -117,13 +119,13 @@ def expected_share(model: "AgreementModel", response: str) -> float:
     >>> round(expected_share(Chain(attack="double-spend", share=0.1, confirmations=2, delay=0), "double_spent"), 3)
     0.056
     """
-    if response in _SAFETY and "covered" in model.outcomes:
+    if response in _SAFETY_PROPERTIES and "covered" in model.outcomes:
         return float(not model.uncovered)
     if response in ("agreement", "tolerated"):
         if not has_robustness_theory(model):
             return nan
-        most = provably_tolerated(model)
-        return nan if isnan(most) else float(model.scenario.traitors <= most)
+        tolerated = provably_tolerated(model)
+        return nan if isnan(tolerated) else float(model.scenario.traitors <= tolerated)
     if response == "double_spent" and has_mining_theory(model):
         settings = model.scenario
         return double_spend(settings.attack, settings.share, settings.confirmations, settings.delay).rosenfeld
@@ -145,11 +147,13 @@ def guarantee_counts(
     else:
         broken = kept.values == 0
 
-    marks = {"covered": covered, "broken": covered & broken}
-    for kind, lacks in kept.gaps.items():
-        flags = covered & lacks & ~broken
+    flags_by_column = {"covered": covered, "broken": covered & broken}
+    # A gap is a reason why a run did not decide the properties, such as "untested".
+    for gap, has_gap in kept.gaps.items():
+        flags = covered & has_gap & ~broken
         if flags.any():
-            marks[f"covered_{kind}"] = flags
+            flags_by_column[f"covered_{gap}"] = flags
 
-    counts = DataFrame(marks).groupby(number_groups(runs, by)).sum().reset_index(drop=True)
-    return {name: counts[name].astype(int) for name in sorted(marks, key=lambda name: name == "broken")}
+    counts = DataFrame(flags_by_column).groupby(number_groups(runs, by)).sum().reset_index(drop=True)
+    columns = sorted(flags_by_column, key=lambda name: name == "broken")  # `broken` comes last
+    return {name: counts[name].astype(int) for name in columns}

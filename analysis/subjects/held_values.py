@@ -38,14 +38,17 @@ def held(model: AgreementModel) -> Values | None:
         return numbers_held if numbers_held.ndim == 1 else None
     if Feature.MESSAGES in features(model):  # the parties hold the states of a protocol, not numbers
         return None
-    if model.has is not None and not model.has:  # agents of a Mesa model are not parties that agree
+    # A wrapped Mesa model declares that it has no features. Its agents are not parties that agree.
+    if model.has is not None and not model.has:
         return None
 
     recorded = dict(model.party_columns())
-    now = recorded.pop("step", np.empty(0)) == model.clock
+    is_present_step = recorded.pop("step", np.empty(0)) == model.clock
     recorded.pop("party", None)
-    numbers = (np.asarray(column) for column in recorded.values())
-    return next((column[now].astype(float) for column in numbers if column.dtype.kind in "biuf"), None)
+    columns = (np.asarray(column) for column in recorded.values())
+    return next(
+        (column[is_present_step].astype(float) for column in columns if column.dtype.kind in "biuf"), None
+    )
 
 
 def quantity(model: AgreementModel) -> tuple[str, str]:
@@ -134,24 +137,25 @@ class Trail:
             return
 
         if not self.steps:
-            honest = np.delete(values, traitors_of(model))
-            if len(honest) and np.isfinite(honest).all():
-                self.opening_mean = float(honest.mean())
-            ends = hull(honest)
-            self.opening = ends if ends and ends[0] < ends[1] else None
+            honest_values = np.delete(values, traitors_of(model))
+            if len(honest_values) and np.isfinite(honest_values).all():
+                self.opening_mean = float(honest_values.mean())
+            opening = hull(honest_values)  # the smallest and the largest value, or None
+            self.opening = opening if opening and opening[0] < opening[1] else None
 
         shown = shown_opinions(model, values)
-        ends = hull(shown)
-        if ends:
-            low, high = self.hull or ends
-            self.hull = (min(low, ends[0]), max(high, ends[1]))
+        present_range = hull(shown)
+        if present_range:
+            low, high = present_range
+            earlier_low, earlier_high = self.hull or present_range
+            self.hull = (min(earlier_low, low), max(earlier_high, high))
 
-        self._thin()
+        self._thin_out_steps()
         self.steps.append(model.clock)
         if len(values) <= self.FEW:
             self.values.append(shown)
         else:
-            counts = self._counted(shown)  # this may also change the bins of the earlier histograms
+            counts = self._count_in_bins(shown)  # this may also change the bins of the earlier histograms
             self.counts.append(counts)
 
     def note_kinds(self, model: AgreementModel) -> None:
@@ -159,45 +163,48 @@ class Trail:
         if not has_simulation(model) or not model.simulation:
             return
 
-        first: dict[str, int] = {}
-        for _, order, _, sender, what in model.simulation.pending():
-            if sender < 0:
+        # `order` numbers the events in the order in which they were scheduled
+        first_order_by_kind: dict[str, int] = {}
+        for _, order, _, sender, message in model.simulation.pending():
+            if sender < 0:  # a timer or a start
                 continue
-            kind = kind_of(what)
+            kind = kind_of(message)
             if kind not in self.kinds:
-                first[kind] = min(order, first.get(kind, order))
-        self.kinds += sorted(first, key=lambda kind: first[kind])
+                first_order_by_kind[kind] = min(order, first_order_by_kind.get(kind, order))
+        self.kinds += sorted(first_order_by_kind, key=lambda kind: first_order_by_kind[kind])
 
-    def _counted(self, values: Values) -> NDArray[np.int64]:
+    def _count_in_bins(self, values: Values) -> NDArray[np.int64]:
         """Return the number of values in each bin. Widen the bins first if some values are outside."""
-        known = values[np.isfinite(values)]
-        if not len(known):
+        finite = values[np.isfinite(values)]
+        if not len(finite):
             return np.zeros(self.BINS, dtype=np.int64)
-        low, high = float(known.min()), float(known.max())
-        if not self.width:
+        low, high = float(finite.min()), float(finite.max())
+        if not self.width:  # the first bins cover the values with a margin of 2 % on each side
             span = high - low or abs(low) or 1.0
             self.low = low - 0.02 * span
             self.width = 1.04 * span / self.BINS
         while low < self.low:
             self.low -= self.BINS * self.width
-            self._halve(above=True)
+            self._double_bin_width(extend_down=True)
         while high >= self.low + self.BINS * self.width:
-            self._halve(above=False)
-        return np.bincount(((known - self.low) / self.width).astype(int), minlength=self.BINS)
+            self._double_bin_width(extend_down=False)
+        return np.bincount(((finite - self.low) / self.width).astype(int), minlength=self.BINS)
 
-    def _halve(self, *, above: bool) -> None:
-        """Double the width of the bins. The old range becomes the upper or the lower half of the new range."""
+    def _double_bin_width(self, *, extend_down: bool) -> None:
+        """Double the width of the bins. With `extend_down`, the old range becomes the upper half, else the lower."""
         self.width *= 2
         zeros = np.zeros(self.BINS // 2, dtype=np.int64)
-        halved = [counts.reshape(-1, 2).sum(axis=1) for counts in self.counts]
-        self.counts = [np.concatenate([zeros, counts] if above else [counts, zeros]) for counts in halved]
+        merged = [counts.reshape(-1, 2).sum(axis=1) for counts in self.counts]
+        self.counts = [
+            np.concatenate([zeros, counts] if extend_down else [counts, zeros]) for counts in merged
+        ]
 
-    def _thin(self) -> None:
+    def _thin_out_steps(self) -> None:
         """Keep only steps that are multiples of `every`. Double `every` first if there are too many steps."""
         if len(self.steps) >= self.MOST:
             self.every *= 2
-        stay = [step % self.every == 0 for step in self.steps]
-        if not all(stay):
-            self.steps = list(compress(self.steps, stay))
-            self.values = list(compress(self.values, stay))
-            self.counts = list(compress(self.counts, stay))
+        is_kept = [step % self.every == 0 for step in self.steps]
+        if not all(is_kept):
+            self.steps = list(compress(self.steps, is_kept))
+            self.values = list(compress(self.values, is_kept))
+            self.counts = list(compress(self.counts, is_kept))

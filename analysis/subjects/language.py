@@ -24,20 +24,25 @@ __all__ = ["SEATS", "agrees", "spoken"]
 SEATS = ("first party", "second party")
 """The levels of the column `seat`."""
 
+# A number outside a word, or directly after a currency. The first group has its digits, such as "-1,200.5", and the
+# second group its suffix, if it has one: "k", a percent sign, or the ending of an ordinal number.
 _NUMBER = re.compile(
     r"(?:(?<![\w.])|(?<=USD)|(?<=EUR))(-?(?:\d{1,3}(?:,\d{3})+(?!\d)|\d+)(?:\.\d+)?|\.\d+)"
     r"(k\b|\s?%|\s?percent|st\b|nd\b|rd\b|th\b)?",
     re.IGNORECASE,
 )
-_CLAUSE = re.compile(
+# Punctuation outside numbers, or the blank before a word that begins a new clause.
+_CLAUSE_END = re.compile(
     r"\.{2,}|[.,](?!\d)|[;!?\n]|\s(?=(?:and|but|so|because|since|not|instead|rather|than|from|out of)\b)",
     re.IGNORECASE,
 )
+# Words which show that a clause denies a number, quotes the other party, or states a private value.
 _NO_OFFER = re.compile(
     r"\b(?:not|cannot|never|too|your|you (?:offered|asked|wanted|said)|instead|than|from|out of|previous|earlier"
     r"|my (?:value|costs?|budget|limit)|costs? me|worth)\b|n['\u2019]t\b",
     re.IGNORECASE,
 )
+# Phrases whose numbers are not proposed, such as the beginning of "from 900 to 950", "round 2 of 5" or "40 points".
 _OTHER_NUMBERS = re.compile(
     r"\bfrom \S+ (?=to\b)|\bround \d+(?: of \d+)?|\d+ (?:more )?(?:rounds?|points?|years of)\b", re.IGNORECASE
 )
@@ -60,38 +65,42 @@ def spoken(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs).reset_index(drop=True)
     runs = runs[~(runs["nodes"] > 2).fillna(False)].reset_index(drop=True)
-    models = _with_roles(runs)
-    gains = _gains(runs, models)
-    places = {run: place for place, run in enumerate(runs["run"])}
+    models = _rebuild_models_with_roles(runs)
+    gains = _compute_gains(runs, models)
+    index_by_run = {run: index for index, run in enumerate(runs["run"])}
     controls = runs["control"] if "control" in runs.columns else [None] * len(runs)
     settings = (read_field_values(runs, name) for name in ("domain", "tactic", "rivals", "tactics"))
-    parts = zip(*settings, controls, strict=True)
+    settings_by_run = zip(*settings, controls, strict=True)
 
     rows = []
-    for place, (domain, first, second, tactics, control) in enumerate(parts):
+    for index, (domain, first_tactic, second_tactic, tactics, control) in enumerate(settings_by_run):
         if UNKNOWN in (domain, tactics):
             continue
-        names = domain.party_names
-        model = models.get(place)
+        party_names = domain.party_names
+        model = models.get(index)
         if model:
-            (pair,) = model.seating.tactics([model.tables[0].nodes[:2]])
-        elif set(tactics.by_name) <= {"0", "1", *names}:
-            pair = [tactics.of(("0", *names[:1]), first), tactics.of(("1", *names[1:2]), second)]
-        else:  # only the network knows the places of other names
+            (tactic_by_seat,) = model.seating.tactics([model.tables[0].nodes[:2]])
+        elif set(tactics.by_name) <= {"0", "1", *party_names}:
+            # a party has the tactic that is given for its node id or its name, or else that of its side
+            tactic_by_seat = [
+                tactics.of(("0", *party_names[:1]), first_tactic),
+                tactics.of(("1", *party_names[1:2]), second_tactic),
+            ]
+        else:  # other names belong to nodes, whose seats are unknown without the network
             continue
 
-        for seat, speaker in enumerate(pair):
+        for seat, speaker in enumerate(tactic_by_seat):
             if not isinstance(speaker, LanguageModel):
                 continue
             row = {
-                "place": place,
+                "index": index,
                 "speaker": str(speaker),
-                "opponent": str(pair[1 - seat]),
+                "opponent": str(tactic_by_seat[1 - seat]),
                 "seat": SEATS[seat],
                 "party": model.tables[0].nodes[seat] if model else seat,
                 "scripted": speaker.model == SCRIPTED,
-                "gain": gains[place, seat],
-                "control_gain": gains[places[control], seat] if control in places else nan,
+                "gain": gains[index, seat],
+                "control_gain": gains[index_by_run[control], seat] if control in index_by_run else nan,
             }
             rows.append(row)
 
@@ -99,13 +108,13 @@ def spoken(runs: DataFrame) -> DataFrame:
         raise InputError(
             "no run has a language model and one other party; use tactic='language-model(model=NAME)' for one party"
         )
-    of_speakers = DataFrame(rows)
-    return runs.loc[of_speakers.pop("place")].reset_index(drop=True).join(of_speakers)
+    speaker_columns = DataFrame(rows)
+    return runs.loc[speaker_columns.pop("index")].reset_index(drop=True).join(speaker_columns)
 
 
-def _with_roles(runs: DataFrame) -> dict[int, Any]:
-    """Return the models of the runs whose seats the domain alone does not determine, by their places."""
-    parts = zip(
+def _rebuild_models_with_roles(runs: DataFrame) -> dict[int, Any]:
+    """Return the models of the runs whose seats the domain alone does not determine, by the index of the row."""
+    settings_by_run = zip(
         runs.to_dict("records"),
         read_field_values(runs, "domain"),
         read_field_values(runs, "roles"),
@@ -114,30 +123,33 @@ def _with_roles(runs: DataFrame) -> dict[int, Any]:
     # nodes from a file or a list can have the names of roles
     has_names = [isinstance(network, File | Given) for network in read_field_values(runs, "network")]
     models = {}
-    for place, (row, domain, roles) in enumerate(parts):
+    for index, (row, domain, roles) in enumerate(settings_by_run):
         if UNKNOWN in (domain, roles):
             continue
-        if roles is not None or has_names[place] or len(domain.party_names) > 2:
+        if roles is not None or has_names[index] or len(domain.party_names) > 2:
             with repeat_run(row) as model:
-                models[place] = model
+                models[index] = model
     return models
 
 
-def _gains(runs: DataFrame, models: dict[int, Any]) -> NDArray[np.float64]:
+def _compute_gains(runs: DataFrame, models: dict[int, Any]) -> NDArray[np.float64]:
     """Return the gains of both parties in each run, (runs, 2); NaN if the run did not finish."""
     gains = np.full((len(runs), 2), nan)
     domains = read_field_values(runs, "domain")
-    for place, (row, domain) in enumerate(zip(runs.to_dict("records"), domains, strict=True)):
+    for index, (row, domain) in enumerate(zip(runs.to_dict("records"), domains, strict=True)):
         if row["status"] != "ok" or domain is UNKNOWN:
             continue
-        gains[place] = 0.0
+        gains[index] = 0.0
         if row["deals"]:
             # the results do not have the reservation values, so the bargain of the run is drawn again
             rng = Seed(int(row["seed"]), int(row["replicate"])).stream(Purpose.INITIAL)
-            bargain = models[place].bargains[0] if place in models else build(domain, rng)
-            waited = row["round"] if row["discounting"] == "all" else 0
-            no_deal = [profile.reservation * profile.discount**waited for profile in bargain.profiles[:2]]
-            gains[place] = np.array([row["utility"], row["rival_utility"]]) - no_deal
+            bargain = models[index].bargains[0] if index in models else build(domain, rng)
+            # with discounting="all", the utility of no deal shrinks in each round too
+            discounted_rounds = row["round"] if row["discounting"] == "all" else 0
+            no_deal_utilities = [
+                profile.reservation * profile.discount**discounted_rounds for profile in bargain.profiles[:2]
+            ]
+            gains[index] = np.array([row["utility"], row["rival_utility"]]) - no_deal_utilities
     return gains
 
 
@@ -150,30 +162,33 @@ def agrees(text: str, outcome: str, rest: float | None = None) -> float:
     >>> [agrees(text, "price=1200.0") for text in ("I pay $1,200.", "I pay 900, not 1200.", "900 is too low.")]
     [1.0, 0.0, nan]
     """
-    offered = _numbers(re.sub(r"(^|, )[^=,]*=", " ", outcome))
+    # An outcome is a text such as "price=1200.0, amount=3". The names are removed, because they can have digits.
+    offered = _read_numbers(re.sub(r"(^|, )[^=,]*=", " ", outcome))
     if rest is not None:
         offered.append(rest)
 
-    clauses = _CLAUSE.split(_OTHER_NUMBERS.sub("", text))
+    clauses = _CLAUSE_END.split(_OTHER_NUMBERS.sub("", text))
     proposals = [clause for clause in clauses if not _NO_OFFER.search(clause)]
-    said = [number for clause in proposals for number in _numbers(clause)]
-    if not (said and offered):
+    proposed = [number for clause in proposals for number in _read_numbers(clause)]
+    if not (proposed and offered):
         return nan
     # a text can round a value to the digits that it shows
-    return float(all(any(_rounds_to(value, number) for value in offered) for number in said))
+    return float(all(any(_rounds_to(value, number) for value in offered) for number in proposed))
 
 
 def _rounds_to(value: float, number: float) -> bool:
-    digits = len(f"{number:.9f}".rstrip("0").partition(".")[2])
-    return isclose(value, number) or (digits > 1 and isclose(round(value, digits), number))
+    """Return whether a number equals a value, or is this value rounded to two or more decimal places."""
+    decimal_places = len(f"{number:.9f}".rstrip("0").partition(".")[2])
+    return isclose(value, number) or (decimal_places > 1 and isclose(round(value, decimal_places), number))
 
 
-def _numbers(text: str) -> list[float]:
+def _read_numbers(text: str) -> list[float]:
+    """Return the numbers in a text, without percentages and ordinal numbers. "2k" is 2000."""
     numbers = []
-    for digits, unit in _NUMBER.findall(text):
+    for digits, suffix in _NUMBER.findall(text):
         number = float(digits.replace(",", ""))
-        if not unit:
+        if not suffix:
             numbers.append(number)
-        elif unit.lower() == "k":
+        elif suffix.lower() == "k":
             numbers.append(number * 1000)
     return numbers

@@ -34,9 +34,10 @@ __all__ = ["LAST", "DealPrices", "Forecast", "auction_revenue", "forecast", "is_
 LAST = 1000
 """Number of periods at the end of a run that show what the traders have learned."""
 
-_TRUTHFUL = (Format.SECOND_PRICE, Format.ENGLISH, Format.UNIFORM_PRICE)  # the equilibrium bid is the value
+# the auctions in which the equilibrium bid is the value
+_TRUTHFUL_FORMATS = (Format.SECOND_PRICE, Format.ENGLISH, Format.UNIFORM_PRICE)
 _FEWEST_TICKS = 100  # in the range of values; the theory assumes continuous bids
-_SETTLED = 950  # so many of the last periods must have the same price
+_MIN_SETTLED_PERIODS = 950  # a price has settled if it is the same in this many of the `LAST` periods
 
 
 class Forecast(NamedTuple):
@@ -108,12 +109,14 @@ def forecast(
         return Forecast()
 
     if isinstance(institution, CallAuction) and isinstance(trader, Truthful):
-        cleared = _predict_call_auctions(markets, interventions, tick, institution.k)
-        return Forecast(cleared.efficiency) if institution.price_rule == "pairs" else cleared
+        predicted = _predict_call_auctions(markets, interventions, tick, institution.k)
+        if institution.price_rule == "pairs":  # the predicted price assumes one price for all deals
+            return Forecast(efficiency=predicted.efficiency)
+        return predicted
 
-    is_random = isinstance(trader, ZeroIntelligence) and not trader.constrained
+    accepts_losses = isinstance(trader, ZeroIntelligence) and not trader.constrained
     is_undisturbed = not (interventions or schedules.shocks)
-    if isinstance(institution, ContinuousDoubleAuction) and is_random and is_undisturbed:
+    if isinstance(institution, ContinuousDoubleAuction) and accepts_losses and is_undisturbed:
         return Forecast(efficiency=unconstrained_efficiency(schedules))
     return Forecast()
 
@@ -126,13 +129,14 @@ def _predict_call_auctions(
     equilibria = [period.equilibrium for period in periods]
 
     efficiency = nan
-    greatest = sum(period.greatest for period in periods)
-    if greatest and not any(period.rationed for period in periods):
-        efficiency = sum(equilibrium.surplus for equilibrium in equilibria) / greatest
+    greatest_surplus = sum(period.greatest for period in periods)
+    if greatest_surplus and not any(period.rationed for period in periods):
+        efficiency = sum(equilibrium.surplus for equilibrium in equilibria) / greatest_surplus
 
     quantity = sum(equilibrium.quantity for equilibrium in equilibria)
     if not quantity:
         return Forecast(efficiency)
+    # Supply meets demand at all prices from `low` to `high`, and `k` chooses one. Each period counts by its quantity.
     weighted_prices = []
     for equilibrium in equilibria:
         price = equilibrium.low + k * (equilibrium.high - equilibrium.low)
@@ -174,10 +178,12 @@ def auction_revenue(
     if is_disturbed or _is_mixed(mix, traders) or not isinstance(valuation, PrivateValues):
         return nan
 
-    auction = getattr(institution, "format", None)
-    beliefs = valuation.beliefs
-    plays = isinstance(trader, Equilibrium) or (isinstance(trader, Truthful) and auction in _TRUTHFUL)
-    if not plays or auction not in beliefs.formats or not isinstance(sellers, Equilibrium | Truthful | None):
+    auction_format = getattr(institution, "format", None)
+    beliefs = valuation.beliefs  # the distribution of values, which all bidders know
+    is_truthful_equilibrium = isinstance(trader, Truthful) and auction_format in _TRUTHFUL_FORMATS
+    plays_equilibrium = isinstance(trader, Equilibrium) or is_truthful_equilibrium
+    seller_asks_cost = isinstance(sellers, Equilibrium | Truthful | None)
+    if not plays_equilibrium or auction_format not in beliefs.formats or not seller_asks_cost:
         return nan
     if _FEWEST_TICKS * tick > beliefs.high - beliefs.low:
         return nan
@@ -185,11 +191,12 @@ def auction_revenue(
     beliefs = replace(beliefs, reserve=max(beliefs.reserve, institution.reserve_price or 0.0))
     if beliefs.reserve > beliefs.high:  # the model refuses this
         return nan
-    # revenue equivalence: only the lowest value that takes part matters
-    return min(periods, max_steps) * _revenue(replace(beliefs, reserve=beliefs.least_bidder(auction)))
+    # By revenue equivalence, the format matters only through the lowest value with which a buyer takes part.
+    beliefs = replace(beliefs, reserve=beliefs.least_bidder(auction_format))
+    return min(periods, max_steps) * _compute_revenue(beliefs)
 
 
-def _revenue(beliefs: Private) -> float:
+def _compute_revenue(beliefs: Private) -> float:
     """Return the expected revenue of one auction, by scaling the result for values on [0, 1]."""
     from scipy.stats import binom
 
@@ -198,12 +205,14 @@ def _revenue(beliefs: Private) -> float:
     width = beliefs.high - beliefs.low
     if units == n and beliefs.reserve < beliefs.low:  # no bid loses, so all buyers pay the reserve price
         return n * beliefs.reserve
-    reserve = max(beliefs.reserve - beliefs.low, 0) / width
-    sold = float(np.sum(binom.sf(np.arange(units), n, 1 - reserve)))  # the mean number of units
-    return beliefs.low * sold + width * revenue(n, units, reserve)
+    scaled_reserve = max(beliefs.reserve - beliefs.low, 0) / width
+    # Unit j + 1 is sold if more than j bidders have values above the reserve price.
+    mean_units_sold = float(np.sum(binom.sf(np.arange(units), n, 1 - scaled_reserve)))
+    return beliefs.low * mean_units_sold + width * revenue(n, units, scaled_reserve)
 
 
 def _is_mixed(mix: Mix | None, traders: OwnStrategies | None) -> bool:
+    """Return whether a share of the traders, or some named traders, have strategies of their own."""
     if mix and mix.shares:
         return True
     return bool(traders and traders.by_name)
@@ -250,5 +259,5 @@ def is_last(steps: DataFrame) -> "Series[bool]":
 def last_prices(steps: DataFrame) -> DataFrame:
     """Return the mean `price` of the last periods of each run, and whether it has `settled`. The index is the run."""
     prices = steps.loc[is_last(steps), ["run", "price"]].groupby("run")["price"]
-    settled = prices.apply(lambda of_run: of_run.value_counts().max() >= _SETTLED)
+    settled = prices.apply(lambda run_prices: run_prices.value_counts().max() >= _MIN_SETTLED_PERIODS)
     return DataFrame({"price": prices.mean(), "settled": settled.astype(bool)})

@@ -36,21 +36,25 @@ def agents_in(model: "mesa.Model") -> "list[tuple[mesa.Agent, Any]]":
 
 def find_ground(model: "mesa.Model") -> set[type]:
     """Return the classes of agents that others stand on, such as grass: they are fixed, or have one in each cell."""
-    where = space_of(model)
-    cells = len(where.G) if hasattr(where, "G") else getattr(where, "width", 0) * getattr(where, "height", 0)
+    space = space_of(model)
+    # a network has its graph in `G`, and a grid has a width and a height
+    cell_count = (
+        len(space.G) if hasattr(space, "G") else getattr(space, "width", 0) * getattr(space, "height", 0)
+    )
 
-    ground = set()
-    others = set()
-    for kind, agents in model.agents_by_type.items():
+    ground_classes = set()
+    other_classes = set()
+    for agent_class, agents in model.agents_by_type.items():
         places = [place for place in map(place_of, agents) if place is not None]
-        if len(agents) and not places:
+        if len(agents) and not places:  # this class lives outside the space
             continue
-        is_everywhere = 0 < cells == len(places) == len({*map(str, places)})
-        if is_everywhere or issubclass(kind, FixedAgent):
-            ground.add(kind)
+        # places are compared as texts, because arrays of coordinates cannot be in a set
+        has_one_in_each_cell = 0 < cell_count == len(places) == len({*map(str, places)})
+        if has_one_in_each_cell or issubclass(agent_class, FixedAgent):
+            ground_classes.add(agent_class)
         else:
-            others.add(kind)
-    return ground if others else set()
+            other_classes.add(agent_class)
+    return ground_classes if other_classes else set()
 
 
 def place_of(agent: "mesa.Agent") -> Any:
@@ -64,9 +68,9 @@ def place_of(agent: "mesa.Agent") -> Any:
 
 def scaled(where: Any, places: NDArray[np.float64]) -> NDArray[np.float64]:
     """Return the places of agents in a square with the side 1, (n, 2). `where` is the grid or the plane."""
-    if hasattr(where, "width") and not hasattr(where, "x_max"):
+    if hasattr(where, "width") and not hasattr(where, "x_max"):  # a grid
         low, high = np.zeros(2), np.array([where.width, where.height]) - 1.0
-    elif hasattr(where, "x_max"):
+    elif hasattr(where, "x_max"):  # a continuous space
         low, high = np.array([where.x_min, where.y_min]), np.array([where.x_max, where.y_max])
     else:
         low, high = places.min(axis=0, initial=0), places.max(axis=0, initial=1)
@@ -79,7 +83,7 @@ def trait_name(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> str:
 
     The result is empty if the agents have none of these.
     """
-    reporters = _reporters(model)
+    reporters = _get_agent_reporters(model)
     if reporters:
         return str(next(iter(reporters)))
 
@@ -92,12 +96,13 @@ def trait_name(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> str:
 
 def traits(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> list[Any]:
     """Return the value of `trait_name` for each agent, or else the name of its class."""
-    reporters = _reporters(model)
+    reporters = _get_agent_reporters(model)
     if reporters:
-        return [next(iter(reporters.values()))(agent) for agent in agents]
+        first_reporter = next(iter(reporters.values()))
+        return [first_reporter(agent) for agent in agents]
     name = trait_name(model, agents)
     return [getattr(agent, name) if name else type(agent).__name__ for agent in agents]
 
 
-def _reporters(model: "mesa.Model") -> Any:
+def _get_agent_reporters(model: "mesa.Model") -> Any:
     return getattr(getattr(model, "datacollector", None), "agent_reporters", {})

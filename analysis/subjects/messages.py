@@ -26,7 +26,7 @@ __all__ = [
 ]
 
 # if a proof covers the parameters for the smallest number of parties and for this number, it covers all numbers between
-_MANY = 10**6
+_MANY_PARTIES = 10**6
 
 
 @prediction(Theory.PROTOCOLS, otherwise=nan)
@@ -45,7 +45,8 @@ def proven_bound(protocol: Protocol, faulty: int) -> float:
     least = least_parties(str(protocol), faulty)
     if least is None:
         least = protocol.least(faulty)
-    return nan if any(protocol.unproven(n, faulty) for n in (least, _MANY)) else float(least)
+    is_unproven = any(protocol.unproven(n, faulty) for n in (least, _MANY_PARTIES))
+    return nan if is_unproven else float(least)
 
 
 @prediction(Theory.PROTOCOLS, otherwise=nan)
@@ -70,15 +71,18 @@ def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Serie
     """
     groups = number_groups(table, by)
     sizes = table[size].astype(float)
-    last_failure = sizes.where(failures > 0).groupby(groups).transform("max").fillna(-inf)
-    return sizes.where((failures == 0) & (sizes > last_failure)).groupby(groups).transform("min")
+    largest_failed_size = sizes.where(failures > 0).groupby(groups).transform("max").fillna(-inf)
+    larger_passed_sizes = sizes.where((failures == 0) & (sizes > largest_failed_size))
+    return larger_passed_sizes.groupby(groups).transform("min")
 
 
 def is_lockstep(runs: DataFrame, **settings: Any) -> "Series[bool]":
     """Mark the runs with these settings in which each message takes one round, as the formulas of costs assume."""
     assumed = Series({"channel": "constant", "scheduler": "earliest", "pace": 1, "relay": False, **settings})
-    shared = assumed.index.intersection(runs.columns)
-    return runs[shared].eq(assumed[shared]).all(axis=1) & runs["network"].str.match(r"complete(\(|$)")
+    columns = assumed.index.intersection(runs.columns)
+    has_assumed_settings = runs[columns].eq(assumed[columns]).all(axis=1)
+    is_complete = runs["network"].str.match(r"complete(\(|$)")
+    return has_assumed_settings & is_complete
 
 
 class Rounds(NamedTuple):
@@ -126,8 +130,9 @@ def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening, trai
         return Rounds()
 
     n, f = int(nodes), int(f)
-    inputs = binom.pmf(np.arange(n + 1), n, initial.p)
+    # These arrays have an element for each number of parties with the input 1. `cases` follows the fields of `Rounds`.
+    probabilities = binom.pmf(np.arange(n + 1), n, initial.p)
     cases = [best_rounds(n), random_rounds(n, f)]
     if n <= LARGEST:
         cases += [worst_rounds(n, f), worst_rounds(n, f, sees_coins=True)]
-    return Rounds(*(float(inputs @ by_inputs) for by_inputs in cases))
+    return Rounds(*(float(probabilities @ mean_rounds) for mean_rounds in cases))

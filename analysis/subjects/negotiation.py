@@ -32,7 +32,7 @@ SOLUTIONS = {
 }
 """The label, the colour and the matplotlib marker of each bargaining solution."""
 
-_MOST = 4  # largest number of examples; with more panels, the names of the tactics would not fit
+_MAX_EXAMPLES = 4  # with more panels, the names of the tactics would not fit
 
 
 class Bids(NamedTuple):
@@ -114,7 +114,8 @@ def session_of(row: Row) -> tuple[Table, tuple[str, str]]:
 def bids(table: Table, seat: int) -> Bids:
     """Return the offers of one party of a session. `seat` is the index of the party in the session."""
     offers: list[Any] = [(offer.round, offer.outcome) for offer in table.offers if offer.party == seat]
-    return Bids(*np.array(offers, dtype=np.intp).reshape(-1, 2).T)
+    rounds, outcomes = np.array(offers, dtype=np.intp).reshape(-1, 2).T
+    return Bids(rounds, outcomes)
 
 
 def examples(result: Result) -> DataFrame:
@@ -126,10 +127,11 @@ def examples(result: Result) -> DataFrame:
         result, ("tactic", "rivals", "seed", "replicate"), "picking examples of negotiations"
     )
     runs = runs[runs["replicate"] == runs["replicate"].min()]
-    runs = runs[runs["tactic"].isin(runs["tactic"].unique()[:_MOST])]
-    alike = runs["tactic"] == runs["rivals"]
-    chosen: DataFrame = runs[alike | ~alike.groupby(runs["tactic"]).transform("any")]
-    return chosen
+    runs = runs[runs["tactic"].isin(runs["tactic"].unique()[:_MAX_EXAMPLES])]
+    is_self_play = runs["tactic"] == runs["rivals"]
+    tactic_has_self_play = is_self_play.groupby(runs["tactic"]).transform("any")
+    example_runs: DataFrame = runs[is_self_play | ~tactic_has_self_play]
+    return example_runs
 
 
 def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
@@ -143,25 +145,27 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     InputError
         If no run has exactly one seller.
     """
-    last = select_last_steps(parties)
-    sellers = last[last["side"] == "seller"].groupby("run")
-    is_single = runs["run"].map(sellers["party"].nunique()) == 1
-    if not is_single.any():
+    final_rows = select_last_steps(parties)
+    seller_rows = final_rows[final_rows["side"] == "seller"].groupby("run")
+    has_one_seller = runs["run"].map(seller_rows["party"].nunique()) == 1
+    if not has_one_seller.any():
         raise InputError(
             f"{asker} needs runs with exactly one seller; use domain=trade, network=star and "
             "roles=\"{0: seller, '*': buyer}\""
         )
 
-    markets = [runs[name].astype(str) for name in ("network", "domain", "roles")]
-    buyers = runs["run"].map(sellers.size()).where(is_single)
-    is_lacking = ~runs["run"].isin(last["run"])
-    buyers = buyers.mask(is_lacking, buyers.groupby(markets).transform("first")).dropna()
+    # A party has a row for each of its sessions, so the only seller has as many rows as there are buyers.
+    market_settings = [runs[name].astype(str) for name in ("network", "domain", "roles")]
+    buyers = runs["run"].map(seller_rows.size()).where(has_one_seller)
+    has_no_parties = ~runs["run"].isin(final_rows["run"])
+    buyers = buyers.mask(has_no_parties, buyers.groupby(market_settings).transform("first")).dropna()
     runs = runs.loc[buyers.index]
 
-    for name, end in (("least_stable", "stable_low"), ("most_stable", "stable_high")):
-        if end in last.columns and last[end].count():
-            runs = runs.assign(**{name: runs["run"].map(sellers[end].first())})
-    return runs.assign(buyers=buyers.astype(int), seller_gain=runs["run"].map(sellers["gain"].sum()))
+    # `stable_low` and `stable_high` are the ends of the range of a party's gains in stable outcomes.
+    for name, column in (("least_stable", "stable_low"), ("most_stable", "stable_high")):
+        if column in final_rows.columns and final_rows[column].count():
+            runs = runs.assign(**{name: runs["run"].map(seller_rows[column].first())})
+    return runs.assign(buyers=buyers.astype(int), seller_gain=runs["run"].map(seller_rows["gain"].sum()))
 
 
 def _read_cost_and_value(domain: object) -> tuple[Any, Any]:
@@ -173,26 +177,34 @@ def _read_cost_and_value(domain: object) -> tuple[Any, Any]:
 
 def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     """Return the runs with one value and one lower cost, with their number of `sellers`, mean and stable prices."""
-    limits = [_read_cost_and_value(domain) for domain in read_field_values(runs, "domain")]
-    cost, value = DataFrame(limits, runs.index).apply(to_numeric, errors="coerce").T.to_numpy(float)
+    costs_and_values = [_read_cost_and_value(domain) for domain in read_field_values(runs, "domain")]
+    cost, value = DataFrame(costs_and_values, runs.index).apply(to_numeric, errors="coerce").T.to_numpy(float)
     runs = runs.assign(cost=cost, surplus=value - cost)[(cost < value) & runs["capacity"].notna()]
     if runs.empty:
         raise InputError(f"{asker} needs roles, a capacity and a domain such as 'trade(value=80, cost=30)'")
 
     require_rows_and_columns(parties, ("side", "gain", "stable_low"), asker)
-    last = select_last_steps(parties)
-    buys, sells = (last[last["side"] == side] for side in ("buyer", "seller"))
-    buyers, sellers = (side.drop_duplicates(["run", "party"]).groupby("run") for side in (buys, sells))
+    final_rows = select_last_steps(parties)
+    buyer_rows = final_rows[final_rows["side"] == "buyer"]
+    seller_rows = final_rows[final_rows["side"] == "seller"]
+    # A party has a row for each of its sessions, and all these rows have the same range of stable gains.
+    buyers = buyer_rows.drop_duplicates(["run", "party"]).groupby("run")
+    sellers = seller_rows.drop_duplicates(["run", "party"]).groupby("run")
+    # For each new column: the total gain of the sellers, and that of the buyers.
     gains = {
-        "price": (sells.groupby("run")["gain"].sum(), buys.groupby("run")["gain"].sum()),
+        "price": (seller_rows.groupby("run")["gain"].sum(), buyer_rows.groupby("run")["gain"].sum()),
         "least_stable": (sellers["stable_low"].sum(), buyers["stable_high"].sum()),
         "most_stable": (sellers["stable_high"].sum(), buyers["stable_low"].sum()),
     }
 
     # every deal has the same total gain, so the sellers' share of all gains determines the mean price
-    shares = {name: runs["run"].map(sold / (sold + bought)) for name, (sold, bought) in gains.items()}
+    shares = {
+        name: runs["run"].map(seller_gain / (seller_gain + buyer_gain))
+        for name, (seller_gain, buyer_gain) in gains.items()
+    }
     runs = runs.assign(**{name: runs["cost"] + runs["surplus"] * share for name, share in shares.items()})
 
-    count = runs["run"].map(sellers.size())  # failed runs have no parties
-    markets = [runs[name].astype(str) for name in ("network", "roles")]
-    return runs.assign(sellers=count.fillna(count.groupby(markets).transform("first")).astype("Int64"))
+    seller_count = runs["run"].map(sellers.size())  # failed runs have no parties
+    market_settings = [runs[name].astype(str) for name in ("network", "roles")]
+    seller_count = seller_count.fillna(seller_count.groupby(market_settings).transform("first"))
+    return runs.assign(sellers=seller_count.astype("Int64"))

@@ -46,9 +46,9 @@ __all__ = [
 
 Values = NDArray[np.float64]
 
-_ROUNDING = 1e-12
-_GAP = 0.01  # between two clusters, relative to the initial range
-_LARGE = 0.05  # share of the honest parties in a large cluster
+_SYMMETRY_TOLERANCE = 1e-12
+_CLUSTER_GAP = 0.01  # a wider gap separates two clusters; as a share of the initial range
+_LARGE_CLUSTER_SHARE = 0.05  # a large cluster has at least this share of the honest parties
 
 
 class Decay(NamedTuple):
@@ -119,7 +119,7 @@ def agreement_time(model: Averaging) -> float:
 
     n = model.network.n
     values = set(model.opinions.tolist())
-    is_complete = len(model.network.indices) == n * (n - 1)
+    is_complete = len(model.network.indices) == n * (n - 1)  # `indices` lists the neighbours of all nodes
     is_constant = model.network.changes is None and model.network.delays is None
     if isinstance(model.scenario.rule, Voter) and is_complete and is_constant and len(values) <= 2:
         return consensus_time(n, int(np.count_nonzero(model.opinions == min(values))))
@@ -139,13 +139,14 @@ def stubborn_value(model: "Start") -> float | None:
     conduct = model.scenario.conduct
     if not isinstance(conduct, Stubborn) or not len(model.traitors):
         return None
-    held = set(model.opinions[model.traitors].tolist()) if conduct.value is None else {conduct.value}
-    return float(held.pop()) if len(held) == 1 else None
+    # without a `value`, each traitor keeps its initial opinion
+    stated_values = set(model.opinions[model.traitors].tolist()) if conduct.value is None else {conduct.value}
+    return float(stated_values.pop()) if len(stated_values) == 1 else None
 
 
 @cached_by_matrix
 def _is_symmetric(matrix: csr_array) -> bool:
-    return bool(abs(matrix - matrix.T).max() <= _ROUNDING)
+    return bool(abs(matrix - matrix.T).max() <= _SYMMETRY_TOLERANCE)
 
 
 @cached_by_matrix
@@ -201,24 +202,24 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
         If the model has no network or no opinions, or if its parties decide by exchanging messages.
     """
     with repeat_run(row) as model:
-        has = features(model)
-        if not {Feature.NETWORK, Feature.OPINIONS} <= has or Feature.MESSAGES in has:
+        model_features = features(model)
+        if not {Feature.NETWORK, Feature.OPINIONS} <= model_features or Feature.MESSAGES in model_features:
             raise InputError(
                 f"runs of {get_public_name(type(model))} have no opinions that change step by step"
             )
-        last = min(row.get("steps", inf), inf if most is None else most)
+        last_step = min(row.get("steps", inf), inf if most is None else most)
         if type(model) is Averaging:  # the same, but faster; a derived class may define steps differently
-            opinions = list(model.stated_opinions(last))
+            opinions = list(model.stated_opinions(last_step))
         else:
             opinions = [shown_opinions(model, model.opinions)]
-            while model.running and model.clock < last:
+            while model.running and model.clock < last_step:
                 model.step()
                 opinions.append(shown_opinions(model, model.opinions))
 
     n = model.network.n
     steps = len(opinions)
     roles = np.where(np.isin(np.arange(n), traitors_of(model)), "traitor", "negotiator")
-    first = DataFrame(
+    first_step_rows = DataFrame(
         {
             "step": 0,
             "party": np.arange(n),
@@ -229,7 +230,7 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
         }
     )
     # pandas repeats rows with texts much faster than it converts the same number of texts
-    frame = first.take(np.tile(np.arange(n), steps)).reset_index(drop=True)
+    frame = first_step_rows.take(np.tile(np.arange(n), steps)).reset_index(drop=True)
     return frame.assign(step=np.repeat(np.arange(steps), n), opinion=np.concatenate(opinions))
 
 
@@ -239,8 +240,8 @@ def hull(opinions: Values) -> tuple[float, float] | None:
     >>> hull(np.array([0.5, np.nan, 0.25]))
     (0.25, 0.5)
     """
-    known = opinions[np.isfinite(opinions)]
-    return (float(known.min()), float(known.max())) if len(known) else None
+    finite = opinions[np.isfinite(opinions)]
+    return (float(finite.min()), float(finite.max())) if len(finite) else None
 
 
 def rounding(low: float, high: float) -> float:
@@ -256,29 +257,35 @@ def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     Hegselmann-Krause model, or NaN for other rules.
     """
     honest = parties[(parties["role"] != "traitor") & parties["run"].isin(runs["run"])]
-    first = honest[honest["step"] == 0].groupby("run")["opinion"]
-    widths = (first.max() - first.min()).to_dict()
-    last = select_last_steps(honest).groupby("run")["opinion"]
-    sizes = {run: _sizes(opinions.to_numpy(), widths[run]) for run, opinions in last}
-    counts = {run: len(of_run) for run, of_run in sizes.items()}
-    large = {run: np.count_nonzero(of_run >= _LARGE * of_run.sum()) for run, of_run in sizes.items()}
+    initial_opinions = honest[honest["step"] == 0].groupby("run")["opinion"]
+    initial_ranges = (initial_opinions.max() - initial_opinions.min()).to_dict()
+    final_opinions = select_last_steps(honest).groupby("run")["opinion"]
+    sizes_by_run = {
+        run: _compute_cluster_sizes(opinions.to_numpy(), initial_ranges[run])
+        for run, opinions in final_opinions
+    }
+    cluster_counts = {run: len(sizes) for run, sizes in sizes_by_run.items()}
+    large_counts = {
+        run: np.count_nonzero(sizes >= _LARGE_CLUSTER_SHARE * sizes.sum())
+        for run, sizes in sizes_by_run.items()
+    }
 
     theory = []
     for run, rule in zip(runs["run"], read_field_values(runs, "rule"), strict=True):
-        if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in widths:
-            theory.append(expected_clusters(rule.epsilon, widths[run]))
+        if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in initial_ranges:
+            theory.append(expected_clusters(rule.epsilon, initial_ranges[run]))
         else:
             theory.append(np.nan)
 
     return runs.assign(
-        clusters=runs["run"].map(counts).astype(float),
-        large=runs["run"].map(large).astype(float),
+        clusters=runs["run"].map(cluster_counts).astype(float),
+        large=runs["run"].map(large_counts).astype(float),
         theory=np.array(theory, dtype=float),
     )
 
 
-def _sizes(opinions: NDArray[np.float64], width: float) -> NDArray[np.int64]:
+def _compute_cluster_sizes(opinions: NDArray[np.float64], initial_range: float) -> NDArray[np.int64]:
     """Return the number of parties in each cluster."""
-    borders = np.flatnonzero(np.diff(np.sort(opinions)) > _GAP * width) + 1
+    borders = np.flatnonzero(np.diff(np.sort(opinions)) > _CLUSTER_GAP * initial_range) + 1
     sizes: NDArray[np.int64] = np.diff([0, *borders.tolist(), len(opinions)])
     return sizes

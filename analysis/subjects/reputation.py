@@ -45,12 +45,14 @@ def reputation_bounds(
     """
     if isna(traitor_names) or isna(mishaps):  # a failed run, or one of an earlier version
         return Bounds()
+    # Each stage of a market has the values of each buyer's units, and the costs of each seller's units.
     stages = valuation.build(np.random.default_rng(0)).stages
-    units = max(len(trader) for stage in stages for trader in (*stage.values, *stage.costs))
-    return bounds(reputation, int(traitor_names), int(mishaps), units)
+    most_units = max(len(trader_units) for stage in stages for trader_units in (*stage.values, *stage.costs))
+    return bounds(reputation, int(traitor_names), int(mishaps), most_units)
 
 
-def _rule_name(rule: Any, text: str, escrow: bool) -> str:
+def _describe_rule(rule: Any, text: str, escrow: bool) -> str:
+    """Return a rule in words. `text` is its recorded text, which stands in for a rule that accord does not know."""
     kind = text if rule is UNKNOWN else get_public_name(type(rule))
     name = {"none": "No memory", "own": "Own experience"}.get(kind, text)
     if rule is not UNKNOWN and kind == "accusers":
@@ -70,24 +72,24 @@ def rule_names(runs: DataFrame) -> list[str]:
     rules = zip(
         read_field_values(runs, "reputation"), runs["reputation"].astype(str), runs["escrow"], strict=True
     )
-    return [_rule_name(*rule) for rule in rules]
+    return [_describe_rule(rule, text, escrow) for rule, text, escrow in rules]
 
 
-def _market(valuation: Any, periods: int, conduct: Any) -> str:
+def _describe_market(valuation: Any, periods: int, conduct: Any) -> str:
     """Return a market in words. The price of a new name is a rule of the market, although it is part of the conduct."""
-    parts = [plural(periods, "period")]
+    phrases = [plural(periods, "period")]
     if valuation is not UNKNOWN:
         with suppress(InputError):  # the file of a market can be lost
-            sides = valuation.build(np.random.default_rng(0))
-            parts = [plural(sides.buyers, "buyer"), plural(sides.sellers, "seller"), *parts]
-            changes = "shocks" if sides.shocks else "fixed values"
-            parts.append("new values in each period" if getattr(valuation, "redraw", False) else changes)
+            schedules = valuation.build(np.random.default_rng(0))
+            phrases = [plural(schedules.buyers, "buyer"), plural(schedules.sellers, "seller"), *phrases]
+            changes = "shocks" if schedules.shocks else "fixed values"
+            phrases.append("new values in each period" if getattr(valuation, "redraw", False) else changes)
     if conduct is not UNKNOWN:
-        for single in conduct.singles:
-            wait = getattr(single, "rename", None)
+        for single_conduct in conduct.singles:  # a conduct can combine several
+            wait = getattr(single_conduct, "rename", None)
             if wait is not None:
-                parts.append(f"new names after {plural(wait, 'period')}" if wait else "free new names")
-    return ", ".join(parts)
+                phrases.append(f"new names after {plural(wait, 'period')}" if wait else "free new names")
+    return ", ".join(phrases)
 
 
 def with_rules(runs: DataFrame) -> DataFrame:
@@ -101,35 +103,39 @@ def with_rules(runs: DataFrame) -> DataFrame:
         is_without_lies = (runs["conduct"] == "honest") | (runs["traitors"] == 0)
         if is_without_lies[is_control].all():
             change = subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
-            before = runs["honest_gain"].astype(float) - change
-            runs = runs.assign(honest_due=before)[~is_control]
+            control_gain = runs["honest_gain"].astype(float) - change
+            runs = runs.assign(honest_due=control_gain)[~is_control]
 
+    # Each different market is described only once.
     by = ["valuation", "periods", "conduct"]
-    first = runs.drop_duplicates(by)
-    markets = map(
-        _market, read_field_values(first, "valuation"), first["periods"], read_field_values(first, "conduct")
-    )
-    known = dict(zip(first[by].itertuples(index=False), markets, strict=True))
-    return runs.assign(
-        rule=rule_names(runs), market=[known[setting] for setting in runs[by].itertuples(index=False)]
-    )
+    distinct = runs.drop_duplicates(by)
+    valuations = read_field_values(distinct, "valuation")
+    conducts = read_field_values(distinct, "conduct")
+    descriptions = map(_describe_market, valuations, distinct["periods"], conducts)
+    description_by_setting = dict(zip(distinct[by].itertuples(index=False), descriptions, strict=True))
+    markets = [description_by_setting[setting] for setting in runs[by].itertuples(index=False)]
+    return runs.assign(rule=rule_names(runs), market=markets)
 
 
 def with_profits(runs: DataFrame) -> DataFrame:
     """Return the runs with `rule`, `profit` and `peace`, which the measure `deterrence` explains, without controls."""
     runs = described(runs)
+    # `honest_gains` is what the traitors would gain without their lies
     runs = runs.assign(rule=rule_names(runs), profit=runs["traitor_gain"] - honest_gains(runs))
     if "control" in runs.columns:
-        before = runs["honest_gain"] - subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
-        runs = runs.assign(peace=before / runs["honest_due"])[runs["run"] != runs["control"]]
+        # `peace` is the share of their theoretical gain that honest traders keep in the control run
+        control_gain = runs["honest_gain"] - subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
+        runs = runs.assign(peace=control_gain / runs["honest_due"])[runs["run"] != runs["control"]]
     return runs
 
 
 def kept_gains(runs: DataFrame, by: Sequence[str], *counts: str) -> DataFrame:
     """Return `gain`, the ratio of the means of `honest_gain` and `honest_due`, some counts, and other gains."""
-    part = runs["honest_gain"].astype(float)
-    whole = runs["honest_due"].astype(float)
-    gain = compute_ratio_terms(part, whole.where(part.notna()), [runs[name] for name in by])
+    honest_gain = runs["honest_gain"].astype(float)
+    honest_due = runs["honest_due"].astype(float)
+    # one term for each run, such that the mean of the terms in a group is the ratio of the two means
+    groups = [runs[name] for name in by]
+    gain = compute_ratio_terms(honest_gain, honest_due.where(honest_gain.notna()), groups)
     means = {"gain": gain, **{name: runs[name].astype(float) for name in counts}}
     means |= {name: runs[name].astype(float) for name in ("traitor_gain", "profit", "peace") if name in runs}
     return summarise(runs, by, means=means, ranges=dict.fromkeys(counts, (0, np.inf)))
@@ -138,19 +144,22 @@ def kept_gains(runs: DataFrame, by: Sequence[str], *counts: str) -> DataFrame:
 def table_of(runs: DataFrame) -> DataFrame:
     """Return the gains and the bans for each market, rule, number of traitors and attack."""
     runs = with_rules(runs)
-    named = ("reputation", "escrow", "valuation", "periods", "network", "roles")
-    by = factors(runs, "market", "rule", "traitors", named=named)
+    # the columns `market` and `rule` stand for these settings
+    described_settings = ("reputation", "escrow", "valuation", "periods", "network", "roles")
+    by = factors(runs, "market", "rule", "traitors", named=described_settings)
     return kept_gains(runs, by, "banned_honest", "banned_traitors")
 
 
 def settings_of(table: DataFrame) -> list[str]:
     """Return the columns of a table that neither the rule nor the traitors choose."""
-    chosen = ("rule", "traitors", *ATTACK_FACTORS)
-    return [name for name in list_key_columns(table) if name.partition(".")[0] not in chosen]
+    excluded = ("rule", "traitors", *ATTACK_FACTORS)
+    return [name for name in list_key_columns(table) if name.partition(".")[0] not in excluded]
 
 
 def worst(table: DataFrame) -> DataFrame:
     """Return the row of the most harmful attack at each point, in the order of the points."""
-    known = table[table["gain"].notna()]
-    points = known.groupby([*settings_of(table), "rule", "traitors"], sort=False, dropna=False, observed=True)
-    return known.loc[points["gain"].idxmin()]
+    with_gain = table[table["gain"].notna()]
+    points = with_gain.groupby(
+        [*settings_of(table), "rule", "traitors"], sort=False, dropna=False, observed=True
+    )
+    return with_gain.loc[points["gain"].idxmin()]

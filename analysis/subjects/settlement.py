@@ -32,7 +32,7 @@ __all__ = [
 DEFENCES = ("rule", "quorum", "proofs")
 """The settings that the column `defences` describes."""
 
-_IGNORED = re.compile(r"w-msr\(f=(\d+)\)")
+_W_MSR = re.compile(r"w-msr\(f=(\d+)\)")  # f is the number of prices that the rule ignores on each side
 
 
 @prediction(Theory.FALSE_BIDS, otherwise=nan)
@@ -45,7 +45,10 @@ def imbalance_bound(valuation: Valuation, rule: Rule, proofs: bool, traitors: in
     liars = traitors if conduct.lies else 0
     if liars and not proofs:
         return nan
-    return greatest_imbalance(schedules, liars, ignored(rule.facing(tolerated(schedules.n))))
+    # Unless the rule has its own f, it is configured for the greatest number of liars below a third of the traders.
+    configured_rule = rule.facing(tolerated(schedules.n))
+    ignored_prices = ignored(configured_rule)  # on each side
+    return greatest_imbalance(schedules, liars, ignored_prices)
 
 
 class Defences(NamedTuple):
@@ -58,9 +61,9 @@ class Defences(NamedTuple):
     @classmethod
     def of(cls, row: Mapping[str, Any]) -> "Defences":
         """Return the defences of a run. Traders do not average if w-msr ignores the prices of all others."""
-        ignored = _IGNORED.fullmatch(str(row["rule"]))
+        w_msr = _W_MSR.fullmatch(str(row["rule"]))
         averaging = "plain" if row["rule"] == "linear" else "trimmed"
-        if ignored and "nodes" in row and int(ignored[1]) >= row["nodes"] - 1:
+        if w_msr and "nodes" in row and int(w_msr[1]) >= row["nodes"] - 1:
             averaging = "no"
         return cls(averaging, bool(row["quorum"]), bool(row["proofs"]))
 
@@ -79,9 +82,9 @@ class Defences(NamedTuple):
         """The value in the column `defences`. With averaging, it says what is missing, or which defence is left."""
         if self.averaging == "no":
             return self.text
-        on = {"trimming": self.averaging == "trimmed", "quorum": self.quorum, "proofs": self.proofs}
-        used = [name for name in on if on[name]]
-        missing = [name for name in on if not on[name]]
+        is_used = {"trimming": self.averaging == "trimmed", "quorum": self.quorum, "proofs": self.proofs}
+        used = [name for name in is_used if is_used[name]]
+        missing = [name for name in is_used if not is_used[name]]
         if not missing:
             return "all defences"
         if len(missing) == 1:
@@ -125,16 +128,18 @@ def with_lies(runs: DataFrame) -> DataFrame:
     `surplus_before` the gain of all traders, and `trades_before` the number of traded units. They come from the control
     run. Without one, the gains are those that theory predicts, and `trades_before` is missing.
     """
-    liars = runs["traitors"]
-    honest = runs["nodes"] - liars
+    liar_count = runs["traitors"]
+    honest_count = runs["nodes"] - liar_count
     if "control" in runs.columns:
         columns = ["honest_gain", "surplus", "trades"]
-        before = runs[columns].astype(float) - subtract_control_runs(runs, columns)
-        before = before.set_axis(["honest_before", "surplus_before", "trades_before"], axis=1)
-        runs = runs.join(before)[runs["run"] != runs["control"]]
+        # a value minus its difference from the control run is the value of the control run
+        of_control = runs[columns].astype(float) - subtract_control_runs(runs, columns)
+        of_control = of_control.set_axis(["honest_before", "surplus_before", "trades_before"], axis=1)
+        runs = runs.join(of_control)[runs["run"] != runs["control"]]
     else:
-        total = honest * runs["honest_due"] + (liars * runs["traitor_due"]).fillna(0.0)
-        runs = runs.assign(honest_before=runs["honest_due"], surplus_before=total, trades_before=float("nan"))
+        # `honest_due` and `traitor_due` are the mean gains that theory predicts for the two groups
+        surplus = honest_count * runs["honest_due"] + (liar_count * runs["traitor_due"]).fillna(0.0)
+        runs = runs.assign(honest_before=runs["honest_due"], surplus_before=surplus, trades_before=nan)
     return runs.assign(defences=named_defences(runs))
 
 
@@ -155,6 +160,10 @@ def harms(runs: DataFrame) -> "dict[str, tuple[Series[float], Series[float]]]":
         "stolen": (runs["stolen"], runs["trades_before"]),
     }
     if "imbalance" in runs.columns:
+        # the denominator is 1, but missing where the imbalance is missing
         pairs["imbalance"] = (runs["imbalance"], runs["imbalance"] * 0 + 1)
         pairs["disagreement"] = (runs["price_range"], runs["equilibrium_price"])
-    return {name: (part.astype(float), whole.astype(float)) for name, (part, whole) in pairs.items()}
+    return {
+        name: (numerator.astype(float), denominator.astype(float))
+        for name, (numerator, denominator) in pairs.items()
+    }

@@ -20,8 +20,8 @@ from . import prediction
 
 __all__ = ["Cut", "by_protocol", "cut", "false_accepts", "nemeses"]
 
-_CONDUCTS = {"hunting": "leaders hunted"}
-_CHANNELS = {"stabilisation": "late stabilisation"}
+_SHORT_CONDUCT_NAMES = {"hunting": "leaders hunted"}
+_SHORT_CHANNEL_NAMES = {"stabilisation": "late stabilisation"}
 
 
 class Cut(NamedTuple):
@@ -53,10 +53,11 @@ def false_accepts(protocol: Protocol, hashes: float) -> float:
     >>> round(false_accepts(MerkleDisk(bits=4), 7), 4), false_accepts(MerkleDisk(bits=4, cut="root"), 7)
     (0.3635, 0.0625)
     """
-    shortened = cut(protocol)
-    if shortened is None or isnan(hashes):
+    truncation = cut(protocol)
+    if truncation is None or isnan(hashes):
         return nan
-    return false_accept(shortened.bits, 1 if shortened.level == "root" else int(hashes))
+    truncated_hashes = 1 if truncation.level == "root" else int(hashes)
+    return false_accept(truncation.bits, truncated_hashes)
 
 
 def by_protocol(table: DataFrame, *results: str) -> DataFrame:
@@ -67,6 +68,7 @@ def by_protocol(table: DataFrame, *results: str) -> DataFrame:
     0      4             4             5
     """
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
+    # `spread_levels` makes a column for each protocol, with a name such as "protocol=Raft"
     columns = {
         str(name).replace("protocol=", f"{result}: "): column
         for result in results
@@ -86,18 +88,22 @@ def nemeses(runs: DataFrame) -> "Series[str]":
     >>> nemeses(runs.assign(model="servers", conduct="hunting(recover=9)")).tolist()
     ['Calm', 'Leaders hunted, bridge', 'Leaders hunted, one-way partition']
     """
-    conduct = runs["conduct"].where(runs["traitors"] > 0, "")
-    settings = DataFrame({"conduct": conduct, "channel": runs["channel"]})
-    objects = read_field_values(runs, "conduct"), read_field_values(runs, "channel")
-    names = [_name_faults(*faults) for faults in zip(*objects, conduct, runs["channel"], strict=True)]
+    conduct_texts = runs["conduct"].where(runs["traitors"] > 0, "")
+    settings = DataFrame({"conduct": conduct_texts, "channel": runs["channel"]})
+    conducts = read_field_values(runs, "conduct")
+    channels = read_field_values(runs, "channel")
+    names = [
+        _name_faults(*faults)
+        for faults in zip(conducts, channels, conduct_texts, runs["channel"], strict=True)
+    ]
 
-    apart = settings.assign(name=names, protocol=runs["protocol"]).drop_duplicates()
-    unclear = set(apart.loc[apart.duplicated(["protocol", "name"]), "name"])
-    labels = level_labels([text for text in (*conduct.unique(), *runs["channel"].unique()) if text])
+    distinct = settings.assign(name=names, protocol=runs["protocol"]).drop_duplicates()
+    ambiguous_names = set(distinct.loc[distinct.duplicated(["protocol", "name"]), "name"])
+    labels = level_labels([text for text in (*conduct_texts.unique(), *runs["channel"].unique()) if text])
 
-    for place, pair in enumerate(settings.itertuples(index=False, name=None)):
-        if names[place] in unclear:
-            names[place] += f" ({', '.join(labels[text] for text in pair if text)})"
+    for index, texts in enumerate(settings.itertuples(index=False, name=None)):
+        if names[index] in ambiguous_names:
+            names[index] += f" ({', '.join(labels[text] for text in texts if text)})"
     return Series(names, index=runs.index, dtype=object)
 
 
@@ -105,22 +111,22 @@ def _name_faults(conduct: Any, channel: Any, conduct_text: str, channel_text: st
     """Return a short name for a conduct and a channel. If accord does not know one of them, use its recorded text."""
     faults = []
     if conduct_text:
-        faults.append(conduct_text if conduct is UNKNOWN else _conduct_name(conduct))
+        faults.append(conduct_text if conduct is UNKNOWN else _name_conduct(conduct))
     if channel is UNKNOWN:
         faults.append(channel_text)
     else:
-        faults += [_channel_name(stage) for stage in Row.of(channel).stages if not stage.delays]
+        faults += [_name_channel(stage) for stage in Row.of(channel).stages if not stage.delays]
     name = ", ".join(faults) or "calm"
     return name[:1].upper() + name[1:]
 
 
-def _conduct_name(conduct: Conduct) -> str:
+def _name_conduct(conduct: Conduct) -> str:
     """Return a short name for a conduct."""
     if isinstance(conduct, Joined):
-        return " and ".join(map(_conduct_name, conduct.parts))
+        return " and ".join(map(_name_conduct, conduct.parts))
     if not isinstance(conduct, Crash):
         name = get_public_name(type(conduct))
-        return _CONDUCTS.get(name, name.replace("-", " "))
+        return _SHORT_CONDUCT_NAMES.get(name, name.replace("-", " "))
     if conduct.loses == "disk":
         return "lost disks"
     if conduct.recover is None:
@@ -128,8 +134,8 @@ def _conduct_name(conduct: Conduct) -> str:
     return "rolling restarts" if conduct.stagger else "restarts"
 
 
-def _channel_name(stage: Channel) -> str:
+def _name_channel(stage: Channel) -> str:
     """Return a short name for one stage of a channel."""
     name = get_public_name(type(stage))
-    way = "one-way " if getattr(stage, "blocks", "both") != "both" else ""
-    return way + _CHANNELS.get(name, name.replace("-", " "))
+    direction = "one-way " if getattr(stage, "blocks", "both") != "both" else ""
+    return direction + _SHORT_CHANNEL_NAMES.get(name, name.replace("-", " "))

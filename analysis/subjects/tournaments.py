@@ -38,8 +38,8 @@ __all__ = [
 Floats = NDArray[np.float64]
 
 _RESAMPLES = 1000
-_ERROR = 0.01  # probability of finding two roles although the payoffs are the same
-_EQUAL = 1e-9  # smaller differences between utilities are rounding errors
+_FALSE_ALARM_RATE = 0.01  # probability of finding two roles although the payoffs are the same
+_TOLERANCE = 1e-9  # smaller differences between utilities are rounding errors
 
 
 def require_two_sides(runs: DataFrame, asker: str) -> None:
@@ -77,33 +77,35 @@ def encounters(runs: DataFrame) -> DataFrame:
     InputError
         If no tactic was used on both sides, or if a party had a tactic of neither side.
     """
-    return _encounters(described(runs))
+    return _build_encounters(described(runs))
 
 
-def _encounters(runs: DataFrame) -> DataFrame:
+def _build_encounters(runs: DataFrame) -> DataFrame:
     """Return the encounters of runs that come from `described`."""
     require_two_sides(runs, "a tournament")
-    both = set(runs["tactic"].unique()) & set(runs["rivals"].unique())
-    if not both:
+    on_both_sides = set(runs["tactic"].unique()) & set(runs["rivals"].unique())
+    if not on_both_sides:
         raise InputError(
             "a tournament needs tactics that were used on both sides, but there are no such tactics; sweep `tactic` "
             "and `rivals` over the same tactics"
         )
 
-    runs = runs[runs["tactic"].isin(both) & runs["rivals"].isin(both)]
-    several = "replicate" in runs.columns and runs["replicate"].nunique() > 1
-    status = ["status"] if "status" in runs.columns else []
-    shared = runs[status].assign(
+    runs = runs[runs["tactic"].isin(on_both_sides) & runs["rivals"].isin(on_both_sides)]
+    has_replicates = "replicate" in runs.columns and runs["replicate"].nunique() > 1
+    status_columns = ["status"] if "status" in runs.columns else []
+    shared_columns = runs[status_columns].assign(
         agreed=read_outcome(runs, "deal_share").values,
         cut=is_cut(runs),
-        sample=runs["replicate" if several else "domain"],
+        sample=runs["replicate" if has_replicates else "domain"],
     )
 
     columns_by_side = [("tactic", "rivals", "utility"), ("rivals", "tactic", "rival_utility")]
     sides = []
     for side, (entry, opponent, utility) in enumerate(columns_by_side):
         utilities = runs[utility].astype(float)
-        sides.append(shared.assign(entry=runs[entry], opponent=runs[opponent], side=side, utility=utilities))
+        sides.append(
+            shared_columns.assign(entry=runs[entry], opponent=runs[opponent], side=side, utility=utilities)
+        )
     return concat(sides, ignore_index=True)
 
 
@@ -121,19 +123,20 @@ def table_of_games(runs: DataFrame, table: Callable[[DataFrame], DataFrame]) -> 
     """
     runs = described(runs)
     by = factors(runs, pooled=("tactic", "rivals", "domain"))
-    games = [(key, part) for key, part in runs.groupby(by, sort=False, dropna=False)] if by else []
-    games = [(key, part) for key, part in games if set(part["tactic"]) & set(part["rivals"])]
+    groups = runs.groupby(by, sort=False, dropna=False) if by else ()
+    # a game needs a tactic that was used on both sides
+    games = [(setting, group) for setting, group in groups if set(group["tactic"]) & set(group["rivals"])]
     if not games:
-        return _without_zeros(table(_encounters(runs)))
+        return _drop_unused_cut_column(table(_build_encounters(runs)))
 
     tables = []
-    for key, part in games:
-        of_game = table(_encounters(part))
-        tables.append(DataFrame([key] * len(of_game), columns=by).join(of_game))
-    return _without_zeros(concat(tables, ignore_index=True))
+    for setting, game_runs in games:
+        game_table = table(_build_encounters(game_runs))
+        tables.append(DataFrame([setting] * len(game_table), columns=by).join(game_table))
+    return _drop_unused_cut_column(concat(tables, ignore_index=True))
 
 
-def _without_zeros(table: DataFrame) -> DataFrame:
+def _drop_unused_cut_column(table: DataFrame) -> DataFrame:
     """Return a table with the column `cut` only if some run was cut, as in all summaries."""
     return table.drop(columns="cut") if "cut" in table.columns and not table["cut"].any() else table
 
@@ -155,24 +158,25 @@ class Payoffs(NamedTuple):
     @property
     def mean(self) -> Floats:
         """Mean payoff of the row's tactic against the column's tactic, (entries, entries)."""
-        mean: Floats = self._weighted(np.ones((1, len(self.samples))))[0]
+        mean: Floats = self._compute_weighted_means(np.ones((1, len(self.samples))))[0]
         return mean
 
     @property
     def best(self) -> NDArray[np.bool_]:
         """Whether the row's tactic is a best response to the column's tactic, (entries, entries)."""
-        return _greatest(self.mean)
+        return _mark_greatest(self.mean)
 
     @property
     def certainty(self) -> Floats:
         """Share of resamples in which the row's tactic is a best response to the column's, (entries, entries)."""
-        certainty: Floats = _greatest(self._resampled).mean(axis=0)
+        certainty: Floats = _mark_greatest(self._resampled_means).mean(axis=0)
         return certainty
 
     @property
     def winning(self) -> Floats:
         """Share of resamples in which a tactic has the greatest mean payoff over all opponents, (entries,)."""
-        winning: Floats = _greatest(self._resampled.mean(axis=2)[..., None])[..., 0].mean(axis=0)
+        scores = self._resampled_means.mean(axis=2)[..., None]  # (resamples, entries, 1)
+        winning: Floats = _mark_greatest(scores)[..., 0].mean(axis=0)
         return winning
 
     @property
@@ -181,19 +185,20 @@ class Payoffs(NamedTuple):
         return self.best & self.best.T
 
     @property
-    def _resampled(self) -> Floats:
+    def _resampled_means(self) -> Floats:
+        """The mean payoffs in each bootstrap resample, (resamples, entries, entries)."""
         count = len(self.samples)
-        drawn = np.random.default_rng(0).multinomial(count, np.full(count, 1 / count), _RESAMPLES)
-        return self._weighted(drawn)
+        times_drawn = np.random.default_rng(0).multinomial(count, np.full(count, 1 / count), _RESAMPLES)
+        return self._compute_weighted_means(times_drawn)
 
-    def _weighted(self, weights: Floats | NDArray[np.int64]) -> Floats:
+    def _compute_weighted_means(self, weights: Floats | NDArray[np.int64]) -> Floats:
         """Return the mean payoffs over the samples for each row of weights, (rows, entries, entries).
 
         A mean is NaN if the two tactics did not meet in any sample with a positive weight.
         """
-        met = ~np.isnan(self.samples)
-        total = np.tensordot(weights, np.where(met, self.samples, 0.0), 1)
-        count = np.tensordot(weights, met, 1).astype(float)
+        have_met = ~np.isnan(self.samples)
+        total = np.tensordot(weights, np.where(have_met, self.samples, 0.0), 1)
+        count = np.tensordot(weights, have_met, 1).astype(float)
         means: Floats = np.divide(total, count, out=np.full(total.shape, np.nan), where=count > 0)
         return means
 
@@ -212,20 +217,20 @@ def payoffs(met: DataFrame) -> Payoffs:
     [[False, True], [True, False]]
     """
     by = ["sample", "entry", "opponent"]
-    ended = select_finished_runs(met)
-    if len(ended) < len(met) and "side" in met.columns:
-        sides = met.assign(utility=met["utility"].where(met["status"] == "ok"))
-        ended = sides.groupby([*by, "side"], sort=False)["utility"].mean().reset_index()
-        is_complete = ended.groupby(by)["utility"].transform(lambda column: column.notna().all())
-        ended = ended[is_complete.astype(bool)]
+    finished = select_finished_runs(met)
+    if len(finished) < len(met) and "side" in met.columns:
+        with_gaps = met.assign(utility=met["utility"].where(met["status"] == "ok"))
+        finished = with_gaps.groupby([*by, "side"], sort=False)["utility"].mean().reset_index()
+        is_complete = finished.groupby(by)["utility"].transform(lambda column: column.notna().all())
+        finished = finished[is_complete.astype(bool)]
 
-    table = ended.groupby(by, sort=False)["utility"].mean().reset_index()
+    means = finished.groupby(by, sort=False)["utility"].mean().reset_index()
     entries = met["entry"].unique().tolist()
-    samples = table["sample"].unique().tolist()
+    samples = means["sample"].unique().tolist()
     values = np.full((max(len(samples), 1), len(entries), len(entries)), np.nan)
-    sample = Index(samples).get_indexer(table["sample"])
-    row, column = (Index(entries).get_indexer(table[name]) for name in ("entry", "opponent"))
-    values[sample, row, column] = table["utility"]
+    sample = Index(samples).get_indexer(means["sample"])
+    row, column = (Index(entries).get_indexer(means[name]) for name in ("entry", "opponent"))
+    values[sample, row, column] = means["utility"]
     return Payoffs(entries, values)
 
 
@@ -236,31 +241,38 @@ def have_two_roles(met: DataFrame) -> bool:
     differences can be random too. If no payoff varies between the samples, there is only one game, whose roles are
     compared without a test.
     """
-    roles = [payoffs(met[met["side"] == side]) for side in (0, 1)]
-    if sorted(roles[0].entries) != sorted(roles[1].entries) or len(roles[0].samples) != len(roles[1].samples):
+    first, rival = (payoffs(met[met["side"] == side]) for side in (0, 1))
+    if sorted(first.entries) != sorted(rival.entries) or len(first.samples) != len(rival.samples):
         return False
 
-    order = [roles[1].entries.index(entry) for entry in roles[0].entries]
-    apart = (roles[0].samples - roles[1].samples[:, order][:, :, order]).reshape(len(roles[0].samples), -1)
-    apart = apart[:, ~np.isnan(apart).any(axis=0)]
-    count, pairs = apart.shape
-    if not pairs:
+    # The differences have a row for each sample, and a column for each pair of tactics that met in all samples.
+    order = [rival.entries.index(entry) for entry in first.entries]
+    rival_samples = rival.samples[:, order][:, :, order]
+    differences = (first.samples - rival_samples).reshape(len(first.samples), -1)
+    differences = differences[:, ~np.isnan(differences).any(axis=0)]
+    sample_count, pair_count = differences.shape
+    if not pair_count:
         return False
 
-    mean = np.abs(apart.mean(axis=0))
-    noise = apart.std(axis=0, ddof=1) / np.sqrt(count) if count > 1 else np.zeros(pairs)
-    least = stdtrit(max(count - 1, 1), 1 - _ERROR / 2 / pairs) * noise
-    differs = mean > np.maximum(least, _EQUAL)
+    # A two-sided paired t test for each pair, with Bonferroni's correction. `stdtrit` is the quantile of Student's t.
+    mean_difference = np.abs(differences.mean(axis=0))
+    standard_error = (
+        differences.std(axis=0, ddof=1) / np.sqrt(sample_count) if sample_count > 1 else np.zeros(pair_count)
+    )
+    critical_t = stdtrit(max(sample_count - 1, 1), 1 - _FALSE_ALARM_RATE / 2 / pair_count)
+    differs = mean_difference > np.maximum(critical_t * standard_error, _TOLERANCE)
 
-    is_random = any((np.abs(role.samples - role.mean) > _EQUAL).any() for role in roles)
-    if is_random and compute_sign_test(count) >= _ERROR / pairs:
-        differs &= noise > _EQUAL
+    # The t test calls equal differences significant, however few they are. If there are too few samples for the sign
+    # test to confirm this, such pairs do not count.
+    is_random = any((np.abs(role.samples - role.mean) > _TOLERANCE).any() for role in (first, rival))
+    if is_random and compute_sign_test(sample_count) >= _FALSE_ALARM_RATE / pair_count:
+        differs &= standard_error > _TOLERANCE
     return bool(differs.any())
 
 
-def _greatest(values: Floats) -> NDArray[np.bool_]:
+def _mark_greatest(values: Floats) -> NDArray[np.bool_]:
     """Mark the greatest values along the second-to-last axis. Missing values are never marked."""
-    known = np.where(np.isnan(values), -np.inf, values)
-    most: Floats = known.max(axis=-2, keepdims=True)
-    greatest: NDArray[np.bool_] = (known >= most - _EQUAL) & np.isfinite(known)
+    comparable = np.where(np.isnan(values), -np.inf, values)
+    maxima: Floats = comparable.max(axis=-2, keepdims=True)
+    greatest: NDArray[np.bool_] = (comparable >= maxima - _TOLERANCE) & np.isfinite(comparable)
     return greatest

@@ -48,10 +48,10 @@ def handshake(rounds: int, lost: float, cut: int = 0) -> Attack:
     >>> [round(each, 5) for each in handshake(5, 0.2)]
     [0.32768, 0.08192]
     """
-    arrive = 1 - lost
+    arrives = 1 - lost
     if cut:
-        return Attack(0.0, arrive ** (rounds - 1) if cut == 1 else 0.0)
-    return Attack(arrive**rounds, lost * arrive ** (rounds - 1))
+        return Attack(both=0.0, alone=arrives ** (rounds - 1) if cut == 1 else 0.0)
+    return Attack(both=arrives**rounds, alone=lost * arrives ** (rounds - 1))
 
 
 def random_key(rounds: int, lost: float, cut: int = 0) -> Attack:
@@ -63,9 +63,11 @@ def random_key(rounds: int, lost: float, cut: int = 0) -> Attack:
     >>> random_key(5, 0), random_key(5, 0, cut=1)
     (Attack(both=1.0, alone=0.0), Attack(both=0.8, alone=0.2))
     """
-    free = rounds - cut
-    known = 0.0 if cut else (1 - lost) ** rounds  # probability that the generals know enough for every key
-    return Attack(free * (1 - lost) / rounds, (1 - known) / rounds)
+    uncut_rounds = rounds - cut
+    mean_depth = uncut_rounds * (1 - lost)
+    # the probability that the depth is `rounds`, so that the generals know enough for every key
+    full_depth = 0.0 if cut else (1 - lost) ** rounds
+    return Attack(both=mean_depth / rounds, alone=(1 - full_depth) / rounds)
 
 
 class Run(NamedTuple):
@@ -106,8 +108,9 @@ def received(general: int, arrived: frozenset[tuple[int, int]], rounds: int) -> 
     (None, ((),))
     """
     heard: list[Heard] = [(), ()]
-    for number in range(1, rounds + 1):
-        heard = [(*heard[me], heard[1 - me] if (number, 1 - me) in arrived else None) for me in (0, 1)]
+    for round_number in range(1, rounds + 1):
+        # Each general appends all that the other one (1 - me) had heard before this round, or None for a lost message.
+        heard = [(*heard[me], heard[1 - me] if (round_number, 1 - me) in arrived else None) for me in (0, 1)]
     return heard[general]
 
 
@@ -132,6 +135,8 @@ def failing_run(attacks: Callable[[int, Heard], bool], rounds: int) -> Run:
     runs = chain(rounds)
     for run in runs:
         decisions = {attacks(general, received(general, run.arrived, rounds)) for general in (0, 1)}
-        if len(decisions) == 2 or (run is runs[0] and decisions == {False}):
+        one_attacks_alone = len(decisions) == 2
+        if one_attacks_alone or (run is runs[0] and decisions == {False}):
             return run
+    # The generals attack in the first run and always agree, so they also attack in the last run, without any message.
     return runs[-1]

@@ -44,10 +44,11 @@ def lie(units: Units, unit: int, factor: float, payment: Payment = "uniform") ->
     >>> lie(duopoly, 0, 1.0), lie(duopoly, 0, 2.0).gain > lie(duopoly, 0, 1.0).gain
     (Lie(factor=1.0, gain=12.5, excess_cost=0.0), True)
     """
-    ends = units.marginal(units.low)[unit], units.marginal(units.high)[unit]
-    claimed = units.claiming(unit, [factor * end for end in ends])
-    price, powers, _ = optimum(claimed)
-    gain = payments(claimed, powers, price, payment)[unit] - units.running_costs(powers)[unit]
+    # A claim consists of the marginal costs at the unit's lowest and highest power.
+    marginal_costs = units.marginal(units.low)[unit], units.marginal(units.high)[unit]
+    claimed_units = units.claiming(unit, [factor * cost for cost in marginal_costs])
+    price, powers, _ = optimum(claimed_units)
+    gain = payments(claimed_units, powers, price, payment)[unit] - units.running_costs(powers)[unit]
     return Lie(factor, float(gain), units.cost(powers) / optimum(units).cost - 1)
 
 

@@ -15,7 +15,7 @@ __all__ = ["winning_coalitions"]
 
 Integers = NDArray[np.integer[Any]]
 
-_AT_ONCE = 19  # members whose subsets are searched with one call of numpy
+_AT_ONCE = 19  # the subsets of this many members are searched with one call of numpy
 
 
 def winning_coalitions(weights: Sequence[int], quota: int, *, by_size: bool) -> tuple[Integers, Integers]:
@@ -38,42 +38,55 @@ def winning_coalitions(weights: Sequence[int], quota: int, *, by_size: bool) -> 
     votes = np.array(weights, dtype=np.int32 if sum(weights) < 2**31 else np.int64)
     first, second = np.array_split(votes, 2)
     every, in_first = _count_coalitions_of_half(first, second, quota, by_size)
-    return every, np.vstack([in_first, _count_coalitions_of_half(second, first, quota, by_size)[1]])
+    _, in_second = _count_coalitions_of_half(second, first, quota, by_size)
+    return every, np.vstack([in_first, in_second])
 
 
 def _count_coalitions_of_half(
     members: Integers, others: Integers, quota: int, by_size: bool
 ) -> tuple[Integers, Integers]:
-    """Return the result of `winning_coalitions` for the members of one half."""
-    partners = _sorted_sums(others, by_size)
-    inner, outer = members[:_AT_ONCE], members[_AT_ONCE:]
-    sums, sizes = _subsets(inner, by_size)
-    subsets = np.lexsort((-sums, sizes))  # a search is faster if the missing votes ascend
-    missing = quota - sums[subsets]
-    starts = np.flatnonzero(np.diff(sizes[subsets], prepend=-1))  # the first subset of each size
+    """Return the result of `winning_coalitions` for the members of one half.
 
+    A coalition has three parts: a subset of the inner members, a subset of the outer members, and its partners, which
+    are a subset of the other half. numpy handles all inner subsets at once. A loop goes through the outer subsets,
+    which limits the size of the arrays.
+    """
+    partner_sums_by_size = _sort_subset_sums(others, by_size)
+    inner, outer = members[:_AT_ONCE], members[_AT_ONCE:]
+    inner_sums, inner_sizes = _list_subsets(inner, by_size)
+    # Sort the subsets by size, and then by descending votes, because a search is faster if the missing votes ascend.
+    inner_subsets = np.lexsort((-inner_sums, inner_sizes))
+    missing_votes = quota - inner_sums[inner_subsets]
+    # The index of the first subset of each size. With it, `np.add.reduceat` returns one sum for each size.
+    size_starts = np.flatnonzero(np.diff(inner_sizes[inner_subsets], prepend=-1))
+
+    # The columns are the sizes of coalitions. The next three arrays are views of the rows.
     counts = np.zeros((1 + len(members), len(members) + len(others) + 1), dtype=np.int64)
     every = counts[0]
     of_inner = counts[1 : 1 + len(inner)]
     of_outer = counts[1 + len(inner) :]
 
-    outer_sums, outer_sizes = _subsets(outer, by_size)
-    for size, partner_sums in enumerate(partners):
+    outer_sums, outer_sizes = _list_subsets(outer, by_size)
+    for partner_size, partner_sums in enumerate(partner_sums_by_size):
         for outer_size in np.unique(outer_sizes).tolist():
-            places = slice(size + outer_size, size + outer_size + len(starts))
-            total = np.zeros(len(subsets), dtype=np.int64)
-            for subset in np.flatnonzero(outer_sizes == outer_size).tolist():
-                wins = len(partner_sums) - np.searchsorted(partner_sums, missing - outer_sums[subset])
-                total += wins
-                is_in_subset = (subset >> np.arange(len(outer))) % 2 == 1
-                of_outer[is_in_subset, places] += np.add.reduceat(wins, starts)
-            every[places] += np.add.reduceat(total, starts)
+            smallest_size = partner_size + outer_size
+            coalition_sizes = slice(smallest_size, smallest_size + len(size_starts))
+            total_wins = np.zeros(len(inner_subsets), dtype=np.int64)
+            for outer_subset in np.flatnonzero(outer_sizes == outer_size).tolist():
+                # for each inner subset, count the partner subsets with enough votes
+                needed_votes = missing_votes - outer_sums[outer_subset]
+                wins = len(partner_sums) - np.searchsorted(partner_sums, needed_votes)
+                total_wins += wins
+                is_in_subset = (outer_subset >> np.arange(len(outer))) % 2 == 1
+                of_outer[is_in_subset, coalition_sizes] += np.add.reduceat(wins, size_starts)
+            every[coalition_sizes] += np.add.reduceat(total_wins, size_starts)
             for member, row in enumerate(of_inner):
-                row[places] += np.add.reduceat(total * (subsets >> member & 1), starts)
+                has_member = inner_subsets >> member & 1
+                row[coalition_sizes] += np.add.reduceat(total_wins * has_member, size_starts)
     return every, counts[1:]
 
 
-def _subsets(votes: Integers, by_size: bool) -> tuple[Integers, Integers]:
+def _list_subsets(votes: Integers, by_size: bool) -> tuple[Integers, Integers]:
     """Return the votes and the size of each subset. Bit i of a subset's index says whether it contains member i."""
     sums = np.zeros(1, dtype=votes.dtype)
     sizes = np.zeros(1, dtype=np.int64)
@@ -83,7 +96,7 @@ def _subsets(votes: Integers, by_size: bool) -> tuple[Integers, Integers]:
     return sums, sizes
 
 
-def _sorted_sums(votes: Integers, by_size: bool) -> list[Integers]:
+def _sort_subset_sums(votes: Integers, by_size: bool) -> list[Integers]:
     """Return the votes of all subsets in ascending order, with one array for each size."""
     sums = [np.zeros(1, dtype=votes.dtype)]
     for weight in votes:

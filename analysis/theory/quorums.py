@@ -62,7 +62,7 @@ def dissemination(n: int, b: int) -> int:
     >>> dissemination(4, 1), dissemination(7, 2)
     (3, 5)
     """
-    return -(-(n + b + 1) // 2)
+    return -(-(n + b + 1) // 2)  # division that rounds up
 
 
 def masking(n: int, b: int) -> int:
@@ -73,7 +73,7 @@ def masking(n: int, b: int) -> int:
     >>> masking(5, 1), masking(9, 2)
     (4, 7)
     """
-    return -(-(n + 2 * b + 1) // 2)
+    return -(-(n + 2 * b + 1) // 2)  # division that rounds up
 
 
 def flexible(n: int, other: int) -> int:
@@ -145,9 +145,10 @@ def available(protocol: str, n: int, f: int | None, p: float) -> float | None:
     >>> available("raft", 5, None, 0.1) == availability(5, 3, 0.1), available("pbft", 5, None, 0.1)
     (True, None)
     """
-    quorum = QUORUMS.get(protocol.partition("(")[0])
-    if quorum is None:
+    compute_quorum = QUORUMS.get(protocol.partition("(")[0])
+    if compute_quorum is None:
         return None
+    # An unknown f does no harm if all its values give the same quorum.
     possible_faults = range(n) if f is None else (f,)
-    sizes = {quorum(n, faults) for faults in possible_faults}
+    sizes = {compute_quorum(n, faults) for faults in possible_faults}
     return availability(n, sizes.pop(), p) if len(sizes) == 1 else None

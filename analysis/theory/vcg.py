@@ -59,12 +59,13 @@ def best_alternative(values: ArrayLike) -> Outcome:
             f"values of shape {table.shape}: give finite numbers for at least one alternative and one party"
         )
 
-    def best(without: int | None) -> tuple[int, Values]:
-        present = table if without is None else np.delete(table, without, axis=1)
-        choice = int(present.sum(axis=1).argmax())
+    def find_best(without: int | None) -> tuple[int, Values]:
+        """Return the best alternative if the party `without` is absent, and its value to each party."""
+        values_of_present = table if without is None else np.delete(table, without, axis=1)
+        choice = int(values_of_present.sum(axis=1).argmax())
         return choice, table[choice]
 
-    return clarke(best)
+    return clarke(find_best)
 
 
 def units_auction(bids: Sequence[Sequence[float]], units: int) -> Outcome:
@@ -94,20 +95,21 @@ def units_auction(bids: Sequence[Sequence[float]], units: int) -> Outcome:
     """
     if not bids or units < 1:
         raise InputError(f"{len(bids)} bidders, units={units}: use at least one bidder and one unit")
-    for number, unit_bids in enumerate(bids):
+    for bidder, unit_bids in enumerate(bids):
         if any(later > before for before, later in pairwise(unit_bids)):
-            raise InputError(f"bidder {number} bids more for a later unit; give its bids in descending order")
+            raise InputError(f"bidder {bidder} bids more for a later unit; give its bids in descending order")
 
-    worth = np.array([bid for unit_bids in bids for bid in unit_bids], dtype=np.float64)
-    owner = np.repeat(np.arange(len(bids)), [len(unit_bids) for unit_bids in bids])
+    all_bids = np.array([bid for unit_bids in bids for bid in unit_bids], dtype=np.float64)
+    bidder_of_bid = np.repeat(np.arange(len(bids)), [len(unit_bids) for unit_bids in bids])
 
-    def best(without: int | None) -> tuple[Any, ArrayLike]:
-        able = np.flatnonzero((owner != without) & (worth > 0))
-        won = able[np.argsort(-worth[able], kind="stable")[:units]]
-        taken = np.bincount(owner[won], minlength=len(bids))
-        return taken, np.bincount(owner[won], weights=worth[won], minlength=len(bids))
+    def find_best(without: int | None) -> tuple[Any, ArrayLike]:
+        """Return the units that each bidder wins if the bidder `without` is absent, and their value to it."""
+        eligible = np.flatnonzero((bidder_of_bid != without) & (all_bids > 0))
+        winning = eligible[np.argsort(-all_bids[eligible], kind="stable")[:units]]
+        units_won = np.bincount(bidder_of_bid[winning], minlength=len(bids))
+        return units_won, np.bincount(bidder_of_bid[winning], weights=all_bids[winning], minlength=len(bids))
 
-    return clarke(best)
+    return clarke(find_best)
 
 
 def double_auction(schedules: Schedules) -> Outcome:
@@ -122,21 +124,26 @@ def double_auction(schedules: Schedules) -> Outcome:
     >>> double_auction(Schedules(values=((8,),), costs=((3,),), low=0, high=10)).payments.tolist()
     [3.0, -8.0]
     """
-    sides = [*schedules.values, *(tuple(-cost for cost in units) for units in schedules.costs)]
-    worth = np.array([unit for units in sides for unit in units])
-    owner = np.repeat(np.arange(schedules.n), [len(units) for units in sides])
-    buys = owner < schedules.buyers
+    # The buyers come first. For a seller, the value of trading a unit is minus its cost.
+    values_by_party = [*schedules.values, *(tuple(-cost for cost in units) for units in schedules.costs)]
+    unit_values = np.array([unit for units in values_by_party for unit in units])
+    party_of_unit = np.repeat(np.arange(schedules.n), [len(units) for units in values_by_party])
+    is_of_buyer = party_of_unit < schedules.buyers
 
-    def best(without: int | None) -> tuple[Any, ArrayLike]:
-        demand, supply = (np.flatnonzero((owner != without) & side) for side in (buys, ~buys))
+    def find_best(without: int | None) -> tuple[Any, ArrayLike]:
+        """Return the units that each party trades if the party `without` is absent, and their value to it."""
+        is_present = party_of_unit != without
+        demand = np.flatnonzero(is_present & is_of_buyer)
+        supply = np.flatnonzero(is_present & ~is_of_buyer)
+        # pair the highest values with the lowest costs
         pairs = min(len(demand), len(supply))
-        demand = demand[np.argsort(-worth[demand], kind="stable")[:pairs]]
-        supply = supply[np.argsort(-worth[supply], kind="stable")[:pairs]]
-        gainful = worth[demand] + worth[supply] > 0
-        traded = np.concatenate([demand[gainful], supply[gainful]])
+        demand = demand[np.argsort(-unit_values[demand], kind="stable")[:pairs]]
+        supply = supply[np.argsort(-unit_values[supply], kind="stable")[:pairs]]
+        has_surplus = unit_values[demand] + unit_values[supply] > 0
+        traded = np.concatenate([demand[has_surplus], supply[has_surplus]])
         return (
-            np.bincount(owner[traded], minlength=schedules.n),
-            np.bincount(owner[traded], weights=worth[traded], minlength=schedules.n),
+            np.bincount(party_of_unit[traded], minlength=schedules.n),
+            np.bincount(party_of_unit[traded], weights=unit_values[traded], minlength=schedules.n),
         )
 
-    return clarke(best)
+    return clarke(find_best)

@@ -57,12 +57,13 @@ def shapley_shubik(weights: Iterable[float], quota: int) -> NDArray[np.float64]:
     >>> shapley_shubik([50, 49, 1], 51).round(4).tolist()
     [0.6667, 0.1667, 0.1667]
     """
-    whole, quota = _check_weights_and_quota(weights, quota)
-    n = len(whole)
-    if len(set(whole)) == 1:  # legislatures of equal members can be too large for counting
+    votes, quota = _check_weights_and_quota(weights, quota)
+    n = len(votes)
+    if len(set(votes)) == 1:  # legislatures of equal members can be too large for counting
         return np.full(n, 1 / n)
+    # for each size of a coalition, the number of orders in which exactly its members come before a given member
     orders = [factorial(size) * factorial(n - 1 - size) for size in range(n)]
-    decisive = _decisive(whole, quota, by_size=True)
+    decisive = _count_decisive(votes, quota, by_size=True)
     return np.array([sum(map(mul, counts, orders)) / factorial(n) for counts in decisive])
 
 
@@ -77,11 +78,12 @@ def banzhaf(weights: Iterable[float], quota: int, *, normalised: bool = True) ->
     >>> banzhaf([50, 49, 1], 51).tolist(), banzhaf([50, 49, 1], 51, normalised=False).tolist()
     ([0.6, 0.2, 0.2], [0.75, 0.25, 0.25])
     """
-    whole, quota = _check_weights_and_quota(weights, quota)
-    if len(set(whole)) == 1:
-        counts = [comb(len(whole) - 1, (quota - 1) // whole[0])] * len(whole)
+    votes, quota = _check_weights_and_quota(weights, quota)
+    if len(set(votes)) == 1:
+        # with equal weights, a member is decisive for the largest coalitions that still lose
+        counts = [comb(len(votes) - 1, (quota - 1) // votes[0])] * len(votes)
     else:
-        counts = [sum(of_member) for of_member in _decisive(whole, quota, by_size=False)]
+        counts = [sum(member_counts) for member_counts in _count_decisive(votes, quota, by_size=False)]
     total = sum(counts) if normalised else 2 ** (len(counts) - 1)
     return np.array([count / total for count in counts])
 
@@ -93,96 +95,104 @@ def _check_weights_and_quota(weights: Iterable[float], quota: int) -> tuple[tupl
             raise InputError(
                 f"the weight {quote_value(weight)} is not a number of votes; use whole numbers from 0"
             )
-    whole = tuple(map(int, numbers))
-    if not (1 <= quota <= sum(whole) and float(quota).is_integer()):
-        raise InputError(f"quota={quota} is not possible with {sum(whole)} votes; use quota=1..{sum(whole)}")
-    return whole, int(quota)
+    votes = tuple(map(int, numbers))
+    if not (1 <= quota <= sum(votes) and float(quota).is_integer()):
+        raise InputError(f"quota={quota} is not possible with {sum(votes)} votes; use quota=1..{sum(votes)}")
+    return votes, int(quota)
 
 
 @lru_cache(maxsize=16)
-def _decisive(weights: tuple[int, ...], quota: int, by_size: bool) -> list[list[int]]:
+def _count_decisive(weights: tuple[int, ...], quota: int, by_size: bool) -> list[list[int]]:
     """Return for each member the number of coalitions of 0, 1, ..., n - 1 others for which it is decisive.
 
     Without `by_size`, only the sum of each list is meaningful.
     """
-    # A member is decisive for a coalition exactly if it is decisive for the remaining members, at the opposite quota.
-    opposite = sum(weights) - quota + 1
-    if opposite < quota:
-        return [counts[::-1] for counts in _decisive(weights, opposite, by_size)]
+    # A member is decisive for a coalition exactly if it is decisive for the remaining members at the quota that blocks
+    # a proposal. The smaller of the two quotas needs the smaller table.
+    blocking_quota = sum(weights) - quota + 1
+    if blocking_quota < quota:
+        return [counts[::-1] for counts in _count_decisive(weights, blocking_quota, by_size)]
 
-    unit = gcd(*weights)
-    quota = -(-quota // unit)
-    votes = [min(weight // unit, quota) for weight in weights]
+    # Dividing by a common divisor (the quota is rounded up) and capping the weights at the quota change no winner.
+    divisor = gcd(*weights)
+    quota = -(-quota // divisor)
+    votes = [min(weight // divisor, quota) for weight in weights]
     n = len(weights)
     if set(votes) <= {0, quota}:  # a member is decisive only for coalitions without votes
-        of_idle = [comb(votes.count(0), size) for size in range(n)]
-        return [list(of_idle) if weight else [0] * n for weight in votes]
+        voteless_counts = [comb(votes.count(0), size) for size in range(n)]
+        return [list(voteless_counts) if weight else [0] * n for weight in votes]
 
-    table = _table_bytes(votes, quota)
+    table_bytes = _estimate_table_bytes(votes, quota)
     halves_are_possible = n <= MOST_MEMBERS and sum(votes) < 2**63
-    if halves_are_possible and table > 8 * 2 ** max(n / 2, 10):
+    # The halves need about 8 bytes for each of 2^(n/2) subsets. A table of up to 8 * 2^10 bytes is always preferred.
+    if halves_are_possible and table_bytes > 8 * 2 ** max(n / 2, 10):
         every, containing = winning_coalitions(votes, quota, by_size=by_size)
         # the winning coalitions with the member, minus those that also win without it
-        without = every - containing
-        decisive = containing[:, 1:] - without[:, :-1] if by_size else containing - without
+        not_containing = every - containing
+        decisive = containing[:, 1:] - not_containing[:, :-1] if by_size else containing - not_containing
         return [row.tolist() for row in decisive]
 
-    if table > MOST_BYTES:
-        zeros = "0" * len(str(table // (MOST_BYTES // 1000)))
+    if table_bytes > MOST_BYTES:
+        # the suggested divisor is a power of ten that reduces the table to less than a thousandth of the limit
+        zeros = "0" * len(str(table_bytes // (MOST_BYTES // 1000)))
         raise InputError(
             f"exact power indices of {n:,} members with these weights need more than {MOST_BYTES / 1e9:.0f} GB; divide "
             f"the weights and the quota by {shorten_text('1' + zeros)} and round them, or use at most {MOST_MEMBERS} "
             "members with fewer than 9e18 votes"
         )
-    return _by_size(votes, quota) if by_size else _of_any_size(votes, quota)
+    return _count_by_size(votes, quota) if by_size else _count_regardless_of_size(votes, quota)
 
 
-def _table_bytes(weights: list[int], quota: int) -> int:
-    """Return the memory that `_by_size` needs. A size needs none if all its coalitions win."""
+def _estimate_table_bytes(weights: list[int], quota: int) -> int:
+    """Return the memory that `_count_by_size` needs. A size needs none if all its coalitions win."""
     ascending = sorted(weights)
-    ranges = zip(accumulate(ascending), accumulate(reversed(ascending)), strict=True)
-    return sum(min(most, quota) for least, most in ranges if least < quota) * (len(weights) + 1) // 8
+    # the fewest and the most votes of a coalition of each size; each number of votes takes n + 1 bits
+    vote_ranges = zip(accumulate(ascending), accumulate(reversed(ascending)), strict=True)
+    return sum(min(most, quota) for least, most in vote_ranges if least < quota) * (len(weights) + 1) // 8
 
 
-def _of_any_size(weights: list[int], quota: int) -> list[list[int]]:
-    """Return the result of `_decisive` with one number for each member. `_by_size` explains the method."""
-    bits = len(weights) + 1
-    losing = (1 << bits * quota) - 1
-    coalitions = 1
-    for weight in weights:
-        coalitions += (coalitions << bits * weight) & losing
-
-    decisive = {0: 0}
-    for weight in set(weights) - {0}:
-        # A member multiplies the digits by 1 + x. The inverse is (1 - x)(1 + x^2)(1 + x^4)..., up to the quota.
-        without = (coalitions - (coalitions << bits * weight)) & losing
-        shift = 2 * weight
-        while shift < quota:
-            without = (without + (without << bits * shift)) & losing
-            shift *= 2
-        decisive[weight] = (without >> bits * (quota - weight)) % ((1 << bits) - 1)
-    return [[decisive[weight]] for weight in weights]
-
-
-def _by_size(weights: list[int], quota: int) -> list[list[int]]:
-    """Return the result of `_decisive` by dynamic programming. No weight is above the quota."""
+def _count_by_size(weights: list[int], quota: int) -> list[list[int]]:
+    """Return the result of `_count_decisive` by dynamic programming. No weight is above the quota."""
     n = len(weights)
     # One long integer holds the numbers of coalitions with 0, 1, ..., quota - 1 votes, as digits of `bits` bits each.
-    # A shift by w digits then adds w votes to all coalitions at once.
+    # A shift by w digits then adds w votes to all coalitions at once, and the mask drops those that reach the quota.
     bits = n + 1
-    losing = (1 << bits * quota) - 1
-    by_size = [1] + [0] * n
+    losing_mask = (1 << bits * quota) - 1
+    coalitions_by_size = [1] + [0] * n
     for members, weight in enumerate(weights, 1):
         for size in range(members, 0, -1):
-            by_size[size] += (by_size[size - 1] << bits * weight) & losing
+            coalitions_by_size[size] += (coalitions_by_size[size - 1] << bits * weight) & losing_mask
 
     decisive = {}
     for weight in set(weights):
-        without = 0
+        without_member = 0
         counts = []
         for size in range(n):
-            without = by_size[size] - ((without << bits * weight) & losing)  # takes the member out again
-            # the remainder is the sum of the digits, as in casting out nines
-            counts.append((without >> bits * (quota - weight)) % ((1 << bits) - 1))
+            # Subtract the coalitions with the member, which are those of the previous size without it, plus its votes.
+            without_member = coalitions_by_size[size] - ((without_member << bits * weight) & losing_mask)
+            # The member is decisive for coalitions with at least quota - weight votes, and the shift keeps only these.
+            # The remainder is the sum of their digits, as in casting out nines.
+            counts.append((without_member >> bits * (quota - weight)) % ((1 << bits) - 1))
         decisive[weight] = counts
     return [decisive[weight] for weight in weights]
+
+
+def _count_regardless_of_size(weights: list[int], quota: int) -> list[list[int]]:
+    """Return the result of `_count_decisive` with one number for each member. `_count_by_size` explains the method."""
+    bits = len(weights) + 1
+    losing_mask = (1 << bits * quota) - 1
+    coalitions = 1
+    for weight in weights:
+        coalitions += (coalitions << bits * weight) & losing_mask
+
+    decisive = {0: 0}
+    for weight in set(weights) - {0}:
+        # Let x be the shift by `weight` digits. Adding the member has multiplied `coalitions` by 1 + x. To take it out,
+        # multiply by the inverse, (1 - x)(1 + x^2)(1 + x^4)..., until the shifts reach the quota.
+        without_member = (coalitions - (coalitions << bits * weight)) & losing_mask
+        shift = 2 * weight
+        while shift < quota:
+            without_member = (without_member + (without_member << bits * shift)) & losing_mask
+            shift *= 2
+        decisive[weight] = (without_member >> bits * (quota - weight)) % ((1 << bits) - 1)
+    return [[decisive[weight]] for weight in weights]

@@ -55,7 +55,7 @@ def coin_distribution(n: int, coins: int) -> Floats:
     >>> round(float(coin_distribution(500, 500)[0]), 4)
     0.4995
     """
-    _check(n, coins)
+    _check_parties_and_coins(n, coins)
     return np.exp(_log_choose(np.arange(coins, -1, -1) + n - 2, n - 2) - _log_choose(coins + n - 1, n - 1))
 
 
@@ -76,13 +76,18 @@ def coin_gini(n: int, coins: int) -> float:
     >>> round(coin_gini(500, 500), 4), coin_gini(2, 1)
     (0.6655, 0.5)
     """
-    _check(n, coins)
-    pot = np.arange(coins + 1)
-    apart = np.where(pot % 2, (pot + 1) / 2, pot * (pot + 2) / (2 * (pot + 1)))
+    _check_parties_and_coins(n, coins)
+    pair_coins = np.arange(coins + 1)
+    # the mean of |a - b| over all ways to divide s coins into a and b, for odd and for even s
+    mean_difference = np.where(
+        pair_coins % 2, (pair_coins + 1) / 2, pair_coins * (pair_coins + 2) / (2 * (pair_coins + 1))
+    )
     if n == 2:
-        return float(apart[-1] / (2 * coins))
-    likely = np.exp(_log_choose(coins - pot + n - 3, n - 3) - _log_choose(coins + n - 1, n - 1)) * (pot + 1)
-    return float((n - 1) / (2 * coins) * (likely @ apart))
+        return float(mean_difference[-1] / (2 * coins))
+    probabilities = np.exp(
+        _log_choose(coins - pair_coins + n - 3, n - 3) - _log_choose(coins + n - 1, n - 1)
+    ) * (pair_coins + 1)
+    return float((n - 1) / (2 * coins) * (probabilities @ mean_difference))
 
 
 def geometric_gini(mean: float) -> float:
@@ -128,32 +133,40 @@ def geometric_lorenz(mean: float, share: ArrayLike, *, defaulters: float = 0.0, 
             "and pays must be in [0, 1]"
         )
 
-    ratio = _ratio(mean, defaulters, pays)
+    ratio = _solve_ratio(mean, defaulters, pays)
+    # the share of the parties and the geometric ratio of each class: the honest parties, and the defaulters
     classes = ((1 - defaulters, pays * ratio), (defaulters, ratio)) if defaulters else ((1.0, ratio),)
-    steps = np.arange(int(np.ceil(np.log(1e-15) / np.log(ratio))) + 1) + 1.0
+    # the curve ends at the number of coins that only a share of 1e-15 of the parties reaches
+    most_coins = int(np.ceil(np.log(1e-15) / np.log(ratio)))
+    coin_counts = np.arange(most_coins + 1) + 1.0
 
     # for each number of coins: the share of parties that have fewer, and the share of all coins that these parties hold
-    have, held = np.ones((2, len(steps)))
-    for part, class_ratio in classes:
-        beyond = part * class_ratio**steps
-        have -= beyond
-        held -= beyond * (steps + class_ratio / (1 - class_ratio)) / mean
-    curve: Floats = np.interp(np.asarray(share), [0.0, *have, 1.0], [0.0, *np.maximum(held, 0.0), 1.0])
+    party_shares, coin_shares = np.ones((2, len(coin_counts)))
+    for class_share, class_ratio in classes:
+        # With the ratio z, a share z^m of a class has at least m coins, and on average m + z / (1 - z) coins.
+        richer_share = class_share * class_ratio**coin_counts
+        party_shares -= richer_share
+        coin_shares -= richer_share * (coin_counts + class_ratio / (1 - class_ratio)) / mean
+    curve: Floats = np.interp(
+        np.asarray(share), [0.0, *party_shares, 1.0], [0.0, *np.maximum(coin_shares, 0.0), 1.0]
+    )
     return curve
 
 
-def _ratio(mean: float, defaulters: float, pays: float) -> float:
+def _solve_ratio(mean: float, defaulters: float, pays: float) -> float:
     """Return the ratio z of the defaulters' geometric distribution for which the mean wealth of all parties is T."""
-    lone = mean / (1 + mean)
+    ratio_without_defaults = mean / (1 + mean)
     if not defaulters or pays == 1:
-        return lone
+        return ratio_without_defaults
     if pays == 0:
         return mean / (defaulters + mean)
 
     def excess(z: float) -> float:
+        """Return the mean wealth at the ratio z, minus T. A geometric distribution has the mean z / (1 - z)."""
         return (1 - defaulters) * pays * z / (1 - pays * z) + defaulters * z / (1 - z) - mean
 
-    return float(brentq(excess, lone, mean / (defaulters + mean), xtol=1e-15))
+    # the solution lies between the two ratios above, for pays=1 and pays=0
+    return float(brentq(excess, ratio_without_defaults, mean / (defaulters + mean), xtol=1e-15))
 
 
 def exponential_lorenz(share: ArrayLike) -> Floats:
@@ -162,9 +175,9 @@ def exponential_lorenz(share: ArrayLike) -> Floats:
     >>> exponential_lorenz([0.0, 0.5, 1.0]).round(4)
     array([0.    , 0.1534, 1.    ])
     """
-    rest = 1 - np.asarray(share, dtype=np.float64)
-    logs = np.log(np.where(rest > 0, rest, 1.0))
-    curve: Floats = 1 - rest + rest * logs
+    richer_share = 1 - np.asarray(share, dtype=np.float64)
+    logs = np.log(np.where(richer_share > 0, richer_share, 1.0))
+    curve: Floats = 1 - richer_share + richer_share * logs
     return curve
 
 
@@ -194,7 +207,7 @@ def mean_wealth_beside_defaulters(
     >>> [round(each, 9) for each in mean_wealth_beside_defaulters(8, 2, 100, 1.0)]
     [10.0, 10.0]
     """
-    _check(honest + defaulters, coins)
+    _check_parties_and_coins(honest + defaulters, coins)
     if honest < 1 or defaulters < 1 or not 0 <= pays <= 1:
         raise InputError(
             f"honest={honest}, defaulters={defaulters}, pays={pays:g}: use honest >= 1 and defaulters >= 1, "
@@ -202,23 +215,25 @@ def mean_wealth_beside_defaulters(
         )
     if pays == 0:
         return 0.0, coins / defaulters
-    held = np.arange(coins + 1)  # coins that honest parties hold
-    logs = (
-        held * np.log(pays)
-        + _log_choose(held + honest - 1, honest - 1)
-        + _log_choose(coins - held + defaulters - 1, defaulters - 1)
+    honest_coins = np.arange(coins + 1)
+    # The weight of m coins among the honest parties is pays^m times the ways to distribute the coins in both groups.
+    log_weights = (
+        honest_coins * np.log(pays)
+        + _log_choose(honest_coins + honest - 1, honest - 1)
+        + _log_choose(coins - honest_coins + defaulters - 1, defaulters - 1)
     )
-    mean = float(np.exp(logs - logsumexp(logs)) @ held)
-    return mean / honest, (coins - mean) / defaulters
+    mean_honest_coins = float(np.exp(log_weights - logsumexp(log_weights)) @ honest_coins)
+    return mean_honest_coins / honest, (coins - mean_honest_coins) / defaulters
 
 
 def _log_choose(above: ArrayLike, below: int) -> Floats:
+    """Return the logarithm of the binomial coefficient C(above, below)."""
     above = np.asarray(above, dtype=np.float64)
     logs: Floats = gammaln(above + 1) - gammaln(below + 1) - gammaln(above - below + 1)
     return logs
 
 
-def _check(n: int, coins: int) -> None:
+def _check_parties_and_coins(n: int, coins: int) -> None:
     if n < 2 or coins < 1:
         raise InputError(
             f"n={n}, coins={coins}: exchange needs two parties and a coin; use n >= 2 and coins >= 1"
