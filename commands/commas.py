@@ -11,10 +11,13 @@ from accord.experiments.designs.levels import format_text_argument
 
 __all__ = ["check_commas"]
 
-_WORDS = re.compile(r"[^\s+]\s+[^\s+]")  # the text form of a part has blanks only in brackets and around +
-_CATALOGUE = re.compile(r"[a-z0-9][\w.:-]*(?:\s*\+\s*[\w.:-]+|\s+_+)*")
-_CLASS = re.compile(r"([^\s+][^+]*\.py):\w+")
-_MOST = 20  # largest number of levels whose combinations are compared with files
+# These patterns apply to the result of `outermost`, in which underscores replace everything in brackets or quotes.
+# A blank between words shows a sentence, because the text form of an entry has blanks only in brackets and around +.
+_SEVERAL_WORDS = re.compile(r"[^\s+]\s+[^\s+]")
+# the text form of entries of a catalogue, such as "ring_____" or "uniform + loss"
+_ENTRY_TEXT = re.compile(r"[a-z0-9][\w.:-]*(?:\s*\+\s*[\w.:-]+|\s+_+)*")
+_CLASS_ADDRESS = re.compile(r"([^\s+][^+]*\.py):\w+")  # such as "mine.py:Liar"; the group is the path
+_MAX_LEVELS_FOR_PATHS = 20  # largest number of levels whose combinations are compared with files
 
 
 def check_commas(factor: str, text: str) -> None:
@@ -25,17 +28,18 @@ def check_commas(factor: str, text: str) -> None:
     InputError
         If a comma divides the path of a file.
     """
-    parts = split_outside_brackets(text, ",")
-    bare = [part.strip() for part in parts if part.strip()[0] not in "'\"[{"]
-    if not bare or "," not in outermost(text) or not any(map(str.isalpha, text)):
+    pieces = split_outside_brackets(text, ",")
+    # pieces in quotes, lists and mappings are clearly meant as levels
+    unquoted = [part.strip() for part in pieces if part.strip()[0] not in "'\"[{"]
+    if not unquoted or "," not in outermost(text) or not any(map(str.isalpha, text)):
         return
 
-    if len(parts) <= _MOST:
-        _refuse_divided_path(factor, parts)
+    if len(pieces) <= _MAX_LEVELS_FOR_PATHS:
+        _refuse_divided_path(factor, pieces)
 
-    levels = [_hide_class_paths(level) for level in bare if not is_existing_permitted_file(level)]
-    if _seems_one(factor, text, levels):
-        reading = f"{len(parts)} levels" if len(parts) > 1 else "one level without its last comma"
+    levels = [_hide_class_paths(level) for level in unquoted if not is_existing_permitted_file(level)]
+    if _seems_one_text(factor, text, levels):
+        reading = f"{len(pieces)} levels" if len(pieces) > 1 else "one level without its last comma"
         typer.echo(
             f"warning  {factor} has {reading}, because a comma separates levels; for several strings, put each one in "
             f"quotes; for one text, write {format_text_argument(factor, text.strip())}",
@@ -43,14 +47,14 @@ def check_commas(factor: str, text: str) -> None:
         )
 
 
-def _refuse_divided_path(factor: str, parts: list[str]) -> None:
-    """Raise InputError if some consecutive parts are together the path of a file, and are not all files themselves."""
-    for first, last in combinations(range(len(parts)), 2):
-        pieces = parts[first : last + 1]
-        path = ",".join(pieces).strip()
+def _refuse_divided_path(factor: str, pieces: list[str]) -> None:
+    """Raise InputError if some consecutive pieces are together the path of a file, and are not all files themselves."""
+    for first, last in combinations(range(len(pieces)), 2):
+        consecutive = pieces[first : last + 1]
+        path = ",".join(consecutive).strip()
         if not is_existing_permitted_file(path):
             continue
-        if not all(is_existing_permitted_file(piece.strip()) for piece in pieces):
+        if not all(is_existing_permitted_file(piece.strip()) for piece in consecutive):
             raise InputError(
                 f"{factor}: a comma separates levels, but {quote_value(path)} is one file; "
                 f"write {format_text_argument(factor, path)}"
@@ -65,16 +69,17 @@ def _hide_class_paths(level: str) -> str:
         is_sentence = " " in path and not is_existing_permitted_file(path)
         return match[0] if is_sentence else "class"
 
-    return _CLASS.sub(hide_path, outermost(level))
+    return _CLASS_ADDRESS.sub(hide_path, outermost(level))
 
 
-def _seems_one(factor: str, text: str, levels: list[str]) -> bool:
+def _seems_one_text(factor: str, text: str, levels: list[str]) -> bool:
     """Return whether levels without quotes look like the pieces of a sentence or of a path."""
     with_letters = [level for level in levels if any(map(str.isalpha, level))]
-    free_texts = [level for level in with_letters if not _CATALOGUE.fullmatch(level)]
+    free_texts = [level for level in with_letters if not _ENTRY_TEXT.fullmatch(level)]
     free_texts = [level for level in free_texts if level not in ("True", "False", "None")]
-    if any(_WORDS.search(level) or "/" in level or "\\" in level for level in free_texts):
+    if any(_SEVERAL_WORDS.search(level) or "/" in level or "\\" in level for level in free_texts):
         return True
 
+    # A comma with a blank is suspicious after free text. A `role` or `weight` is itself a text, so any word counts.
     suspects = levels if factor.endswith((".role", ".weight")) else free_texts
     return ", " in outermost(text) and bool(suspects)

@@ -106,10 +106,11 @@ def fit(
     from accord.analysis.questions.fitting.fit import fit as fit_
     from accord.analysis.questions.fitting.report import write_fit
 
-    name = data[0].stem if len(data) == 1 else f"{data[0].stem}-and-{len(data) - 1}-more"
-    ranges = _ranges(settings, more)
-    alternatives = [_ranges(_split(changes), None) for changes in against or ()]
-    folder = out or Path("results") / file_name(f"fit-{model.rpartition(':')[2].lower()}-{name}")
+    data_name = data[0].stem if len(data) == 1 else f"{data[0].stem}-and-{len(data) - 1}-more"
+    ranges = _read_ranges(settings, more)
+    alternatives = [_read_ranges(_split(changes), None) for changes in against or ()]
+    _, _, model_name = model.rpartition(":")  # of FILE.py:CLASS, only the class
+    folder = out or Path("results") / file_name(f"fit-{model_name.lower()}-{data_name}")
     seed = seed or 0
 
     calibration = fit_(
@@ -136,8 +137,11 @@ def fit(
     typer.echo(f"next     accord replay {run}")
 
 
-def _ranges(settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
-    ranges: dict[str, Any] = with_own_parts(levels_of(settings, more, "sobol") or {})  # ranges stay texts
+def _read_ranges(settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
+    """Return the levels of the settings, and import the user's classes that they name."""
+    # with the name of a sampling design, a range such as "0.1..0.5" stays a text
+    levels = levels_of(settings, more, design="sobol") or {}
+    ranges: dict[str, Any] = with_own_parts(levels)
     return ranges
 
 
@@ -150,11 +154,12 @@ def _split(text: str) -> list[str]:
     from accord.core.text_form import outermost
 
     try:
-        words = [text[slice(*match.span())] for match in re.finditer(r"\S+", outermost(text))]
+        masked = outermost(text)  # underscores replace everything in quotes and brackets
     except InputError:
         raise InputError(
             f"--against {quote_value(text)} lacks a quotation mark or a bracket; add it"
         ) from None
+    words = [text[match.start() : match.end()] for match in re.finditer(r"\S+", masked)]
     if not words:
         raise InputError("--against is empty; give the changes of the setting, such as --against trader=zip")
     return [_without_shell_quotes(word) for word in words]
@@ -162,10 +167,12 @@ def _split(text: str) -> list[str]:
 
 def _without_shell_quotes(word: str) -> str:
     """Return a setting without the quotes that a shell would remove. The quotes of a text with commas stay."""
+    # an optional "FACTOR=", and then a text in quotes
     match = re.fullmatch(r"""([^'"=]+=)?(['"])(.*)\2""", word, re.DOTALL)
     if match is None:
         return word
     factor, _, inside = match.groups()
+    # it is no list or mapping, and has a comma and a letter in either order
     is_text_with_comma = re.match(r"(?![\[{]).*(?:[^\W\d].*,|,.*[^\W\d])", inside)
     if factor and is_text_with_comma:
         return word

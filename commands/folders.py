@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 __all__ = ["bundle", "compare", "merge", "verify"]
 
-_SHOWN = 10  # files of each kind that `accord verify` lists
+_MAX_LISTED_FILES = 10  # files of each kind that `accord verify` lists
 
 
 def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) -> None:
@@ -43,6 +43,8 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
         typer.echo(str(fault))
     _show_contents(folder)
     if faults:
+        # A question is the folder of accord attack, incentives, fit or threshold, with sweeps in its subfolders.
+        # `fault.sweep` is such a subfolder, or empty if the fault is in the folder itself.
         for sweep in dict.fromkeys(fault.sweep for fault in faults):
             if sweep or not is_question(folder):
                 typer.echo(f"next        {format_shell_command('accord', 'resume', folder / sweep)}")
@@ -58,11 +60,11 @@ def _show_contents(folder: Path) -> None:
     """List what a folder contains besides results, with at most ten lines of each kind."""
     from accord.experiments.maintenance.contents import besides_results
 
-    contents = besides_results(folder)
-    for kind in dict.fromkeys(contents.values()):
-        names = [name for name in contents if contents[name] == kind]
-        more = [f"and {len(names) - _SHOWN} more"] if len(names) > _SHOWN else []
-        for name in [*names[:_SHOWN], *more]:
+    kind_by_name = besides_results(folder)
+    for kind in dict.fromkeys(kind_by_name.values()):
+        names = [name for name in kind_by_name if kind_by_name[name] == kind]
+        more = [f"and {len(names) - _MAX_LISTED_FILES} more"] if len(names) > _MAX_LISTED_FILES else []
+        for name in [*names[:_MAX_LISTED_FILES], *more]:
             typer.echo(f"{kind:<10}  {name}")
 
 
@@ -148,25 +150,27 @@ def compare(
         check_writable(out)
     table = compare_(first, second, interval=interval)
 
-    sides = [_open_sweeps(first), _open_sweeps(second)]
-    sessions = [_list_sessions_with_runs(results) for results in sides]
-    if all(sessions):
-        versions = describe_differing_versions([of_side[-1] for of_side in sessions])
+    results_by_folder = [_open_sweeps(first), _open_sweeps(second)]
+    # A session is one call that computed runs of a sweep. It records the versions of the software.
+    sessions_by_folder = [_list_sessions_with_runs(results) for results in results_by_folder]
+    if all(sessions_by_folder):
+        versions = describe_differing_versions([sessions[-1] for sessions in sessions_by_folder])
         if len(set(versions)) > 1:
             typer.echo(f"{'made with':<20}  {versions[0]} | {versions[1]}")
 
-    for name, rows in table.groupby("column", sort=False):
-        for line in _differences(rows, table, first, second):
-            typer.echo(f"{name:<20}  {line}")
-            name = ""
+    for label, rows in table.groupby("column", sort=False):
+        for line in _describe_differences(rows, table, first, second):
+            typer.echo(f"{label:<20}  {line}")
+            label = ""  # only the first line names the column
     if out is not None:
-        write_csv(shorten_paths(table)[0], out)
+        (short_table,) = shorten_paths(table)
+        write_csv(short_table, out)
         typer.echo(f"{'table':<20}  {out}")
     if len(table):
         raise typer.Exit(1)
 
     runs = 0
-    for result in sides[0]:
+    for result in results_by_folder[0]:  # both folders have the same runs
         runs += sum(count for status, count in result.counts.items() if status != "missing")
     typer.echo(f"{'equal':<20}  {plural(runs, 'run')}")
 
@@ -185,35 +189,26 @@ def _list_sessions_with_runs(results: list["Result"]) -> list[dict[str, Any]]:
     return [session for session in sessions if session["runs"]]
 
 
-def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, second: Path) -> Iterator[str]:
-    """Yield the lines about one column. `rows` are those of the column in the table of all differences."""
-    from accord.analysis.labels import number, plural
-    from accord.analysis.statistics.summary_tables import name_row
+def _describe_differences(
+    rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, second: Path
+) -> Iterator[str]:
+    """Yield the lines about one column. `rows` are those of the column in the table of all differences.
+
+    `accord.experiments.compare` explains the table. In it, "a" stands for the first folder, and "b" for the second.
+    """
     from accord.experiments.folders.questions import QUESTION
-    from accord.experiments.sharing.comparing import SUBFOLDER
 
-    count = int(rows["differing"].sum())
-    if rows["column"].iloc[0] == QUESTION:
-        yield from (
-            f"{shorten_text(in_first)} | {shorten_text(in_second)}"
-            for in_first, in_second in zip(rows["a"], rows["b"], strict=True)
-        )
+    column = rows["column"].iloc[0]
+    if column == QUESTION:  # these rows are the entries in which two questions differ
+        for in_first, in_second in zip(rows["a"], rows["b"], strict=True):
+            yield f"{shorten_text(in_first)} | {shorten_text(in_second)}"
+        return
+    if column == "run":
+        yield _describe_unmatched_runs(rows, first, second)
         return
 
-    if rows["column"].iloc[0] == "run":
-        place, folder = ("run_a", first) if rows["run_a"].notna().any() else ("run_b", second)
-        row = rows.sort_values(place, kind="stable").iloc[0]
-        inside = row.get(SUBFOLDER, ".").split(" | ")[0 if place == "run_a" else -1]
-        yield f"{plural(count, 'run')} only in one folder; for example run {row[place]} of {folder / inside}"
-        return
-
-    if count:
-        row = rows.iloc[int(rows["largest"].fillna(0).to_numpy().argmax())]
-        inside = f" of {row[SUBFOLDER]}" if SUBFOLDER in row else ""
-        yield (
-            f"{plural(count, 'run')} with other values; for example run {row['run_a']} | run {row['run_b']}{inside}: "
-            f"{row['a']} | {row['b']}"
-        )
+    if rows["differing"].sum():
+        yield _describe_differing_runs(rows)
 
     for gap in ("untested", "inconclusive", "unfinished"):
         count_a = int(rows[f"{gap}_a"].sum()) if f"{gap}_a" in rows else 0
@@ -222,14 +217,51 @@ def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, secon
             effect = "means are lower bounds" if gap == "unfinished" else "shares leave them out"
             yield f"{gap} in {count_a:,} | {count_b:,} runs; {effect}"
 
-    rows = rows[rows["difference"].abs() > 0]
-    if len(rows):
-        row = rows.iloc[int(rows["difference"].abs().to_numpy().argmax())]
-        # the sweeps of a question can have different factors, so the name has only the sweep
-        place = row[SUBFOLDER] if SUBFOLDER in row else name_row(table, row, omit=["column"])
-        has_interval = row["low"] == row["low"]  # false for NaN
-        ends = f" [{number(row['low'])}, {number(row['high'])}]" if has_interval else ""
-        yield (
-            f"mean {number(row['mean_a'])} | {number(row['mean_b'])}, difference {number(row['difference'])}{ends}"
-            + (f" ({place})" if place else "")
-        )
+    with_other_mean = rows[rows["difference"].abs() > 0]
+    if len(with_other_mean):
+        yield _describe_largest_difference(with_other_mean, table)
+
+
+def _describe_unmatched_runs(rows: "pd.DataFrame", first: Path, second: Path) -> str:
+    """Return the line about the runs that only one folder has, with the first one as an example."""
+    from accord.analysis.labels import plural
+    from accord.experiments.sharing.comparing import SUBFOLDER
+
+    is_in_first = rows["run_a"].notna().any()
+    run_column, folder = ("run_a", first) if is_in_first else ("run_b", second)
+    row = rows.sort_values(run_column, kind="stable").iloc[0]
+    # if two compared sweeps have different subfolders, the cell is "FIRST | SECOND"
+    subfolders = row.get(SUBFOLDER, ".").split(" | ")
+    subfolder = subfolders[0] if is_in_first else subfolders[-1]
+    count = int(rows["differing"].sum())
+    return f"{plural(count, 'run')} only in one folder; for example run {row[run_column]} of {folder / subfolder}"
+
+
+def _describe_differing_runs(rows: "pd.DataFrame") -> str:
+    """Return the line about the runs with other values, with the one that differs most as an example."""
+    from accord.analysis.labels import plural
+    from accord.experiments.sharing.comparing import SUBFOLDER
+
+    row = rows.iloc[int(rows["largest"].fillna(0).to_numpy().argmax())]
+    of_sweep = f" of {row[SUBFOLDER]}" if SUBFOLDER in row else ""
+    count = int(rows["differing"].sum())
+    return (
+        f"{plural(count, 'run')} with other values; for example run {row['run_a']} | run {row['run_b']}{of_sweep}: "
+        f"{row['a']} | {row['b']}"
+    )
+
+
+def _describe_largest_difference(rows: "pd.DataFrame", table: "pd.DataFrame") -> str:
+    """Return the line about the setting whose two means differ most."""
+    from accord.analysis.labels import number
+    from accord.analysis.statistics.summary_tables import name_row
+    from accord.experiments.sharing.comparing import SUBFOLDER
+
+    row = rows.iloc[int(rows["difference"].abs().to_numpy().argmax())]
+    line = f"mean {number(row['mean_a'])} | {number(row['mean_b'])}, difference {number(row['difference'])}"
+    has_interval = row["low"] == row["low"]  # false for NaN
+    if has_interval:
+        line += f" [{number(row['low'])}, {number(row['high'])}]"
+    # the sweeps of a question can have different factors, so the name has only the sweep
+    setting = row[SUBFOLDER] if SUBFOLDER in row else name_row(table, row, omit=["column"])
+    return f"{line} ({setting})" if setting else line

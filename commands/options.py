@@ -206,21 +206,22 @@ def levels_of(
     from accord.commands.commas import check_commas
     from accord.experiments.designs.levels import read_levels
 
-    is_range = _ranges(design)
+    is_range = _choose_range_test(design)
     levels: dict[str, Any] = {}
     for setting in [*(settings or []), *(more or [])]:
         factor, equals, text = setting.partition("=")
-        if not (equals and factor.strip() and text.strip()):
+        factor = factor.strip()
+        if not (equals and factor and text.strip()):
             raise InputError(
                 f"{quote_value(setting)} is not a setting; write FACTOR=LEVELS, such as traitors=0,1,2"
             )
-        if factor.strip() in levels:
-            raise InputError(f"{factor.strip()} is set twice; write all its levels in one setting")
-        if is_range(factor.strip(), text):
-            levels[factor.strip()] = text
+        if factor in levels:
+            raise InputError(f"{factor} is set twice; write all its levels in one setting")
+        if is_range(factor, text):
+            levels[factor] = text
             continue
-        levels[factor.strip()] = list(read_levels(text, factor.strip()))
-        check_commas(factor.strip(), text)
+        levels[factor] = list(read_levels(text, factor))
+        check_commas(factor, text)
     return levels or None
 
 
@@ -242,7 +243,7 @@ def budget_of(limits: list[str] | None) -> dict[str, float]:
     """Return the limits that the user set, by their units."""
     pairs = [limit.partition("=") for limit in limits or ()]
     try:
-        return {unit.strip(): float(most) for unit, _, most in pairs}
+        return {unit.strip(): float(amount) for unit, _, amount in pairs}
     except ValueError:
         raise InputError("--budget needs a unit and a number, such as requests=500 or tokens=1e6") from None
 
@@ -261,11 +262,11 @@ def widths_of(until: list[str] | None) -> dict[str, float] | None:
     return widths or None
 
 
-def _ranges(design: Any) -> Callable[[str, str], Any]:
+def _choose_range_test(design: Any) -> Callable[[str, str], Any]:
     """Return a function that tells whether a text is a range from which the design takes a sample."""
     if design in (None, "grid", "paired"):
         return lambda factor, text: False
-    # this module imports numpy, which other designs need only later
+    # `sampling` imports numpy, which is slow, so the designs above avoid this import
     from accord.experiments.designs.sampling import METHODS, read_range
 
     return read_range if design in METHODS else lambda factor, text: False
@@ -279,21 +280,21 @@ def nested_levels_of(
     >>> nested_levels_of(["traitors=0,1", "conduct=silent if traitors > 0"], None)
     ({'traitors': [0, 1]}, {'traitors > 0': {'conduct': ['silent']}})
     """
-    plain: list[str] = []
-    inner: dict[str, list[str]] = {}
+    unconditional: list[str] = []
+    settings_by_condition: dict[str, list[str]] = {}
     all_settings = [*(settings or []), *(more or [])]
     factors = [setting.partition("=")[0].strip() for setting in all_settings]
     for setting in all_settings:
-        levels, condition = _conditional(setting, factors)
+        bare_setting, condition = _split_off_condition(setting, factors)
         if condition is None:
-            plain.append(setting)
+            unconditional.append(setting)
         else:
-            inner.setdefault(condition, []).append(levels)
-    nested = {condition: levels_of(texts, None) for condition, texts in inner.items()}
-    return levels_of(plain, None, design), nested or None
+            settings_by_condition.setdefault(condition, []).append(bare_setting)
+    nested = {condition: levels_of(texts, None) for condition, texts in settings_by_condition.items()}
+    return levels_of(unconditional, None, design), nested or None
 
 
-def _conditional(setting: str, factors: list[str]) -> tuple[str, str | None]:
+def _split_off_condition(setting: str, factors: list[str]) -> tuple[str, str | None]:
     """Return a setting without its condition, and the condition or None. An "if" in quotes or brackets is text."""
     from accord.core.permissions import is_existing_permitted_file
     from accord.core.text_form import outermost
@@ -301,37 +302,39 @@ def _conditional(setting: str, factors: list[str]) -> tuple[str, str | None]:
 
     factor, _, text = setting.partition("=")
     try:
-        place = outermost(setting).rfind(" if ")
+        if_index = outermost(setting).rfind(" if ")
     except InputError:  # the levels or the condition later raise an error with a clearer message
-        place = setting.rfind(" if ")
-    if place < 0 or is_existing_permitted_file(text):
+        if_index = setting.rfind(" if ")
+    if if_index < 0 or is_existing_permitted_file(text):
         return setting, None
 
-    condition = setting[place + len(" if ") :].strip()
-    signs = "|".join(["[<>=]|True", *(rf"\b{re.escape(name)}\b" for name in factors)])
-    if text and not re.search(signs, condition):
+    condition = setting[if_index + len(" if ") :].strip()
+    # A real condition has a comparison, the word True, or the name of a factor.
+    condition_pattern = "|".join(["[<>=]|True", *(rf"\b{re.escape(name)}\b" for name in factors)])
+    if text and not re.search(condition_pattern, condition):
         raise InputError(
             f"{factor}: the word 'if' begins a condition, but {quote_value(condition)} names no factor; for one text, "
             f"write {format_text_argument(factor, text)}"
         )
-    return setting[:place], condition
+    return setting[:if_index], condition
 
 
 def single_levels_of(settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
     """Return the settings of a single run."""
-    chosen = {}
+    level_by_factor = {}
     for factor, levels in (levels_of(settings, more) or {}).items():
         if len(levels) > 1:
             raise InputError(
                 f"{factor} has {len(levels)} levels, but a single run needs one; give one level, or use accord sweep"
             )
-        chosen[factor] = levels[0]
-    named: dict[str, Any] = with_own_parts(chosen)
-    return named
+        level_by_factor[factor] = levels[0]
+    with_classes: dict[str, Any] = with_own_parts(level_by_factor)
+    return with_classes
 
 
 def with_own_parts(levels: Any) -> Any:
     """Import the classes in the user's own files that levels name, such as "mine.py:MyRule"."""
+    # Most levels name neither a file of the user nor a negotiator of NegMAS, and need no imports.
     if ".py:" not in repr(levels) and "negmas" not in repr(levels):
         return levels
     from accord.experiments.user_code.own_parts import (
@@ -339,14 +342,15 @@ def with_own_parts(levels: Any) -> Any:
         import_named_negmas_negotiators,
     )
 
-    named = import_classes_and_rename_levels(levels)
-    for factor, choice in named.items():
+    renamed_levels = import_classes_and_rename_levels(levels)
+    for factor, choice in renamed_levels.items():
         import_named_negmas_negotiators(factor, choice if isinstance(choice, list | tuple) else [choice])
-    return named
+    return renamed_levels
 
 
 def check_sweep(folder: Path) -> None:
     """Raise InputError if a folder has the many sweeps of a question, and is no sweep itself."""
+    # A question is what accord attack, incentives, fit or threshold answers. It is stored in search.json.
     if (folder / "search.json").exists():
         sweeps = sorted(manifest.parent for manifest in folder.rglob("manifest.json"))
         raise InputError(

@@ -58,9 +58,10 @@ def play(
     from accord.experiments.user_code.loading import load_model
     from accord.models.mesa_model import add_open_parameters
 
-    chosen = single_levels_of(settings, more)
-    kind = add_open_parameters(load_model(model), chosen)
-    if all(part.needs_server for part in find_language_model_parts(kind.Scenario(**chosen))):
+    levels = single_levels_of(settings, more)
+    model_class = add_open_parameters(load_model(model), levels)
+    # accord treats a person as a language model that needs no server
+    if all(part.needs_server for part in find_language_model_parts(model_class.Scenario(**levels))):
         raise InputError("no party is a person; use accord play negotiation tactic=person, or rivals=person")
 
     candidates = (Path("results") / f"game-{number}" for number in count(1))
@@ -72,25 +73,26 @@ def play(
     terminal = Terminal()
     try:
         with played_by(terminal):
-            factors = {name: [level] for name, level in chosen.items()}
+            factors = {name: [level] for name, level in levels.items()}
             record = ("steps", "deals", "offers")
             result = sweep(model, factors, seed=seed or 0, out=folder, record=record, progress=False)
     except KeyboardInterrupt:
         shutil.rmtree(folder, ignore_errors=True)  # this command has created it
         typer.echo("")
-        why = "the input ended" if terminal.has_ended else "stopped"
-        raise KeyboardInterrupt(f"{why} before the end of the game; nothing is stored") from None
+        reason = "the input ended" if terminal.has_ended else "stopped"
+        raise KeyboardInterrupt(f"{reason} before the end of the game; nothing is stored") from None
 
-    if result.runs["status"].iloc[0] != "ok" and not status_by_ending(result.runs.iloc[0].to_dict()):
-        row = result.runs.iloc[0]
+    # A game that ended with a refused, filtered or invalid answer is not "ok" either, but it can be shown.
+    row = result.runs.iloc[0]
+    if row["status"] != "ok" and not status_by_ending(row.to_dict()):
         raise RunError(f"the game in {folder} failed: {row['error']}{place_in(row['traceback'])}")
     run = result.replay(0)
     assert has_tables(run)
-    typer.echo("\n".join(["", *_last_moves(run), "", *describe_results(run), ""]))
+    typer.echo("\n".join(["", *_describe_last_moves(run), "", *describe_results(run), ""]))
     typer.echo(f"results  {folder}\nreplay   {format_shell_command('accord', 'replay', folder, 0)}")
 
 
-def _last_moves(run: object) -> list[str]:
+def _describe_last_moves(run: object) -> list[str]:
     """Return the last two moves of each session with a person. They show how it ended."""
     from accord.analysis.reports.games import describe_moves, find_persons, name_parties
 
@@ -98,7 +100,8 @@ def _last_moves(run: object) -> list[str]:
     for table in getattr(run, "tables", ()):
         seats = find_persons(table)
         if seats:
-            names = name_parties(table.transcript, seats[0] if len(seats) == 1 else None)
+            reader = seats[0] if len(seats) == 1 else None  # a single person is called "you"
+            names = name_parties(table.transcript, reader)
             moves = describe_moves(list(table.transcript)[-2:], table.space, names)
             lines += [f"  {move}" for move in moves]
     return lines
@@ -115,46 +118,50 @@ class Terminal:
 
     def __init__(self) -> None:
         self.has_ended = False
-        self._told: dict[tuple[Transcript | None, int], int] = {}  # moves that each party has seen
+        # the number of moves that each party has seen, by the transcript of its session and its seat
+        self._seen_moves: dict[tuple[Transcript | None, int], int] = {}
 
     def __call__(self, turn: "Turn") -> str:
         """Return the person's answer to a turn."""
         from accord.agents.language.asking import ask
 
-        return ask(turn.request, lambda _: self._asked(turn))
+        return ask(turn.request, lambda _: self._ask_person(turn))
 
-    def _asked(self, turn: "Turn") -> str:
+    def _ask_person(self, turn: "Turn") -> str:
+        """Show what is new, and read commands until one of them is a move. Return this move as an answer."""
         from accord.analysis.reports.games import describe_decision, describe_worth, make_printable
 
         party = (turn.view.transcript, turn.view.seat)
-        if party not in self._told:
-            typer.echo(f"\n{_rules(turn)}\n\n{_commands(turn)}")
-        moves = _moves(turn)
-        has_several_persons = len(self._told.keys() | {party}) > 1
-        who = [make_printable(turn.question.rules.partition("\n")[0])] if has_several_persons else []
-        new_moves = moves[self._told.get(party, 0) :]
-        typer.echo("\n".join(["", *who, *new_moves, describe_decision(turn)]))
-        self._told[party] = len(moves)
+        if party not in self._seen_moves:
+            typer.echo(f"\n{_format_rules(turn)}\n\n{_format_commands(turn)}")
+        moves = _format_moves(turn)
+        has_several_persons = len(self._seen_moves.keys() | {party}) > 1
+        # if several persons share the terminal, the first line of the rules says whose turn it is
+        heading = [make_printable(turn.question.rules.partition("\n")[0])] if has_several_persons else []
+        new_moves = moves[self._seen_moves.get(party, 0) :]
+        typer.echo("\n".join(["", *heading, *new_moves, describe_decision(turn)]))
+        self._seen_moves[party] = len(moves)
 
         while True:
-            typed = self._line()
-            word, _, rest = typed.partition(" ")
+            typed = self._read_line()
+            word, _, arguments = typed.partition(" ")
             try:
                 match word.lower():
                     case "" | "?" | "h" | "help":
-                        typer.echo(_commands(turn))
+                        typer.echo(_format_commands(turn))
                     case "p" | "points":
-                        typer.echo(_rules(turn))
+                        typer.echo(_format_rules(turn))
                     case "s" | "story":
                         typer.echo("\n".join(moves) or "There is no offer yet.")
                     case "w" | "worth":
-                        typer.echo(f"This offer would give you {describe_worth(turn, _outcome(turn, rest))}.")
+                        worth = describe_worth(turn, _read_outcome(turn, arguments))
+                        typer.echo(f"This offer would give you {worth}.")
                     case _:
                         return turn.answer(reply_of(turn, typed))
             except InputError as error:
                 typer.echo(f"Not possible: {make_printable(str(error))}")
 
-    def _line(self) -> str:
+    def _read_line(self) -> str:
         try:
             typed = input("> ")
         except EOFError:
@@ -177,61 +184,66 @@ def reply_of(turn: "Turn", typed: str) -> "Reply":
     from accord.agents.bargaining.view import Answer
 
     move, _, text = typed.partition("#")
-    word, _, rest = move.strip().partition(" ")
+    word, _, arguments = move.strip().partition(" ")
     if word.lower() in ("o", "offer"):
-        return Reply(_outcome(turn, rest), text.strip())
+        return Reply(_read_outcome(turn, arguments), text.strip())
+    # the first letter of an answer is enough
     answers = {name: answer for answer in Answer for name in (answer.value, answer.value[0])}
     if word.lower() not in answers:
         raise UnknownNameError(
             "command", word, ["offer", "accept", "leave", "worth", "points", "story", "help"]
         )
-    if rest.strip():
-        raise InputError(f"{word} takes no values, but has {quote_value(rest.strip())}; write a text after #")
+    if arguments.strip():
+        raise InputError(
+            f"{word} takes no values, but has {quote_value(arguments.strip())}; write a text after #"
+        )
     return Reply(answers[word.lower()], text.strip())
 
 
-def _outcome(turn: "Turn", typed: str) -> int:
+def _read_outcome(turn: "Turn", typed: str) -> int:
     """Return the outcome with the typed values. They are in the order of the issues, or have the form ISSUE=VALUE."""
-    names = turn.view.space.names
+    issues = turn.view.space.names
     try:
         words = [word.removesuffix(",") for word in shlex.split(typed)]
     except ValueError:
         raise InputError("a quotation mark is not closed; close it, and write a text after #") from None
 
-    named = {}
+    value_by_issue = {}
     for word in words:
         name, _, value = word.partition("=")
-        if name in names and value:
-            named[name] = value
+        if name in issues and value:
+            value_by_issue[name] = value
 
     def is_named(word: str) -> bool:
-        return "=" in word and word.partition("=")[0] in named
+        return "=" in word and word.partition("=")[0] in value_by_issue
 
-    plain = [word for word in words if not is_named(word)]
+    positional = [word for word in words if not is_named(word)]
 
-    if len(words) != len(names) or len(plain) + len(named) != len(names):
+    if len(words) != len(issues) or len(positional) + len(value_by_issue) != len(issues):
         raise InputError(
-            f"an offer needs one value for each issue ({', '.join(names)}), such as: {_example(turn)}"
+            f"an offer needs one value for each issue ({', '.join(issues)}), such as: {_format_best_offer(turn)}"
         )
-    return turn.outcome([named[name] if name in named else plain.pop(0) for name in names])
+    values = [value_by_issue[name] if name in value_by_issue else positional.pop(0) for name in issues]
+    return turn.outcome(values)
 
 
-def _example(turn: "Turn") -> str:
+def _format_best_offer(turn: "Turn") -> str:
     """Return the command for the best offer."""
     from accord.agents.bargaining.points import shown
 
     space = turn.view.space
-    levels = zip(space.issues, space.levels(int(turn.view.profile.order[0])), strict=True)
+    best_outcome = int(turn.view.profile.order[0])
+    levels = zip(space.issues, space.levels(best_outcome), strict=True)
     return "offer " + shlex.join(str(shown(issue, level)) for issue, level in levels)
 
 
-def _rules(turn: "Turn") -> str:
+def _format_rules(turn: "Turn") -> str:
     from accord.analysis.reports.games import describe_rules
 
     return "\n".join(describe_rules(turn))
 
 
-def _moves(turn: "Turn") -> list[str]:
+def _format_moves(turn: "Turn") -> list[str]:
     from accord.analysis.reports.games import describe_moves, name_parties
 
     view = turn.view
@@ -240,11 +252,11 @@ def _moves(turn: "Turn") -> list[str]:
     return [f"  {line}" for line in lines]
 
 
-def _commands(turn: "Turn") -> str:
+def _format_commands(turn: "Turn") -> str:
     from accord.analysis.reports.games import make_printable
 
     return f"""Commands (the first letter is enough; add a text to a move after #):
-  offer VALUES   make an offer, such as: {make_printable(_example(turn))} # This is my price.
+  offer VALUES   make an offer, such as: {make_printable(_format_best_offer(turn))} # This is my price.
   accept         accept the latest offer
   leave          end the talks without a deal
   worth VALUES   see your points for an offer before you make it

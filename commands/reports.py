@@ -111,19 +111,21 @@ def plot(
     study = result_report.rebuild_study(result)
     measures = load_catalogue("measure")
     measure = measure or []
+    # A name that is no measure means a column, which accord may have stored under another name.
     measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure]
 
+    # The catalogue entries that the user names replace those of the study. Columns are passed on separately.
     columns: list[str] = []
-    asked: list[str] = []
+    asked_entries: list[str] = []
     for kind, names in (("measure", measure), ("figure", figure)):
         if names:
             # an unknown name raises an error before anything is drawn
             columns += [name for name in names if _is_column(result, kind, name)]
             entries = tuple(name for name in names if name not in columns)
             study = study.but(**{f"{kind}s": entries})
-            asked += entries
+            asked_entries += entries
     if measure:
-        study = study.but(answer=None)  # it needs the tables of the study
+        study = study.but(answer=None)  # the study's answer needs the tables of its own measures
 
     with use_interval(interval):
         write_report(
@@ -132,7 +134,7 @@ def plot(
             out or folder,
             workers,
             levels_of(levels, None),
-            asked,
+            asked_entries,
             [*dict.fromkeys(columns)],
             levels_of(against, None) or None,
         )
@@ -157,45 +159,57 @@ def _show_robustness(result: "Result", column: str, only: dict[str, Any] | None,
 
 def _is_column(result: "Result", kind: str, name: str) -> bool:
     """Return whether a name is a result of the runs, and not a measure or figure. Raise InputError if it is neither."""
-    from accord.analysis.reports.suggestions import find_suitable_entries
-    from accord.analysis.runs.outcomes import list_numeric_outcomes, list_properties
-    from accord.analysis.runs.quantities import quantities
     from accord.analysis.runs.reporter_names import find_reporters
-    from accord.analysis.runs.reporters import add_reporter_advice
     from accord.analysis.statistics.of_result import summarise_result
     from accord.experiments.frames.outcomes import issues
     from accord.experiments.frames.trade_names import add_trade_names
 
-    further = add_trade_names(result.runs).columns.difference(result.runs.columns)
-    own_results = {*find_reporters(result), *issues([*result.runs.columns]), *further}
+    # These results depend on the model and its settings: reporters, the issues of a deal, and names such as `price`.
+    trade_names = add_trade_names(result.runs).columns.difference(result.runs.columns)
+    own_results = {*find_reporters(result), *issues([*result.runs.columns]), *trade_names}
     try:
         entry = load_catalogue(kind)[name]
         is_synonym_and_column = name in load_catalogue(kind).synonyms and name in result.runs.columns
         if is_synonym_and_column or name in own_results:
-            # the earlier name of an entry that does not fit means the column, such as a market's efficiency
+            # The name is both an entry and a result, such as a market's efficiency. It means the result if the entry
+            # does not fit these runs, in which case this call raises InputError.
             evaluate = entry.cases if kind == "figure" else entry.of
             evaluate(result)
     except InputError:
-        stored = {*result.runs.columns, *own_results}
-        combined = [column for column, quantity in quantities.items() if {*quantity.needs} <= stored]
-        if name not in (*stored, *combined):
-            known = {
-                *find_suitable_entries(result)[kind],
-                *list_properties(result),
-                *list_numeric_outcomes(result),
-                *combined,
-            }
-            known |= own_results
-            has_similar = find_similar_names(name, known)
-            meant = [] if has_similar else find_similar_names(name, load_catalogue(kind))[:1]
-            error = UnknownNameError(kind, name, known, meant=meant)
-            raise add_reporter_advice(error, result, name) from None
+        _require_result_name(result, kind, name, own_results)
     else:
         return False
+
     if name in result.factors:
         raise InputError(f"{name} is a factor, not a result; to select its levels, use --set {name}=LEVELS")
     summarise_result(result, [name])  # refuses a column with texts
     return True
+
+
+def _require_result_name(result: "Result", kind: str, name: str, own_results: set[str]) -> None:
+    """Raise an error with suggestions unless a name is a result that the runs have, or that accord can compute."""
+    from accord.analysis.reports.suggestions import find_suitable_entries
+    from accord.analysis.runs.outcomes import list_numeric_outcomes, list_properties
+    from accord.analysis.runs.quantities import quantities
+    from accord.analysis.runs.reporters import add_reporter_advice
+
+    stored = {*result.runs.columns, *own_results}
+    computable = [column for column, quantity in quantities.items() if {*quantity.needs} <= stored]
+    if name in (*stored, *computable):
+        return
+
+    valid_names = {
+        *find_suitable_entries(result)[kind],
+        *list_properties(result),
+        *list_numeric_outcomes(result),
+        *computable,
+    }
+    valid_names |= own_results
+    # an entry that does not fit these runs is suggested only if no valid name is similar
+    has_similar = find_similar_names(name, valid_names)
+    meant = [] if has_similar else find_similar_names(name, load_catalogue(kind))[:1]
+    error = UnknownNameError(kind, name, valid_names, meant=meant)
+    raise add_reporter_advice(error, result, name) from None
 
 
 def odd(
@@ -242,9 +256,9 @@ def odd(
     elif source in load_catalogue("model") or has_address_colon(source):
         if model is not None:
             raise InputError(f"--model needs a folder of results, but {source} is a model; remove --model")
-        kind = load_model(source)
-        folder = out or Path("odd") / get_public_name(kind)
-        path = write_odd(kind, folder, levels)
+        model_class = load_model(source)
+        folder = out or Path("odd") / get_public_name(model_class)
+        path = write_odd(model_class, folder, levels)
     else:
         raise InputError(
             f"{source} is neither a model nor a folder of results; accord list models shows the names of all models"

@@ -29,6 +29,12 @@ __all__ = ["RunError", "recorded_run", "replay", "shrink"]
 Run = Annotated[Path, typer.Argument(metavar="FOLDER|FILE.json", help="A results folder, or a run file.")]
 Number = Annotated[int | None, typer.Argument(metavar="RUN", help="Number of the run in the folder.", min=0)]
 
+LogMessage = tuple[int, str]
+"""A sentence about a run and its record, with its level in a log."""
+
+_BY_CTRL_C = "by Ctrl-C"
+_MAX_SHOWN_DEALS = 10  # number of deals that fit in a terminal
+
 
 def replay(
     where: Annotated[
@@ -83,45 +89,51 @@ def replay(
     accord replay results/byzantine-threshold/shrunk/17.json
     accord replay servers traitors=1 conduct=crash --seed 3
     """
-    window = None
-    if start is not None or end is not None:
-        window = (start or 0.0, inf if end is None else end)
-    if window is not None and window[0] > window[1]:
-        raise InputError(
-            f"--from {window[0]:g} must not be later than --to {window[1]:g}; exchange the two times"
-        )
+    window = _read_window(start, end)
     if out is not None:
         check_writable(out)
 
     arguments = [*(settings or []), *(more or [])]
     has_settings = any("=" in argument for argument in arguments)
-    is_new = has_settings or _names_model(where)
-    if seed is not None and not is_new:
+    is_new_run = has_settings or _names_model(where)
+    if seed is not None and not is_new_run:
         raise InputError(f"--seed {seed} needs a model, and {where} has recorded runs; remove --seed")
 
     messages: list[LogMessage] = []
-    finished: AgreementModel | None = None
-    with Usage() as usage:
+    finished_run: AgreementModel | None = None
+    with Usage() as usage:  # it collects the answers of language models
         try:
-            if is_new:
-                finished = _new_run(where, arguments, seed, model)
+            if is_new_run:
+                finished_run = _run_model(where, arguments, seed, model)
             else:
-                finished, messages = _run_of(where, _run_number(arguments), model, code)
+                finished_run, messages = _repeat_run(where, _read_run_number(arguments), model, code)
         finally:  # the answers also explain a run that fails
             if usage.answers:
                 from accord.analysis.reports.dialogue import describe_dialogue
 
-                typer.echo("\n".join([*describe_dialogue(usage, finished), ""]))
+                typer.echo("\n".join([*describe_dialogue(usage, finished_run), ""]))
 
-    skipped = getattr(getattr(finished, "script", None), "skipped", 0)
+    # A run that follows a recorded schedule has a `script`.
+    skipped = getattr(getattr(finished_run, "script", None), "skipped", 0)
     if skipped:
         typer.echo(
             f"skipped  {skipped} choices of the schedule, because they were impossible when their turn came"
         )
-    _show_run(finished, out, window)
-    _tell(messages)
+    _show_run(finished_run, out, window)
+    _show_messages(messages)
     if any(level >= ERROR for level, _ in messages):
         raise typer.Exit(1)
+
+
+def _read_window(start: float | None, end: float | None) -> tuple[float, float] | None:
+    """Return the first and the last time that the chart shows; None if the user has set neither."""
+    if start is None and end is None:
+        return None
+    first = start or 0.0
+    last = inf if end is None else end
+    if first > last:
+        raise InputError(f"--from {first:g} must not be later than --to {last:g}; exchange the two times")
+    return first, last
 
 
 def _names_model(where: Path) -> bool:
@@ -177,37 +189,34 @@ def shrink(
     if out.suffix != ".json":
         raise InputError(f"{out}: a run file must end in .json; use {out.with_suffix('.json')}")
 
-    original, messages = _run_of(where, run, model, code)
-    _tell(messages, WARNING)
+    original, messages = _repeat_run(where, run, model, code)
+    _show_messages(messages, WARNING)
     check_writable(out)
-    before = len(Schedule.of(original))
-    schedule, stopped = _shrunk(original, violated, time_limit)
+    original_length = len(Schedule.of(original))
+    schedule, stop_reason = _shrink_schedule(original, violated, time_limit)
     shrunk = schedule.replay(original)
     assert has_schedule(shrunk)
-    lasting = shrunk.script is not None and shrunk.script.lasting
+    violates_liveness = shrunk.script is not None and shrunk.script.lasting
 
-    line = f"shrunk   from {before} to {len(schedule)} events; {schedule.until} is still violated"
-    if lasting:
+    line = f"shrunk   from {original_length} to {len(schedule)} events; {schedule.until} is still violated"
+    if violates_liveness:
         line += ", even after all events that must happen"
-    if stopped:
-        line += f"; stopped {stopped}; continue with: {format_shell_command('accord', 'shrink', out)}"
+    if stop_reason:
+        line += f"; stopped {stop_reason}; continue with: {format_shell_command('accord', 'shrink', out)}"
     typer.echo(line)
     typer.echo(f"run      {write_run(shrunk, out)}")
     _show_run(shrunk, out.with_suffix(".svg"))
-    if stopped == _BY_CTRL_C:
-        raise typer.Exit(130)
+    if stop_reason == _BY_CTRL_C:
+        raise typer.Exit(130)  # the usual exit code after Ctrl-C
 
 
-_BY_CTRL_C = "by Ctrl-C"
-
-
-def _shrunk(original: Any, violated: str | None, time_limit: float | None) -> tuple["Schedule", str]:
+def _shrink_schedule(original: Any, violated: str | None, time_limit: float | None) -> tuple["Schedule", str]:
     """Return the shortest schedule found, and the reason why the search stopped early (empty if it did not)."""
     from accord.models.messages.shrinking import shrink as shrink_
     from accord.models.messages.trace import Schedule
 
-    before = len(Schedule.of(original))
-    end = monotonic() + (inf if time_limit is None else time_limit)
+    original_length = len(Schedule.of(original))
+    deadline = monotonic() + (inf if time_limit is None else time_limit)
     best: Schedule | None = None
     is_terminal = sys.stderr is not None and sys.stderr.isatty()
 
@@ -215,8 +224,8 @@ def _shrunk(original: Any, violated: str | None, time_limit: float | None) -> tu
         nonlocal best
         best = schedule
         if is_terminal:
-            typer.echo(f"\r{before} -> {len(schedule)} events  ", nl=False, err=True)
-        if monotonic() >= end:
+            typer.echo(f"\r{original_length} -> {len(schedule)} events  ", nl=False, err=True)
+        if monotonic() >= deadline:
             raise TimeoutError
 
     try:
@@ -230,7 +239,7 @@ def _shrunk(original: Any, violated: str | None, time_limit: float | None) -> tu
             typer.echo("", err=True)
 
 
-def _run_number(arguments: list[str]) -> int | None:
+def _read_run_number(arguments: list[str]) -> int | None:
     """Return the number of a run in a folder; None if none is given."""
     if not arguments:
         return None
@@ -241,30 +250,32 @@ def _run_number(arguments: list[str]) -> int | None:
     return int(arguments[0])
 
 
-def _new_run(where: Path, settings: list[str], seed: int | None, named: str | None) -> "AgreementModel":
-    """Run a model once, and return it."""
+def _run_model(
+    where: Path, settings: list[str], seed: int | None, model_option: str | None
+) -> "AgreementModel":
+    """Run the model that `where` names once, and return it. `model_option` is --model, which is refused here."""
     from accord.experiments.user_code.loading import load_model
     from accord.models import MessageModel
     from accord.models.mesa_model import add_open_parameters
 
     if where.suffix == ".json" or (where.is_dir() and str(where) not in load_catalogue("model")):
         raise InputError(f"the settings of the runs in {where} are recorded; remove {' '.join(settings)}")
-    if named is not None:
+    if model_option is not None:
         raise InputError(f"--model needs a folder of results, but {where} is a model; remove --model")
     levels = single_levels_of(settings, None)
-    kind = add_open_parameters(load_model(str(where)), levels)
-    scenario = kind.Scenario(**levels)
-    if issubclass(kind, MessageModel):
-        return kind(scenario, rng=seed or 0, traced=True).run()
-    return kind(scenario, rng=seed or 0).run()
+    model_class = add_open_parameters(load_model(str(where)), levels)
+    scenario = model_class.Scenario(**levels)
+    if issubclass(model_class, MessageModel):
+        return model_class(scenario, rng=seed or 0, traced=True).run()
+    return model_class(scenario, rng=seed or 0).run()
 
 
 def recorded_run(file: str, settings: Mapping[str, str]) -> "AgreementModel":
     """Return the run of a run file."""
     if settings:
         raise InputError(f"the settings of the run in {file} are recorded; remove {', '.join(settings)}")
-    model, messages = _run_of(Path(file), None, None)
-    _tell(messages, WARNING)
+    model, messages = _repeat_run(Path(file), None, None)
+    _show_messages(messages, WARNING)
     return model
 
 
@@ -272,19 +283,15 @@ class RunError(Exception):
     """A repeated run has failed. The message says whether it failed as recorded."""
 
 
-LogMessage = tuple[int, str]
-"""A sentence about a run and its record, with its level in a log."""
-
-
-def _run_of(
-    where: Path, run: int | None, named: str | None, code: list[Path] | None = None
+def _repeat_run(
+    where: Path, run: int | None, model_option: str | None, code: list[Path] | None = None
 ) -> tuple["AgreementModel", list[LogMessage]]:
     """Repeat a run. Return its model, and the messages about the run and its record."""
     from accord.experiments import Result, read_run
     from accord.experiments.user_code.loading import forbid_sweeps, load_model
 
     with forbid_sweeps():
-        model = None if named is None else load_model(named)
+        model = None if model_option is None else load_model(model_option)
     if where.suffix == ".json":
         if run is not None:
             raise InputError(f"{where} contains one run; remove the run number {run}")
@@ -295,7 +302,7 @@ def _run_of(
     result = Result.open(where, code=code)
     if run is None:
         raise InputError(
-            f"{where} contains {len(result.runs)} runs; add a run number, such as {_example(result)}"
+            f"{where} contains {len(result.runs)} runs; add a run number, such as {_suggest_run_number(result)}"
         )
     with _collect_messages() as messages:
         return result.replay(run, model), messages
@@ -308,55 +315,54 @@ def _collect_messages() -> Iterator[list[LogMessage]]:
     from accord.experiments.executors.block import one_line
     from accord.experiments.sharing import replaying
 
-    usual = warnings.showwarning
+    show_other_warning = warnings.showwarning
     messages: list[LogMessage] = []
 
-    def show(message: Warning | str, category: type[Warning], *where: Any) -> None:
+    def collect_warning(message: Warning | str, category: type[Warning], *where: Any) -> None:
         if issubclass(category, VersionWarning):
             messages.append((WARNING, str(message)))
         else:
-            usual(message, category, *where)
+            show_other_warning(message, category, *where)
 
-    def keep(record: LogRecord) -> bool:
+    def collect_record(record: LogRecord) -> bool:
         messages.append((record.levelno, record.getMessage()))
-        return False
+        return False  # as a filter, this keeps the record out of the log
 
     log = getLogger(replaying.__name__)
-    log.addFilter(keep)
+    log.addFilter(collect_record)
     log.setLevel(DEBUG)
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("always", VersionWarning)
-            warnings.showwarning = show  # type: ignore[assignment]  # it forwards all arguments
+            warnings.showwarning = collect_warning  # type: ignore[assignment]  # it forwards all arguments
             yield messages
     except (Exception, SystemExit) as error:
-        if not hasattr(error, "__notes__"):  # the run did not start
+        # `replaying` adds a note such as "... failed as recorded" to the error of a run. Without it, no run started.
+        if not hasattr(error, "__notes__"):
             raise
-        _tell(messages, WARNING)
+        _show_messages(messages, WARNING)
         raise RunError(f"{error.__notes__[-1]}: {one_line(error)}") from error
     finally:
-        log.removeFilter(keep)
+        log.removeFilter(collect_record)
         log.setLevel(NOTSET)
 
 
-def _tell(messages: Iterable[LogMessage], least: int = DEBUG) -> None:
+def _show_messages(messages: Iterable[LogMessage], min_level: int = DEBUG) -> None:
     """Show messages with at least the given level on standard error."""
     for level, text in messages:
-        if level >= least:
+        if level >= min_level:
             typer.echo(f"accord: {text}", err=True)
 
 
-def _example(result: "Result") -> str:
+def _suggest_run_number(result: "Result") -> str:
     """Return a run number as an example, if possible of a run that violates a property."""
     runs = result.runs
     names = set(map(str, runs))
+    # each property has a second column NAME_step
     properties = [name for name in names if f"{name}_step" in names]
     violated = runs[(runs[properties] == "violated").any(axis=1)]
     number = next(iter(violated["run"] if len(violated) else runs["run"]), 0)
     return f"{number}, which violates a property" if len(violated) else str(number)
-
-
-_DEALS = 10  # number of deals that fit in a terminal
 
 
 def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, float] | None = None) -> None:
@@ -364,42 +370,52 @@ def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, fl
 
     With a `window`, the chart shows only the events between these two times.
     """
-    lines = [str(model.verdict) if model.properties else _outcome_lines(model)]
+    lines = [str(model.verdict) if model.properties else _format_outcome(model)]
     if hasattr(model, "deal_text") and hasattr(model, "deals") and model.deals:  # a society has no list
-        deals = [f"deal     {model.deal_text(deal)}" for deal in model.deals[:_DEALS]]
-        more = len(model.deals) - len(deals)
-        lines += ["", *deals, *([f"         and {more:,} more"] if more else [])]
+        deals = [f"deal     {model.deal_text(deal)}" for deal in model.deals[:_MAX_SHOWN_DEALS]]
+        lines += ["", *deals]
+        omitted = len(model.deals) - len(deals)
+        if omitted:
+            lines.append(f"         and {omitted:,} more")
     if out is not None or window is not None or hasattr(model, "simulation"):
-        from shutil import get_terminal_size
-
-        from accord.analysis.run_plots.sequences.chart import MOST_IN_FILE, SequenceChart
-        from accord.core.side_effects import SideEffectError
-
-        try:
-            chart = SequenceChart.of(model)
-        except SideEffectError as error:
-            if out is not None:  # a script must not go on without its file
-                raise
-            typer.echo("\n".join([*lines, "", f"no chart: {error}"]))
-            return
-        if window is not None:
-            chart = chart.between(*window)
-        encoding = getattr(sys.stdout, "encoding", None) or "utf-8"
-        columns = get_terminal_size((100, 24)).columns
-        short = chart.cut() if window is None else chart.cut(MOST_IN_FILE)
-        text = short.text(columns, encoding=encoding)
-        if short != chart:
-            text += "\n  lines are left out; accord replay shows all lines of a part with --from and --to"
-        if max(map(len, text.splitlines())) > columns:
-            way_out = "" if out is not None else "; use --out FILE.svg"
-            text = f"the chart of {len(chart.parties)} parties is too wide for {columns} columns{way_out}"
-        lines += ["", text]
-        if out is not None:
-            lines += ["", f"chart    {chart.save(out)}"]
+        lines += _render_chart(model, out, window)
     typer.echo("\n".join(lines))
 
 
-def _outcome_lines(model: "AgreementModel") -> str:
+def _render_chart(model: "AgreementModel", out: Path | None, window: tuple[float, float] | None) -> list[str]:
+    """Return the lines that show the sequence chart of a run, and write the chart to `out` if that is given."""
+    from shutil import get_terminal_size
+
+    from accord.analysis.run_plots.sequences.chart import MOST_IN_FILE, SequenceChart
+    from accord.core.side_effects import SideEffectError
+
+    try:
+        chart = SequenceChart.of(model)
+    except SideEffectError as error:
+        if out is not None:  # a script must not go on without its file
+            raise
+        return ["", f"no chart: {error}"]
+    if window is not None:
+        chart = chart.between(*window)
+
+    encoding = getattr(sys.stdout, "encoding", None) or "utf-8"
+    columns = get_terminal_size((100, 24)).columns
+    short_chart = chart.cut() if window is None else chart.cut(MOST_IN_FILE)
+    text = short_chart.text(columns, encoding=encoding)
+    if short_chart != chart:
+        text += "\n  lines are left out; accord replay shows all lines of a part with --from and --to"
+    if max(map(len, text.splitlines())) > columns:
+        advice = "" if out is not None else "; use --out FILE.svg"
+        text = f"the chart of {len(chart.parties)} parties is too wide for {columns} columns{advice}"
+
+    lines = ["", text]
+    if out is not None:
+        lines += ["", f"chart    {chart.save(out)}"]
+    return lines
+
+
+def _format_outcome(model: "AgreementModel") -> str:
     """Return the last values of a model that has no properties."""
     values = {"steps": model.clock, **model.outcome()}
-    return "\n".join(f"{name:<{max(map(len, values))}}  {value}" for name, value in values.items())
+    width = max(map(len, values))
+    return "\n".join(f"{name:<{width}}  {value}" for name, value in values.items())

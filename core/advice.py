@@ -36,6 +36,11 @@ from .typed_text import format_as_typed
 
 __all__ = ["COUNTS", "advise_on_settings"]
 
+# In this file, `kind` is the class of the scenario, `given` has all settings of the user, and `settings` has only those
+# that are no mistakes. `several` names the factors with several levels. A part is an object with parameters of its own,
+# such as the network. A `Fix` has the `settings` that replace a mistake. Its `target` is the one among them that takes
+# the user's value, and if this is a parameter of a part, its `owner` is the field with that part.
+
 
 def advise_on_settings(
     kind: type[ScenarioLike], given: Mapping[str, Any], several: Collection[str] = (), noun: str = ""
@@ -62,54 +67,78 @@ def advise_on_settings(
     given = {name: _unwrap_scalar(value) for name, value in given.items()}
 
     def rank_mistake(name: str) -> tuple[bool, bool]:
-        """Put the network before its size, and the size before a share of it."""
-        return bool(TRAITOR_WORDS.fullmatch(strip_affixes(name))), not list_synonyms(kind, name)
+        """Put the network before its size, and the size before a share of it; later fixes use earlier ones."""
+        is_about_traitors = bool(TRAITOR_WORDS.fullmatch(strip_affixes(name)))
+        has_no_synonym = not list_synonyms(kind, name)
+        return is_about_traitors, has_no_synonym
 
-    wrong = [name for name, value in given.items() if _is_mistake(kind, name, value)]
-    wrong.sort(key=rank_mistake)
-    settings = {name: value for name, value in given.items() if name not in wrong}
+    mistakes = [name for name, value in given.items() if _is_mistake(kind, name, value)]
+    mistakes.sort(key=rank_mistake)
+    settings = {name: value for name, value in given.items() if name not in mistakes}
     fixes: dict[str, Fix] = {}
-    unknown = f"unknown {noun or f'{get_name_for_errors(kind)} parameter'} "
+    unknown_prefix = f"unknown {noun or f'{get_name_for_errors(kind)} parameter'} "
 
-    for name in wrong:
+    for name in mistakes:
+        # `state_loss` returns the setting with which the model loses messages, which is empty if it has none
         if asks_for_loss(kind, name) and not state_loss(kind, 0, {}):
-            return (
-                f"{unknown}{quote_value(name)}; this model has no channel, and no setting for lost messages"
-            )
+            return f"{unknown_prefix}{quote_value(name)}; this model has no channel, and no setting for lost messages"
         proposed = propose_fixes(kind, name, given[name], settings)
         if _lacks_traitors(kind, given, several):
             proposed = _supply_traitor(proposed, given)
-        possible = [fix for fix in proposed if not _is_idle(kind, fix, settings)]
-        if fix := _choose_fix(kind, possible, settings):
-            meanings = _list_meanings(kind, fix, possible, settings, wrong, several)
-            if len(meanings) > 1:
-                choices = [_describe_meaning(kind, given, name, meaning, several) for meaning in meanings]
-                return f"{unknown}{quote_value(name)}; it is ambiguous, so choose among {'; '.join(choices)}"
-            fix = meanings[0]
-            if refusal := _find_refusal(kind, fix.target, given[name], settings):
-                problem = fix.reason or f"{unknown}{quote_value(name)}"
-                elsewhere = _refer_to_other_models(kind, name, given[name])
-                return f"{problem}; {fix.target} refuses this value too ({refusal}){elsewhere}"
-            fixes[name] = fix
-            settings |= fix.settings
-
-    for name in wrong:
-        if name in fixes:
+        effective = [fix for fix in proposed if not _is_idle(kind, fix, settings)]
+        fix = _choose_fix(kind, effective, settings)
+        if fix is None:
             continue
-        if text := _advise_on_argument(name, given[name], name in several):
-            lists_seeds = name in several and find_sweep_argument(name) == "seed"
-            if lists_seeds and "model_seed" in kind.__pydantic_fields__:  # only Mesa models take a list
-                text = f"list the seeds as in accord.sweep(..., seed=[3, 7]), or {text}"
-            return f"{unknown}{quote_value(name)}; {text}"
-        if elsewhere := _refer_to_other_models(kind, name, given[name]):
-            return f"{unknown}{quote_value(name)}{elsewhere}"
-        if text := _advise_on_term(kind, name):
-            return f"{unknown}{quote_value(name)}; {text}"
-    if not fixes:
-        return "" if wrong else _suggest_usable_entries(kind, given)
 
-    first = next((name for name in fixes if name not in kind.__pydantic_fields__), None)
-    start = f"{get_name_for_errors(kind)}: " if first is None else f"{unknown}{quote_value(first)}; "
+        meanings = _list_meanings(kind, fix, effective, settings, mistakes, several)
+        if len(meanings) > 1:
+            choices = [_describe_meaning(kind, given, name, meaning, several) for meaning in meanings]
+            return (
+                f"{unknown_prefix}{quote_value(name)}; it is ambiguous, so choose among {'; '.join(choices)}"
+            )
+        fix = meanings[0]
+        if refusal := _find_refusal(kind, fix.target, given[name], settings):
+            problem = fix.reason or f"{unknown_prefix}{quote_value(name)}"
+            elsewhere = _refer_to_other_models(kind, name, given[name])
+            return f"{problem}; {fix.target} refuses this value too ({refusal}){elsewhere}"
+        fixes[name] = fix
+        settings |= fix.settings
+
+    for name in mistakes:
+        if name not in fixes and (clause := _advise_without_fix(kind, name, given[name], name in several)):
+            return f"{unknown_prefix}{quote_value(name)}{clause}"
+    if not fixes:
+        return "" if mistakes else _suggest_usable_entries(kind, given)
+    return _describe_fixes(kind, given, fixes, several, unknown_prefix)
+
+
+def _advise_without_fix(kind: type[ScenarioLike], name: str, value: Any, is_varied: bool) -> str:
+    """Return a clause that begins with "; " and advises on a mistake without a fix; empty if there is no advice."""
+    if advice := _advise_on_argument(name, value, is_varied):
+        lists_seeds = is_varied and find_sweep_argument(name) == "seed"
+        if lists_seeds and "model_seed" in kind.__pydantic_fields__:  # only Mesa models take a list
+            advice = f"list the seeds as in accord.sweep(..., seed=[3, 7]), or {advice}"
+        return f"; {advice}"
+    if elsewhere := _refer_to_other_models(kind, name, value):
+        return elsewhere
+    if advice := _advise_on_term(kind, name):
+        return f"; {advice}"
+    return ""
+
+
+def _describe_fixes(
+    kind: type[ScenarioLike],
+    given: Mapping[str, Any],
+    fixes: Mapping[str, Fix],
+    several: Collection[str],
+    unknown_prefix: str,
+) -> str:
+    """Return the message that advises some fixes, which are given by the names of their mistakes."""
+    first_unknown = next((name for name in fixes if name not in kind.__pydantic_fields__), None)
+    if first_unknown is None:
+        start = f"{get_name_for_errors(kind)}: "
+    else:
+        start = f"{unknown_prefix}{quote_value(first_unknown)}; "
     reasons = "".join(f"{fix.reason}; " for fix in fixes.values() if fix.reason)
     new, old = _format_new_and_old(kind, given, fixes, several)
     # a model can accept a class and still fail to run it
@@ -126,7 +155,7 @@ def _unwrap_scalar(value: Any) -> Any:
 def _choose_fix(
     kind: type[ScenarioLike], possible: Collection[Fix], settings: Mapping[str, Any]
 ) -> Fix | None:
-    """Return the first fix that the scenario accepts, or else one that is certain; None if there is neither."""
+    """Return the first fix that the scenario accepts, or else one with a reason or for a field; else None."""
     # another setting can be invalid too, and then the scenario accepts no fix together with it
     for others in (settings, {}):
         for fix in possible:
@@ -160,12 +189,12 @@ def _lacks_traitors(kind: type[ScenarioLike], given: Mapping[str, Any], several:
 
 def _supply_traitor(fixes: Iterable[Fix], given: Mapping[str, Any]) -> Iterator[Fix]:
     """Add a traitor to the fixes that need one. Omit those for a conduct or placement that the user has not named."""
-    parts = {"conduct", "placement"}
+    traitor_parts = {"conduct", "placement"}
     for fix in fixes:
-        if fix.owner in parts:
+        if fix.owner in traitor_parts:
             if fix.owner in given and fix.owner not in fix.settings:
                 yield fix
-        elif parts & fix.settings.keys() and not any(map(_counts_traitors, [*given, *fix.settings])):
+        elif traitor_parts & fix.settings.keys() and not any(map(_counts_traitors, [*given, *fix.settings])):
             yield fix._replace(settings={**fix.settings, "traitors": 1})
         else:
             yield fix
@@ -177,10 +206,12 @@ def _is_idle(kind: type[ScenarioLike], fix: Fix, settings: Mapping[str, Any]) ->
     scenario = try_build_scenario(kind, {**settings, **fix.settings}) if field else None
     if scenario is None:
         return False
-    idle = {caution.subject.partition("=")[0] for caution in scenario._list_idle_cautions()}
-    if field in idle and field not in scenario.idle_in_baselines:  # a defence may only lack an attack
+    # the subject of a caution is a name, or a setting such as "NAME=VALUE"
+    idle_settings = {caution.subject.partition("=")[0] for caution in scenario._list_idle_cautions()}
+    # The fields in `idle_in_baselines` may be idle on purpose, such as a defence in a run without an attack.
+    if field in idle_settings and field not in scenario.idle_in_baselines:
         return True
-    return (fix.target or field) in idle
+    return (fix.target or field) in idle_settings
 
 
 def _list_meanings(
@@ -192,15 +223,15 @@ def _list_meanings(
     several: Collection[str],
 ) -> list[Fix]:
     """Return the most likely fixes, given the first one that works."""
-    # as in `advise_on_settings`, another setting can be invalid too
-    others = settings if try_build_scenario(kind, {**settings, **first.settings}) else {}
+    # as in `_choose_fix`, leave out the other settings if one of them is invalid too
+    other_settings = settings if try_build_scenario(kind, {**settings, **first.settings}) else {}
     if first.meaning:
-        readings = {first.meaning: first}
+        fix_by_meaning = {first.meaning: first}
         for fix in possible:
-            is_new = fix.meaning and fix.meaning not in readings
-            if is_new and try_build_scenario(kind, {**others, **fix.settings}):
-                readings[fix.meaning] = fix
-        return [*readings.values()]
+            is_new = fix.meaning and fix.meaning not in fix_by_meaning
+            if is_new and try_build_scenario(kind, {**other_settings, **fix.settings}):
+                fix_by_meaning[fix.meaning] = fix
+        return [*fix_by_meaning.values()]
     if not first.owner:
         return [first]
 
@@ -212,14 +243,15 @@ def _list_meanings(
         is_in_use = fix.owner not in fix.settings
         return len(explained), is_in_use, is_in_use and fix.owner in settings
 
-    of_parts = [fix for fix in possible if fix.owner]
-    valid = [fix for fix in of_parts if try_build_scenario(kind, {**others, **fix.settings})]
-    best = max(map(rate_fix, valid))
-    meanings = [fix for fix in valid if rate_fix(fix) == best]
+    fixes_of_parts = [fix for fix in possible if fix.owner]
+    valid = [fix for fix in fixes_of_parts if try_build_scenario(kind, {**other_settings, **fix.settings})]
+    best_rating = max(map(rate_fix, valid))
+    meanings = [fix for fix in valid if rate_fix(fix) == best_rating]
     # `settings` has only the first level of a factor, but a later level may have the parameter
     other_factors = {*several} - {fix.owner for fix in meanings}
     meanings += [fix for fix in valid if fix.owner in other_factors]
 
+    # If all meanings only choose different entries for one part, and the first is a usual one, advise only that one.
     owner = meanings[0].owner
     is_usual = meanings[0].settings.get(owner) in USUAL_ENTRIES
     if is_usual and all(fix.owner == owner for fix in meanings):
@@ -270,11 +302,15 @@ def _refer_to_other_models(kind: type[ScenarioLike], name: str, value: object) -
 
 
 def _is_mistake(kind: type[ScenarioLike], name: str, value: Any) -> bool:
-    """Return whether a name is unknown, or a value is a number for a part, a percentage, or no count."""
-    if name.partition(".")[0] not in kind.__pydantic_fields__:
+    """Return whether a setting is a mistake for which there can be advice.
+
+    These are an unknown name, a list in place of the number of traitors, a percentage in place of a number, a share in
+    place of a count, and a whole number in place of a part.
+    """
+    if _get_field(name) not in kind.__pydantic_fields__:
         return True
     field = kind.__pydantic_fields__.get(name)
-    if field is None:
+    if field is None:  # a parameter of a part, such as "network.n"
         return False
     if name == "traitors" and isinstance(value, list | tuple):
         return True
@@ -310,13 +346,13 @@ def _advise_on_argument(name: str, value: Any, is_varied: bool) -> str:
     if argument == "seed" and (is_varied or name == "seeds"):
         argument = "replicates"  # each replicate has other random numbers
 
-    number = value if type(value) is int and not is_varied else "N"
+    shown_value = value if type(value) is int and not is_varied else "N"
     if argument == "out":
-        number = "FOLDER"
+        shown_value = "FOLDER"
     receiver = "the model or of accord.sweep" if argument == "seed" else "accord.sweep"
     return (
-        f"give {argument}={number} as an argument of {receiver}, or "
-        f"above [factors] in a study file; on the command line, write --{argument} {number}"
+        f"give {argument}={shown_value} as an argument of {receiver}, or "
+        f"above [factors] in a study file; on the command line, write --{argument} {shown_value}"
     )
 
 
@@ -325,35 +361,43 @@ def _format_new_and_old(
 ) -> tuple[str, str]:
     """Return the new settings and those that they replace. Python, study files and shells all read this form."""
     new = {name: value for fix in fixes.values() for name, value in fix.settings.items()}
-    targets = {name: fix.target for name, fix in fixes.items() if fix.target}
-    varied_targets = {name: target for name, target in targets.items() if name in several}
-    varied = {*several, *varied_targets.values()} - (new.keys() - varied_targets.values())
 
-    # a parameter joins the text of its part, because a name with a dot cannot be an argument in Python
+    # A new setting has several levels only if it takes the value of a mistake that has several levels.
+    varied_targets = {name: fix.target for name, fix in fixes.items() if fix.target and name in several}
+    varied = ({*several} - new.keys()) | {*varied_targets.values()}
+
+    # A parameter such as "network.n" is merged into the text of its part, as in "ring(n=9)", because a name with a dot
+    # cannot be an argument in Python. This is impossible if either has several levels. It is also impossible for a
+    # graph from Python, whose text has only its checksum.
     dotted = [name for name in new if "." in name]
-    inner = [name for name in dotted if not varied & {name, name.partition(".")[0]}]
-    # the text of a graph from Python has only its checksum, and cannot replace it
-    inner = [name for name in inner if not _is_given_object(kind, name.partition(".")[0], given)]
-    owners = dict.fromkeys(name.partition(".")[0] for name in inner)
+    merged = [name for name in dotted if name not in varied and _get_field(name) not in varied]
+    merged = [name for name in merged if not _is_given_object(kind, _get_field(name), given)]
+    owners = dict.fromkeys(map(_get_field, merged))
 
+    # The advice replaces the mistakes, and the user's other settings with one level in the fields that change.
     changed_fields = {*owners, *new} - {*fixes}
     constant = {name: value for name, value in given.items() if name not in varied}
-    replaced = [*fixes, *(name for name in given if name.partition(".")[0] in changed_fields)]
-    replaced = [name for name in replaced if name in {*fixes, *constant}]
-    fixed = {name: value for name, value in constant.items() if name not in fixes} | new
-    fixed = {name: value for name, value in fixed.items() if name not in varied}
+    in_changed_fields = [name for name in given if _get_field(name) in changed_fields]
+    replaced = [*fixes, *(name for name in in_changed_fields if name in fixes or name in constant)]
 
-    texts = {
-        owner: format_as_typed(find_part(kind, owner, fixed) or find_part(kind, owner, new))
+    corrected = {name: value for name, value in constant.items() if name not in fixes}
+    corrected |= {name: value for name, value in new.items() if name not in varied}
+    text_by_owner = {
+        owner: format_as_typed(find_part(kind, owner, corrected) or find_part(kind, owner, new))
         for owner in owners
     }
-    new = {name: value for name, value in (new | texts).items() if name not in inner}
+    advised = {name: value for name, value in (new | text_by_owner).items() if name not in merged}
 
-    new_text = ", ".join(_format_setting(name, value, name in varied) for name, value in new.items())
+    new_text = ", ".join(_format_setting(name, value, name in varied) for name, value in advised.items())
     old_text = ", ".join(_format_setting(name, given[name], name in varied_targets) for name in replaced)
     if any(name in several and name not in varied_targets for name in replaced):
         old_text += ", and likewise for the other levels"
     return new_text, old_text
+
+
+def _get_field(name: str) -> str:
+    """Return the field of the scenario to which a setting belongs, such as "network" for "network.n"."""
+    return name.partition(".")[0]
 
 
 def _is_given_object(kind: type[ScenarioLike], field: str, given: Mapping[str, Any]) -> bool:

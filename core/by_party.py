@@ -38,6 +38,7 @@ __all__ = [
 ]
 
 
+# A part is an object that a parameter of a scenario chooses, such as a tactic or a conduct.
 class ByParty(Parameters):
     """Base of the parts of single parties. The names of the parties are the names of the parameters.
 
@@ -73,7 +74,7 @@ class ByParty(Parameters):
             return choice
         if not isinstance(choice, Mapping):
             raise InputError(f"{quote_value(choice)} must name {cls._pairs}; write {{NAME: {cls._example}}}")
-        if isinstance(choice.get("parties"), list):
+        if isinstance(choice.get("parties"), list):  # the result of `canonical`
             choice = dict(choice["parties"])
         return cls(**{str(name): part for name, part in choice.items()})
 
@@ -114,11 +115,11 @@ class ByParty(Parameters):
 
     def format_parts(self, format_part: Callable[[Parameters], str]) -> str:
         """Return the text form, with the texts that a function gives to the parts."""
-        named = (
+        entries = (
             f"{name if name.isdecimal() else written(name)}: {format_part(part)}"
             for name, part in self.by_name.items()
         )
-        return f"{{{', '.join(named)}}}"
+        return f"{{{', '.join(entries)}}}"
 
 
 class FromAttribute(Parameters):
@@ -131,7 +132,7 @@ class FromAttribute(Parameters):
 
     @model_validator(mode="before")
     @classmethod
-    def _named(cls, settings: Any) -> Any:
+    def _accept_name_for_attribute(cls, settings: Any) -> Any:
         if isinstance(settings, Mapping) and "name" in settings:
             others = {key: value for key, value in settings.items() if key != "name"}
             return {"attribute": settings["name"], **others}
@@ -148,6 +149,7 @@ class FromAttribute(Parameters):
 class PerParty(Parameters):
     """Base of parameters with one value for each party."""
 
+    # the names of the parties and their values, both in the order of the nodes, and the cache of `array`
     _names: tuple[str, ...] = PrivateAttr(())
     _values: tuple[Any, ...] = PrivateAttr(())
     _array: NDArray[np.float64] | None = PrivateAttr(None)
@@ -221,10 +223,10 @@ class GivenNumbers(PerParty):
 def name_in(choice: Any) -> Any:
     """Return the name of an attribute that a user wrote as ``role`` or as ``attribute(name=role)``."""
     if isinstance(choice, str) and choice.startswith("attribute("):
-        _, positional, named = parse_text_form(choice)
-        if len(positional) + len(named) != 1:
+        _, positional, keywords = parse_text_form(choice)
+        if len(positional) + len(keywords) != 1:
             raise InputError(f"{quote_value(choice)} must name one attribute; write attribute(name=NAME)")
-        return [*positional, *named.values()][0]
+        return [*positional, *keywords.values()][0]
     return choice
 
 
@@ -242,8 +244,8 @@ def numbers_in(given: Any) -> PerParty | None:
         given = text_to_value(given)
     if isinstance(given, Mapping):
         if isinstance(given.get("name"), str):  # the result of `canonical`
-            kind = AttributeNumbers if given["name"] == "attribute" else GivenNumbers
-            return kind(**{key: value for key, value in given.items() if key != "name"})
+            numbers_class = AttributeNumbers if given["name"] == "attribute" else GivenNumbers
+            return numbers_class(**{key: value for key, value in given.items() if key != "name"})
         return GivenNumbers(numbers=tuple(given.values()), names=tuple(map(str, given)))
     if isinstance(given, list | tuple) or getattr(given, "ndim", 0) == 1:
         return GivenNumbers(numbers=tuple(given), names=index_names(given))
@@ -259,10 +261,17 @@ def walk_named_parts(owner: Parameters) -> Iterator[tuple[str, Parameters]]:
     """Yield all objects in the parameters of an object, and in their parameters, with names such as "rule.epsilon"."""
     fields = type(owner).__pydantic_fields__
     for field, value in (*owner.__dict__.items(), *(owner.__pydantic_extra__ or {}).items()):
-        # this test is much faster than `isinstance` for abstract classes, and every scenario needs it
+        # A value is one part or a tuple of parts, so its first element decides. Searching `__mro__` is much faster
+        # than `isinstance` for abstract classes, and every scenario needs this test.
         first = value[0] if type(value) is tuple and value else value
-        if Parameters in type(first).__mro__ and (field in fields or field not in owner.__dict__):
-            for part in value if type(value) is tuple else (value,):
-                yield field, part
-                for name, inner in walk_named_parts(part):
-                    yield f"{field}.{name}", inner
+        if Parameters not in type(first).__mro__:
+            continue
+        # `__dict__` also holds the values of cached properties, which are not parameters
+        if field in owner.__dict__ and field not in fields:
+            continue
+
+        parts = value if type(value) is tuple else (value,)
+        for part in parts:
+            yield field, part
+            for name, inner in walk_named_parts(part):
+                yield f"{field}.{name}", inner

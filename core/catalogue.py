@@ -41,7 +41,9 @@ __all__ = [
 
 
 T = TypeVar("T")
-_MADE = re.compile(r"(given)\((.*#[0-9a-f]{8})(?:, (.*))?\)", re.DOTALL)
+# An example is "given(club#1a2b3c4d, directed=True)". The groups are the word "given", the name of the object with its
+# checksum, and the further parameters.
+_GIVEN_OBJECT = re.compile(r"(given)\((.*#[0-9a-f]{8})(?:, (.*))?\)", re.DOTALL)
 """The text form of an object made in Python. It contains the name of the object, which can have any characters."""
 OWN: dict[str, Any] = {}
 """Classes from the user's own files, by names such as "mine.py:MyRule".
@@ -53,7 +55,8 @@ A catalogue never imports such a file itself, because the name may come from a r
 GUESTS: dict[str, Callable[[], Any]] = {}
 """The negotiators of NegMAS that the user has allowed, by name. A worker gets the class by calling the function."""
 _CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
-_OWN_CLASSES = {
+# For each noun, the end of the sentence "derive a class from accord.agents.".
+_BASE_CLASS_ADVICE = {
     "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
     "protocol": "Protocol, or in the model generals from accord.agents.Server",
     "conduct": "Conduct, or from accord.agents.Traitor if the model takes classes of agents",
@@ -61,19 +64,19 @@ _OWN_CLASSES = {
     "tactic": "Tactic, or in negotiation and price-ledger from accord.Negotiator, with a method answer_offer",
     "trader": "Trader, or in the model market from accord.Buyer or Seller, with a method name_price",
 }
-_JOINED = 100  # largest number of parts that are joined with +
-_SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
-_labelled: ContextVar[Mapping[str, Any] | None] = ContextVar("labelled", default=None)
+_MAX_JOINED_PARTS = 100  # largest number of parts that are joined with +
+_MAX_CACHED_TEXTS = 1_000  # a web server may receive any number of different choices
+_classes_by_label: ContextVar[Mapping[str, Any] | None] = ContextVar("labelled", default=None)
 
 
 @contextmanager
 def resolve_labels(classes: Mapping[str, Any]) -> Iterator[None]:
     """Inside the block, let labels such as "cautious" stand for the user's classes, in all catalogues."""
-    token = _labelled.set(classes)
+    token = _classes_by_label.set(classes)
     try:
         yield
     finally:
-        _labelled.reset(token)
+        _classes_by_label.reset(token)
 
 
 def find_catalogue(noun: str) -> Mapping[str, Any]:
@@ -83,8 +86,10 @@ def find_catalogue(noun: str) -> Mapping[str, Any]:
 
 def own_class(level: Any) -> Any:
     """Return the class of agents that a text such as "mine.py:Thief" names, if it is imported; else the level."""
-    kind = OWN.get(level) if isinstance(level, str) else None
-    return kind if hasattr(kind, "create_agents") else getattr(kind, "agent_class", level)
+    imported = OWN.get(level) if isinstance(level, str) else None
+    if hasattr(imported, "create_agents"):  # every class of Mesa agents has this method
+        return imported
+    return getattr(imported, "agent_class", level)
 
 
 def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
@@ -98,11 +103,11 @@ def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
     """
     name = canonical.get("name")
     value = canonical[parameter]
-    kinds = [catalogue.get(name) for catalogue in _CATALOGUES] if isinstance(name, str) else []
+    entry_classes = [catalogue.get(name) for catalogue in _CATALOGUES] if isinstance(name, str) else []
     defaults = [
-        kind.model_fields[parameter].default
-        for kind in kinds
-        if parameter in getattr(kind, "model_fields", ())
+        entry_class.model_fields[parameter].default
+        for entry_class in entry_classes
+        if parameter in getattr(entry_class, "model_fields", ())
     ]
     # the default of a part is its name
     comparable = value.get("name") if isinstance(value, Mapping) else value
@@ -139,7 +144,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
     (True, <w-msr(f=2)>)
     """
 
-    _own_object = "given"
+    # the name of the entry that takes objects made in Python
+    _object_entry = "given"
 
     def __init__(
         self,
@@ -157,9 +163,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
         self._unlisted = unlisted
         self._packages = (package, *others)
         self.noun = noun
-        self._given = given
-        self._type = made
-        self._chosen: dict[str, Any] = {}
+        self._given = given  # the parameter of `_object_entry` which takes the object
+        self._given_type = made
+        self._chosen: dict[str, Any] = {}  # a cache of objects by their text forms
         _CATALOGUES.append(self)
 
     @cached_property
@@ -176,14 +182,14 @@ class Catalogue(Mapping[str, T], Generic[T]):
     @cached_property
     def synonyms(self) -> dict[str, str]:
         """The listed name for each declared synonym, and for the earlier name of each renamed entry."""
-        names = {module: name for name, module in self.modules.items()}
+        name_by_module = {module: name for name, module in self.modules.items()}
         synonyms = dict(self._synonyms)
-        for old in MOVED:
-            package, _, stem = f"accord.{old}".rpartition(".")
+        for old_module in MOVED:
+            package, _, stem = f"accord.{old_module}".rpartition(".")
             if package in self._packages:
                 module = current_name(f"{package}.{stem}")
-                if module in names:
-                    synonyms[stem.replace("_", "-")] = names[module]
+                if module in name_by_module:
+                    synonyms[stem.replace("_", "-")] = name_by_module[module]
         return synonyms
 
     def listed_name(self, name: str) -> str:
@@ -200,8 +206,10 @@ class Catalogue(Mapping[str, T], Generic[T]):
         text = str(name)[:100]
         if shorthands := find_similar_names(text, self.shorthands, cutoff=0.75):
             return shorthands
-        similar = [self.synonyms[synonym] for synonym in get_close_matches(text, self.synonyms, 1, 0.8)]
-        return [*name_search.also_known_as(self.modules, text)][:3] or similar
+        close_synonyms = get_close_matches(text, self.synonyms, n=1, cutoff=0.8)
+        similar = [self.synonyms[synonym] for synonym in close_synonyms]
+        from_literature = [*name_search.also_known_as(self.modules, text)]
+        return from_literature[:3] or similar
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.modules)
@@ -257,19 +265,24 @@ class Catalogue(Mapping[str, T], Generic[T]):
             agents, or mappings from parties to such classes.
         """
         chosen = self._choose(choice)
+        # A part that wraps a class of agents has `stands_for`, the noun of its catalogue. If this is another noun, try
+        # to convert the part, and check the result again.
         if getattr(type(chosen), "stands_for", self.noun) != self.noun:
             chosen = chosen.convert_to(self.noun)
         if getattr(type(chosen), "stands_for", self.noun) != self.noun:
-            raise InputError(f"{chosen} is a class of agents that cannot be the {self.noun}; {self._instead}")
+            raise InputError(
+                f"{chosen} is a class of agents that cannot be the {self.noun}; {self._class_advice}"
+            )
         return chosen
 
     @property
-    def _instead(self) -> str:
+    def _class_advice(self) -> str:
         """The advice for a class that cannot stand for an entry."""
-        base = _OWN_CLASSES.get(self.noun)
+        base = _BASE_CLASS_ADVICE.get(self.noun)
         return f"derive a class from accord.agents.{base}" if base else f"choose another {self.noun}"
 
     def _choose(self, choice: Any) -> Any:
+        """Return the object for a choice, without checking that it belongs to this catalogue."""
         if isinstance(choice, Parameters):
             return choice
         if isinstance(choice, type) and issubclass(choice, Parameters):
@@ -280,41 +293,47 @@ class Catalogue(Mapping[str, T], Generic[T]):
             return self._choose_by_mapping(choice)
 
         if self._find_agent_class([choice]) is not None:
+            # `as_part` wraps a class of agents in an object that a scenario accepts in place of an entry
             return choice.as_part(choice)
-        if self._given is not None and isinstance(choice, self._type):
-            return self._made(self._own_object, **{self._given: choice})
+        if self._given is not None and isinstance(choice, self._given_type):
+            return self._made(self._object_entry, **{self._given: choice})
         raise InputError(self._describe_invalid_choice(choice))
 
     def _choose_by_text(self, text: str) -> Any:
+        # a mapping from parties to the user's classes, such as "{0: mine.py:Thief}"
         if text.lstrip().startswith("{") and ".py:" in text:
             mapping = text_to_value(text)
             if isinstance(mapping, Mapping):
                 return self._choose_by_mapping(mapping)
-        if self._given and (match := _MADE.fullmatch(text)):
-            _, _, named = parse_text_form(f"{match[1]}({match[3] or ''})")
-            return self._made(match[1], **{self._given: match[2]}, **named)
+        if self._given and (match := _GIVEN_OBJECT.fullmatch(text)):
+            entry_name, object_label, parameter_text = match.groups(default="")
+            _, _, parameters = parse_text_form(f"{entry_name}({parameter_text})")
+            return self._made(entry_name, **{self._given: object_label}, **parameters)
 
-        # a class of the user can change, and an incomplete file was not checked, so neither is shared
-        if ".py:" in text or _labelled.get() or (not is_complete() and "file(" in text):
+        # Two kinds of objects are not cached. A class of the user can change. An entry for a file has not read and
+        # checked this file if it is made while it can still get further parameters (`is_complete` is false).
+        if ".py:" in text or _classes_by_label.get() or (not is_complete() and "file(" in text):
             return self._read_parts(text)
         return self._read_shared_parts(text)
 
     def _choose_by_mapping(self, choice: Mapping[Any, Any]) -> Any:
         """Return the object for a name with parameters, or for the classes of agents of different parties."""
         name = choice.get("name")
-        named = {str(key): value for key, value in choice.items() if key != "name"}
+        parameters = {str(key): value for key, value in choice.items() if key != "name"}
         classes = choice
-        if "*" in choice:
-            classes = {party: own_class(kind) for party, kind in choice.items()}
+        if "*" in choice:  # this key stands for all other parties
+            classes = {party: own_class(level) for party, level in choice.items()}
         elif isinstance(name, type):
-            return name(**named) if issubclass(name, Parameters) else self._choose(name).but(**named)
+            return (
+                name(**parameters) if issubclass(name, Parameters) else self._choose(name).but(**parameters)
+            )
 
         agent_class = self._find_agent_class(classes.values())
         if agent_class is not None:
             self._require_classes(classes)
             return agent_class.as_part(classes)
         if isinstance(name, str):
-            return self._made(name, **named)
+            return self._made(name, **parameters)
         raise InputError(self._describe_invalid_choice(choice))
 
     def _find_agent_class(self, values: Iterable[Any]) -> Any:
@@ -323,7 +342,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             if isinstance(value, type) and hasattr(value, "as_part"):
                 return value
             if isinstance(value, type) and hasattr(value, "create_agents"):
-                raise InputError(f"{value.__name__} is a plain agent of Mesa; {self._instead}")
+                raise InputError(f"{value.__name__} is a plain agent of Mesa; {self._class_advice}")
         return None
 
     def _describe_invalid_choice(self, choice: Any) -> str:
@@ -334,14 +353,16 @@ class Catalogue(Mapping[str, T], Generic[T]):
         )
         if isinstance(choice, Mapping):
             message += "; to label the levels of a sweep, wrap the dict in accord.named(...)"
-        if self.noun in _OWN_CLASSES:
-            message += f"; for your own {self.noun}, {self._instead}"
+        if self.noun in _BASE_CLASS_ADVICE:
+            message += f"; for your own {self.noun}, {self._class_advice}"
         return message
 
     def _require_classes(self, choice: Mapping[Any, Any]) -> None:
         """Raise InputError if a mapping from parties to classes of agents also has an entry of the catalogue."""
         classes = [value for value in choice.values() if hasattr(value, "as_part")]
-        parameters = {name for kind in classes for name in type(kind.as_part(kind)).model_fields}
+        parameters = {
+            name for agent_class in classes for name in type(agent_class.as_part(agent_class)).model_fields
+        }
         for party, value in choice.items():
             if isinstance(value, type) or party in parameters:
                 continue
@@ -355,31 +376,34 @@ class Catalogue(Mapping[str, T], Generic[T]):
     def _read_shared_parts(self, text: str) -> Any:
         """Return the same object for the same text. It is frozen, so it can be shared."""
         if text not in self._chosen:
-            if len(self._chosen) >= _SHARED:
+            if len(self._chosen) >= _MAX_CACHED_TEXTS:
                 self._chosen.clear()
             self._chosen[text] = self._read_parts(text)
         check_again(self._chosen[text])
         return self._chosen[text]
 
-    def _read(self, text: str) -> Any:
-        name, values, named = parse_text_form(text)
-        return self._made(name, *values, **named)
+    def _read_entry(self, text: str) -> Any:
+        name, values, parameters = parse_text_form(text)
+        return self._made(name, *values, **parameters)
 
     def _read_parts(self, text: str) -> Any:
         """Return the object for the text form of one entry, or of several that are joined with +."""
-        parts = [self._read(part) for part in split_outside_brackets(text, "+")]
-        if len(parts) > _JOINED:
-            raise InputError(f"a {self.noun} can have at most {_JOINED} parts, not {len(parts)}; join fewer")
-        whole, *others = parts
+        parts = [self._read_entry(part) for part in split_outside_brackets(text, "+")]
+        if len(parts) > _MAX_JOINED_PARTS:
+            raise InputError(
+                f"a {self.noun} can have at most {_MAX_JOINED_PARTS} parts, not {len(parts)}; join fewer"
+            )
+        joined, *others = parts
         for part in others:
-            if not hasattr(whole, "__add__"):
+            if not hasattr(joined, "__add__"):
                 raise InputError(
-                    f"{quote_value(f'{whole} + {part}')}: a {self.noun} cannot be joined to another; choose one"
+                    f"{quote_value(f'{joined} + {part}')}: a {self.noun} cannot be joined to another; choose one"
                 )
-            whole += part
-        return whole
+            joined += part
+        return joined
 
-    def _made(self, name: str, /, *values: Any, **named: Any) -> Any:
+    def _made(self, name: str, /, *values: Any, **parameters: Any) -> Any:
+        """Create the object of an entry, a label or a class of the user, with positional and named parameters."""
         if ".py:" in name and name not in OWN:
             raise InputError(
                 f"{shorten_text(name)} is code that accord has not imported; "
@@ -389,17 +413,19 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if name in GUESTS:
             raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
 
-        labelled = _labelled.get() or {}
+        labelled = _classes_by_label.get() or {}
         entry: Any = labelled.get(name) or OWN.get(name) or self[name]
         if name in OWN and isinstance(entry, FunctionType):
             if self.noun != "network" or values:
                 raise InputError(
                     f"{name} is a function, and is not part of a scenario except as network={name}"
                 )
-            return self.choose(entry).but(**named)
+            return self.choose(entry).but(**parameters)
         if name in labelled and hasattr(entry, "as_part"):
-            return self._choose(entry).but(**named)
-        return self._choose(entry) if hasattr(entry, "create_agents") else entry(*values, **named)
+            return self._choose(entry).but(**parameters)
+        if hasattr(entry, "create_agents"):  # a class of agents
+            return self._choose(entry)
+        return entry(*values, **parameters)
 
     def option(self, default: str, description: str) -> Any:
         """Return a field whose value is an entry of this catalogue.
@@ -465,13 +491,13 @@ class FileCatalogue(Catalogue[T]):
             package, noun, given=given, made=made, unlisted=("frame",) if frames else (), synonyms=synonyms
         )
         self._suffixes = suffixes
-        self._own_file = own or "file"
-        self._own_object = own or "given"
+        self._file_entry = own or "file"
+        self._object_entry = own or "given"
 
     def choose(self, choice: Any) -> Any:
         """Return the object that a choice stands for. For a path, this is the entry for files."""
         if isinstance(choice, os.PathLike) or (isinstance(choice, str) and self._is_path(choice)):
-            return super().choose({"name": self._own_file, "path": os.fspath(choice)})
+            return super().choose({"name": self._file_entry, "path": os.fspath(choice)})
         if "frame" in self._unlisted and hasattr(choice, "columns"):  # without importing pandas
             return super().choose({"name": "frame", "frame": choice})
         return super().choose(choice)
