@@ -118,16 +118,18 @@ class Response(NamedTuple):
         >>> Response.of(Averaging, "validity").is_share, Response.of(Averaging, "steps").is_share
         (True, False)
         """
-        known = {each.name: cls(each.name, "1", is_share=True, is_property=True) for each in model.properties}
+        known = {
+            claim.name: cls(claim.name, "1", is_share=True, is_property=True) for claim in model.properties
+        }
         known["steps"] = cls("steps", "steps", is_whole=True)
-        for each, column in model.outcomes.items():
+        for outcome, column in model.outcomes.items():
             if column.dtype in ("bool", "int64", "float64"):
-                known[each] = cls(
-                    each,
+                known[outcome] = cls(
+                    outcome,
                     column.unit,
                     column.dtype == "bool",
                     is_whole=column.dtype == "int64",
-                    is_padded=is_declared_share(each, column),
+                    is_padded=is_declared_share(outcome, column),
                 )
         if name is None:
             raise InputError(f"the response is missing; choose one of {', '.join(sorted(known))}")
@@ -145,27 +147,27 @@ class Response(NamedTuple):
         for name in runs.columns.difference(result.runs.columns):
             columns[name] = columns.get(TRADE_NAMES[name], _EMPTY_REPORTER)
 
-        found = {}
+        responses = {}
         names = {name: name for name in runs.loc[:, "status":].columns} | issues(runs.columns)
         for name, stored in names.items():
             values, column = runs[stored], columns.get(stored, _EMPTY_REPORTER)
             is_text = column.dtype == "str" or (values.notna().any() and not is_numeric_dtype(values))
             if not is_text and name not in (*NO_OUTCOMES, "seconds"):
-                found[name] = cls(
+                responses[name] = cls(
                     name,
                     column.unit,
                     is_bool_dtype(values),
                     is_whole=is_integer_dtype(values),
                     is_padded=has_declared_share(runs, stored),
                 )
-        return found
+        return responses
 
     def outcome(self, runs: pd.DataFrame) -> Outcome:
         """Return the value of each run, and the reasons why some runs have none."""
         if not self.is_property:
             return read_outcome(runs, self.name)
-        found = judge_properties(with_failed_negotiations(runs), self.name)
-        return found._replace(values=1 - found.values)
+        held = judge_properties(with_failed_negotiations(runs), self.name)
+        return held._replace(values=1 - held.values)
 
     def values(self, runs: pd.DataFrame) -> "pd.Series[float]":
         """Return the value of each run. It is NaN if the run failed or did not decide it, or if its column is empty."""
@@ -199,7 +201,7 @@ class Response(NamedTuple):
 
 def outcomes_of(model: type[AgreementModel]) -> list[str]:
     """Return the columns of a model's runs that have a mean: numbers, truth values and properties."""
-    properties = [each.name for each in model.properties]
+    properties = [claim.name for claim in model.properties]
     stored = [
         name
         for name, column in schema(model)["runs"].items()
@@ -245,7 +247,7 @@ def needed_record(names: Iterable[str]) -> tuple[str, ...]:
     >>> needed_record(["final_mean"]), needed_record(["final_mean", "disagreement@4"])
     ((), ('steps',))
     """
-    return ("steps",) if any(_AT_STEP.fullmatch(each) or _at_steps(each) for each in names) else ()
+    return ("steps",) if any(_AT_STEP.fullmatch(name) or _at_steps(name) for name in names) else ()
 
 
 def statistic_values(result: "Result", names: Iterable[str]) -> pd.DataFrame:
@@ -321,7 +323,7 @@ def _at_steps(condition: str) -> list[str]:
     >>> _at_steps("range@4 < `range@0` / 2 and error != 'a@1'")
     ['range@4', 'range@0']
     """
-    names = (each[1] or each[2] or "" for each in _IN_CONDITION.finditer(condition))
+    names = (match[1] or match[2] or "" for match in _IN_CONDITION.finditer(condition))
     return list(dict.fromkeys(name for name in names if "@" in name))
 
 
@@ -369,15 +371,16 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     runs = add_needed_trade_names(runs, _list_names(response))
     if _is_named(runs, response):
         return read_outcome(runs, response)
-    found, ok = _evaluate_condition(runs, response), is_ok(runs)
+    is_true = _evaluate_condition(runs, response)
+    ok = is_ok(runs)
     is_open = pd.Series(False, index=runs.index)
     for later in _extend_unfinished_durations(runs, response):
-        is_open |= marks(_evaluate_condition(later, response) != found)
+        is_open |= marks(_evaluate_condition(later, response) != is_true)
     if _at_steps(response):
-        is_open |= found.isna() & is_stopped(runs)
-    values = found.astype(float).where(ok & ~is_open)
+        is_open |= is_true.isna() & is_stopped(runs)
+    values = is_true.astype(float).where(ok & ~is_open)
     return Outcome(
-        values, True, {"inconclusive": ok & is_open, "missing": ok & ~is_open & found.isna()}, (0, 1)
+        values, True, {"inconclusive": ok & is_open, "missing": ok & ~is_open & is_true.isna()}, (0, 1)
     )
 
 
@@ -402,34 +405,34 @@ def _extend_unfinished_durations(runs: pd.DataFrame, condition: str) -> Iterator
 
     A comparison with a number changes its truth only at this number, so a few later ends stand for all.
     """
-    numbers = [float(each) for each in _NUMBER.findall(condition)]
+    numbers = [float(text) for text in _NUMBER.findall(condition)]
     for name in set(re.findall(r"\w+", condition)).intersection(runs.columns):
         unfinished = is_unfinished(runs, name)
         if unfinished is not None and unfinished.any():
             so_far = runs[name].astype("Float64")
-            for end in (*numbers, *(each + 1 for each in numbers), _NEVER):
+            for end in (*numbers, *(number + 1 for number in numbers), _NEVER):
                 yield runs.assign(**{name: so_far.mask(unfinished & marks(so_far < end), end)})
 
 
 def _evaluate_condition(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
     """Return whether a condition is true in each run."""
     levels = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}
-    condition = _IN_CONDITION.sub(lambda each: f"`{each[2]}`" if each[2] else each[0], response)
+    condition = _IN_CONDITION.sub(lambda match: f"`{match[2]}`" if match[2] else match[0], response)
     try:
-        found = evaluate_condition(condition, levels, dict.fromkeys(levels, np.arange(len(runs))))
+        is_true = evaluate_condition(condition, levels, dict.fromkeys(levels, np.arange(len(runs))))
     except Exception as error:  # the type depends on the mistake
-        known = [str(each) for each in runs.columns if f"{each}_step" in runs.columns]
+        known = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
         raise InputError(
             f"the response {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())}); "
             "use a property "
             f"({', '.join(known)}) or a condition on columns of the results, such as 'steps < 100'"
         ) from None
-    if not isinstance(found, pd.Series) or not is_bool_dtype(found):
+    if not isinstance(is_true, pd.Series) or not is_bool_dtype(is_true):
         raise InputError(
             f"the response {quote_value(response)} must be true or false for each run; write a comparison, such as "
             "'steps < 100'"
         )
-    return found.astype("boolean").set_axis(runs.index)
+    return is_true.astype("boolean").set_axis(runs.index)
 
 
 def check_response(plan: "Plan", response: str) -> None:
@@ -441,10 +444,11 @@ def check_response(plan: "Plan", response: str) -> None:
     for name in named:
         check_statistic(plan.model, name)
     if not issubclass(plan.model, MesaModel):
-        dtypes = {name: each.dtype for name, each in schema(plan.model, plan.design.levels)["runs"].items()}
+        columns = schema(plan.model, plan.design.levels)["runs"]
+        dtypes = {name: column.dtype for name, column in columns.items()}
         named += [name for name in _list_names(response) if depends_on_domain(name, dtypes)]
         dtypes |= dict.fromkeys(named, "Float64")
-        runs = pd.DataFrame({name: pd.Series(dtype=each) for name, each in dtypes.items()})
+        runs = pd.DataFrame({name: pd.Series(dtype=dtype) for name, dtype in dtypes.items()})
         if not _is_named(runs, response):
             derived = dict.fromkeys(list_derived_responses(plan.model), np.nan)
             _evaluate_condition(runs.assign(**derived), response)
