@@ -3,13 +3,15 @@
 from functools import partial
 
 from matplotlib.axes import Axes
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
+from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import decide_properties
+from ...experiments.result import Result
 from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, get_field_name
-from ..runs.withstanding import can_judge_withstanding, judge_withstanding
+from ..runs.withstanding import can_judge_withstanding, judge_withstanding, name_pooled_spots
 from ..statistics.endings import Outcome, read_outcome
 from . import Overview, figure
 from ._base import FigureOptions
@@ -44,11 +46,34 @@ def _choose_options(runs: DataFrame) -> FigureOptions:
         return options
 
     options["needs"] = ("network", "traitors")
-    options["cases"] = lambda result: described(result.runs)  # runs with an error count, too
+    options["cases"] = _select_cases
+    if _mark_weak_spots(runs).all():
+        options["combines"] = [*options["combines"], "placement"]
     options["columns"] = next((field for field in _DEFENCES if field in model.Scenario.model_fields), None)
     if model.Scenario.tolerance_criterion.success != "tolerated":  # agreement and validity are not enough
         options["key"] = partial(add_tolerance_key, title="Tolerated")
     return options
+
+
+def _select_cases(result: Result) -> DataFrame:
+    """Return all runs, including those with an error.
+
+    The weak spots share one level of `placement`, and thus one panel. The column `weak_spot` tells them apart.
+    """
+    runs = described(result.runs)
+    model = find_model_class(runs)
+    spots = runs["placement"].astype(str).where(_mark_weak_spots(runs))
+    if model is None or spots.nunique() < 2:
+        return runs
+    pool = name_pooled_spots(model, spots.dropna())
+    return runs.assign(placement=runs["placement"].astype(str).mask(spots.notna(), pool), weak_spot=spots)
+
+
+def _mark_weak_spots(runs: DataFrame) -> "Series[bool]":
+    model = find_model_class(runs)
+    if model is None or "placement" not in runs.columns:
+        return Series(False, index=runs.index)
+    return runs["placement"].isin(model.Scenario.standard_placements)
 
 
 @figure(**(_OPTIONS | {"adapt": _choose_options}))
@@ -57,11 +82,11 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
 
     Each row is a network, and each column is a number of traitors. Models with standard attacks are judged as in
     `result.tolerance()`, so a stall or an error is a failure, and a cell shows the worst conduct that was tried (in
-    `generals`, with the worst inputs). In other models, agreement and validity must hold. The numbers are percentages.
-    A cell shows 100 only if all its runs succeeded, and 0 only if none did. Hatched cells have no runs. Undecided runs
-    cover their part of a cell in pink. Inconclusive runs, such as those that had not agreed at the step limit, give a
-    range: they count first as failures, and then as successes. The colour shows the lower end. A question mark means
-    that untested runs are left out.
+    `generals`, with the worst inputs). The placements of `weak-spots` share a panel, which shows the worst of them. In
+    other models, agreement and validity must hold. The numbers are percentages. A cell shows 100 only if all its runs
+    succeeded, and 0 only if none did. Hatched cells have no runs. Undecided runs cover their part of a cell in pink.
+    Inconclusive runs, such as those that had not agreed at the step limit, give a range: they count first as failures,
+    and then as successes. The colour shows the lower end. A question mark means that untested runs are left out.
 
     Parameters
     ----------
@@ -71,7 +96,7 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     """
     # the network is missing in markets in which every buyer can deal with every seller
     networks = runs["network"].map(str)
-    attack_fields = _list_attack_fields(runs)
+    attack_fields = [*_list_attack_fields(runs), "placement", "weak_spot"]
     attacks = number_groups(
         runs, [column for column in runs.columns if get_field_name(column) in attack_fields]
     )
@@ -82,13 +107,15 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     )
 
     draw_tolerance_cells(share, upper, undecided, ax)
-    if attacks.nunique() > 1:
+    if (runs.filter(["placement", "weak_spot"]).nunique() > 1).any():
+        ax.set_xlabel("Traitors (worst attack and place)")
+    elif attacks.nunique() > 1:
         ax.set_xlabel("Traitors (worst attack)")
     note_undecided_runs(tolerated, ax)
 
 
 def _list_attack_fields(runs: DataFrame) -> list[str]:
-    """Return the settings whose worst level a cell shows. Placements have their own panels instead."""
+    """Return the settings whose worst level a cell shows. `_choose_options` decides about the placements."""
     model = find_model_class(runs)
     if model is None or not model.Scenario.standard_attacks:
         return []
@@ -105,6 +132,8 @@ def _read_tolerated(runs: DataFrame) -> Outcome:
     is_untested = judged.is_tolerated  # a success that tested no property at all
     for name in runs.columns.intersection([claim.name for claim in model.properties]):
         is_untested = is_untested & decide_properties(runs, [name])[0].isna()
+    if "error" in runs.columns:
+        is_untested = is_untested | lacks_placement(runs)
 
     values = judged.is_tolerated.astype(float).mask(judged.is_undecided | is_untested)
     gaps = {"inconclusive": judged.is_undecided, "untested": is_untested}

@@ -5,12 +5,13 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from ...core.standard_attacks import WEAK_SPOTS
 from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok
 from ...experiments.frames.quantities import COMBINED
 from ...models.agreement import AgreementModel
 from ...models.verdict import Kind
 
-__all__ = ["Withstanding", "can_judge_withstanding", "judge_withstanding"]
+__all__ = ["Withstanding", "can_judge_withstanding", "judge_withstanding", "name_pooled_spots"]
 
 
 class Withstanding(NamedTuple):
@@ -45,6 +46,18 @@ def judge_withstanding(model: type[AgreementModel], runs: pd.DataFrame) -> Withs
         is_undecided=is_safe & ~has_succeeded & may_succeed_later,
         violations=violations,
     )
+
+
+def name_pooled_spots(model: type[AgreementModel], placements: "pd.Series[str]") -> str:
+    """Return the name of a row or panel that pools some of the standard placements.
+
+    >>> from accord.models import Averaging
+    >>> placements = pd.Series(["random", "cut", "around"])
+    >>> name_pooled_spots(Averaging, placements), name_pooled_spots(Averaging, placements[:2])
+    ('weak-spots', 'random or cut')
+    """
+    names = placements.unique()
+    return WEAK_SPOTS if len(names) == len(model.Scenario.standard_placements) else " or ".join(names)
 
 
 def _mark_successes(model: type[AgreementModel], finished: pd.DataFrame) -> "pd.Series[bool]":

@@ -131,3 +131,23 @@ class Broken(Conduct):
 def test_a_run_with_an_error_is_a_failure() -> None:
     result = run_sweep("averaging", network="complete(n=4)", traitors=[0, 1], conduct=["silent", Broken()])
     assert read_texts(tolerance_map.page(result).axes[0]) == ["100", "0"]
+
+
+def test_the_weak_spots_share_a_panel_that_shows_the_worst_of_them() -> None:
+    """Two silent witnesses are all that there are, whereas `local` finds no room for two traitors."""
+    settings = {
+        "network": "complete(n=7)",
+        "mechanism": "merkle",
+        "witnesses": 2,
+        "pairs": 1,
+        "conduct": "silent",
+    }
+    result = run_sweep("price-ledger", **settings, traitors=[1, 2], placement=["weak-spots", "local"])
+    *panels, _ = tolerance_map.page(result).axes
+    assert [ax.get_title() for ax in panels] == ["Weak spots placement", "Local placement"]
+    assert [read_texts(ax)[:2] for ax in panels] == [["100", "0"], ["100", "?"]]
+
+    weak_spots = result.select(placement="weak-spots")
+    assert set(weak_spots.select(traitors=2).runs["termination"]) > {"held"}
+    for source in (weak_spots, weak_spots.runs):
+        assert read_texts(tolerance_map(source, ax=Figure().add_subplot())) == ["100", "0"]
