@@ -12,14 +12,19 @@ from PIL import Image, ImageOps
 
 needs_pdflatex = pytest.mark.skipif(shutil.which("pdflatex") is None, reason="pdflatex is not installed")
 
-_PREAMBLE = r"\documentclass{article}\usepackage{booktabs}\pagestyle{empty}\begin{document}"
+_PREAMBLE = r"\usepackage{booktabs}\pagestyle{empty}\begin{document}"
 _PROBLEM = re.compile(r"^(?:!|Overfull|Missing character|LaTeX Warning: Float too large).*", re.MULTILINE)
 
 
-def compile_tables(tables: Mapping[str, str], folder: Path) -> dict[str, list[str]]:
+def compile_tables(
+    tables: Mapping[str, str], folder: Path, *, has_two_columns: bool = False
+) -> dict[str, list[str]]:
     """Write tables.pdf, and return LaTeX's messages about each table that has an error, or is too wide or too tall."""
     pages = [f"\\typeout{{NEXT TABLE}}\n{table}\n\\clearpage" for table in tables.values()]
-    (folder / "tables.tex").write_text("\n".join([_PREAMBLE, *pages, r"\end{document}"]), encoding="utf-8")
+    document_class = r"\documentclass[twocolumn]{article}" if has_two_columns else r"\documentclass{article}"
+    (folder / "tables.tex").write_text(
+        "\n".join([document_class, _PREAMBLE, *pages, r"\end{document}"]), encoding="utf-8"
+    )
     command = ["pdflatex", "-interaction=batchmode", "-no-shell-escape", "tables.tex"]
     process = subprocess.run(command, cwd=folder, capture_output=True, check=False)
 

@@ -45,6 +45,7 @@ CORE = (
     "models/price_ledger/test_judged_histories.py",
     *(f"models/price_ledger/test_{part}.py" for part in PRICE_LEDGER),
     "analysis/test_tolerance.py",
+    "analysis/test_tolerance_criterion.py",
     "analysis/test_weak_spots.py",
     "analysis/robustness",
     "analysis/reports/test_printed_summary.py",

@@ -52,6 +52,7 @@ __all__ = [
     "counts_deadlocks",
     "is_condition",
     "list_derived_responses",
+    "list_names",
     "needed_record",
     "outcomes_of",
     "statistic_outcome",
@@ -327,7 +328,7 @@ def _at_steps(condition: str) -> list[str]:
     return list(dict.fromkeys(name for name in names if "@" in name))
 
 
-def _list_names(condition: str) -> list[str]:
+def list_names(condition: str) -> list[str]:
     """Return the words of a condition that can be names of columns."""
     return [quoted or bare for quoted, bare in _NAME.findall(condition) if quoted or bare]
 
@@ -368,7 +369,7 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     # if all runs of a Mesa model have failed, the frame lacks its reporters
     if not is_ok(runs).any() and "model_seed" in runs.columns:
         return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
-    runs = add_needed_trade_names(runs, _list_names(response))
+    runs = add_needed_trade_names(runs, list_names(response))
     if _is_named(runs, response):
         return read_outcome(runs, response)
     is_true = _evaluate_condition(runs, response)
@@ -422,10 +423,10 @@ def _evaluate_condition(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
         is_true = evaluate_condition(condition, levels, dict.fromkeys(levels, np.arange(len(runs))))
     except Exception as error:  # the type depends on the mistake
         known = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
+        properties = f"a property ({', '.join(known)}) or " if known else ""
         raise InputError(
             f"the response {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())}); "
-            "use a property "
-            f"({', '.join(known)}) or a condition on columns of the results, such as 'steps < 100'"
+            f"use {properties}a condition on columns of the results, such as 'steps < 100'"
         ) from None
     if not isinstance(is_true, pd.Series) or not is_bool_dtype(is_true):
         raise InputError(
@@ -446,7 +447,7 @@ def check_response(plan: "Plan", response: str) -> None:
     if not issubclass(plan.model, MesaModel):
         columns = schema(plan.model, plan.design.levels)["runs"]
         dtypes = {name: column.dtype for name, column in columns.items()}
-        named += [name for name in _list_names(response) if depends_on_domain(name, dtypes)]
+        named += [name for name in list_names(response) if depends_on_domain(name, dtypes)]
         dtypes |= dict.fromkeys(named, "Float64")
         runs = pd.DataFrame({name: pd.Series(dtype=dtype) for name, dtype in dtypes.items()})
         if not _is_named(runs, response):

@@ -19,6 +19,7 @@ from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
 from ..statistics.ending_notes import RANGE_NOTE
+from ..statistics.excerpts import select_excerpt
 from ..statistics.misleading_means import describe_misleading_mean
 from ..statistics.of_result import (
     describe_versus,
@@ -27,12 +28,13 @@ from ..statistics.of_result import (
     summarise_result,
 )
 from ..statistics.pairs import list_varied_factors
-from .circumstances import describe_circumstances
 from .latex.content import Table
+from .latex.definitions import define_result
 from .latex.floats import typeset_floats
 from .latex.grid import build_grid
 from .latex.listing import build_listing
-from .latex.notes import check_caption_and_label, explain_intervals, remove_advice
+from .latex.notes import check_caption_and_label, explain_intervals, explain_missing_intervals, remove_advice
+from .latex.settings import state_circumstances
 from .summary_labels import label_summary
 
 __all__ = ["format_latex_summary", "format_latex_table"]
@@ -50,6 +52,7 @@ def format_latex_summary(
     caption: str | None = None,
     label: str | None = None,
     interval: str = "auto",
+    wide: bool = False,
 ) -> str:
     """Summarise the `columns` of a sweep, and return the table as LaTeX. This implements `Result.latex`."""
     check_caption_and_label(caption, label)
@@ -64,7 +67,9 @@ def format_latex_summary(
         table = summarise_result(result, names, against, versus)
 
     shown_names = names or find_headlines(result).names  # by default, the model's main results
-    return format_latex_table(result, table, shown_names, title=caption or "", label=label, across=across)
+    return format_latex_table(
+        result, table, shown_names, title=caption or "", label=label, across=across, wide=wide
+    )
 
 
 def _check_across(result: Result, across: object) -> None:
@@ -82,6 +87,7 @@ def format_latex_table(
     title: str = "",
     label: str | None = None,
     across: str | None = None,
+    wide: bool = False,
 ) -> str:
     """Return a `table` that summarises the columns `names` as LaTeX. A `title` replaces the default caption.
 
@@ -95,10 +101,13 @@ def format_latex_table(
     caption = title.strip() or _write_caption(labelled, factors, results, factor_titles.get(across))
 
     notes = [_describe_numbers(result, table)]
+    for name, result_title in zip(names, results, strict=True):
+        if across is not None or labelled[result_title].notna().any():  # a listing drops empty columns
+            notes.append(define_result(result, name, result_title))
     if across is None:
         content = build_listing(labelled, caption, equal_decimals=True)
         if "covered" in labelled.columns and has_built_in_covered_column(result.runs):
-            notes.append('"Covered" is the share of runs within the proven bounds.')
+            notes.append('"Covered": share of runs within the proven bounds.')
     else:
         content = build_grid(
             labelled, caption, factors=factors, across=factor_titles[across], results=results
@@ -106,16 +115,19 @@ def format_latex_table(
         if title.strip() and not content.panels:  # no other text would name the result
             notes.append(f"Result: {heading(results[0])}.")
 
+    is_change = "against" in table.attrs
+    notes += explain_intervals(content, is_padded="padding" in table.attrs, is_change=is_change)
+    if is_change or not describe_single_replicate(result):  # otherwise, the first sentence gives the reason
+        notes += explain_missing_intervals(labelled if across else select_excerpt(labelled))
     notes += [
-        *explain_intervals(content, is_padded="padding" in table.attrs),
-        *_explain_bounds(content, is_change="against" in table.attrs),
+        *_explain_bounds(content, is_change=is_change),
         *content.notes,
         *(describe_misleading_mean(result.runs, name) for name in names),
-        *remove_advice(describe_circumstances(result)),
+        *state_circumstances(result),
     ]
     content = content._replace(notes=notes, cautions=remove_advice(list_paper_cautions(result, names)))
     default_label = "tab:differences" if table.attrs.get("against") else "tab:means"
-    return typeset_floats(content, label or default_label)
+    return typeset_floats(content, label or default_label, wide=wide)
 
 
 def _write_caption(
@@ -165,6 +177,6 @@ def _explain_bounds(content: Table, *, is_change: bool) -> Iterator[str]:
     if "unfinished" in cells and is_change:
         yield "Differences of unfinished durations are uncertain in both directions."
     elif "unfinished" in cells:
-        yield "Means with unfinished durations are lower bounds."
+        yield "Means with unfinished durations are lower bounds, and have no interval."
     if re.search(r"\d–", cells):
         yield "A range allows for either outcome of the inconclusive runs." if is_change else RANGE_NOTE

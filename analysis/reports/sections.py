@@ -25,11 +25,11 @@ from ..runs.cautions import list_paper_cautions
 from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
 from ..statistics import by_factor
 from ..sweep_plots import main_effects
-from .choices import find_choices
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels
 from .latex.notes import remove_advice
+from .latex.settings import state_choices
 from .line_kinds import Heading
 from .parallel import call_in_parallel
 
@@ -114,7 +114,7 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
             with suppress(Exception):  # its section shows the error
                 catalogue[name]
     full_labels = find_full_labels(result) if study.measures else None
-    assumptions = remove_advice(find_choices(result)) if study.measures else []
+    assumptions = state_choices(result) if study.measures else []
 
     # figures take longest, so they come first
     tasks: list[Callable[[], MeasureSection | FigureSection]] = []

@@ -16,11 +16,12 @@ from ...experiments.frames.interval_choice import PADDED
 from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import headings
 from ..statistics.cells import drop_empty_columns, format_cells
+from ..statistics.excerpts import select_excerpt
 from .escaping import escape_markdown, format_csv
 from .latex.characters import escape_latex
 from .latex.floats import typeset_floats
 from .latex.listing import build_listing
-from .latex.notes import explain_intervals, select_explanations, split_sentences
+from .latex.notes import explain_intervals, explain_missing_intervals, select_explanations, split_sentences
 from .line_kinds import TableLine
 
 __all__ = [
@@ -161,6 +162,7 @@ def typeset_table(
     notes = list(select_explanations(explanations, shown, known=[*table.columns, *complete.columns]))
     if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
         notes += explain_intervals(content, is_padded=PADDED in caption)
+        notes += explain_missing_intervals(select_excerpt(table))
 
     # a row with columns such as "traitors=1" or "latency: Raft" holds several rows of the complete table
     levels = {level for column in shown for level in re.findall("(?:=|: )(.+)", column)}

@@ -1,14 +1,22 @@
 """Failures: whether each run withstood its traitors, and if not, why."""
 
+from collections.abc import Sequence
+
 import numpy as np
 import pandas as pd
 
-from ...experiments.frames.outcomes import is_ok
+from ...core.errors import InputError, quote_value
+from ...experiments.frames.failures import lacks_placement
+from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped
+from ...experiments.result import Result
 from ...models.agreement import AgreementModel
+from ..questions.response import list_names, success_of, with_steps
+from ..runs.reporters import add_reporter_means
 from ..runs.withstanding import judge_withstanding
 
-__all__ = ["ERROR", "LIMIT", "UNFINISHED", "judge_runs"]
+__all__ = ["CRITERION", "ERROR", "LIMIT", "UNFINISHED", "judge_by_criterion", "judge_runs"]
 
+CRITERION = "criterion"
 ERROR = "error"
 LIMIT = "limit"
 UNFINISHED = "unfinished"
@@ -19,6 +27,8 @@ def judge_runs(model: type[AgreementModel], runs: pd.DataFrame) -> pd.DataFrame:
 
     Of several failures, the one with the lowest rank tells the most: a violation of safety, then an error, then a
     stall, then any other certain failure, and last a run that may only have needed more steps.
+
+    The column `untried` says why a run counts as not tried, and is empty for all other runs.
     """
     judged = judge_withstanding(model, runs)
     has_failed = ~judged.is_tolerated & ~judged.is_undecided
@@ -31,13 +41,57 @@ def judge_runs(model: type[AgreementModel], runs: pd.DataFrame) -> pd.DataFrame:
         (UNFINISHED, has_failed),  # nobody followed a faulty sender, or opinions came to rest apart
         (LIMIT, judged.is_undecided),
     ]
+    verdicts = _tabulate_failures(runs, causes)
+    return verdicts.assign(tolerated=judged.is_tolerated, safe=judged.is_safe)
+
+
+def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
+    """Return the frame of `judge_runs` for a user's criterion, which knows no safety.
+
+    Raises InputError unless the criterion is a condition on the runs, or names a result that is true or false.
+    """
+    if not isinstance(criterion, str):
+        raise InputError(f'the criterion {quote_value(criterion)} must be a text, such as "abs(bias) <= 10"')
+
+    names = list(dict.fromkeys([criterion, *list_names(criterion)]))
+    runs = with_steps(add_reporter_means(result, names), criterion)
+    try:
+        success = success_of(runs, criterion)
+    except InputError as error:
+        raise InputError(str(error).replace("the response ", "the criterion ", 1)) from None
+
+    is_open = success.gaps.get("inconclusive", pd.Series(False, index=runs.index))
+    causes = [
+        (CRITERION, success.values.eq(0)),
+        (ERROR, ~is_ok(runs)),
+        (LIMIT, is_open & is_stopped(runs) & ~has_lost_quorum(runs)),
+        (UNFINISHED, is_open),
+    ]
+    verdicts = _tabulate_failures(runs, causes).assign(tolerated=success.values.eq(1), safe=True)
+
+    is_untested = is_ok(runs) & ~is_open & success.values.isna()
+    verdicts.loc[is_untested, "untried"] = "they did not test the criterion"
+    # A comparison with NaN is simply false, so the columns of a condition must be checked themselves.
+    # A yes/no result that a limit left open can also be NaN, but remains a failure.
+    for name in runs.columns.intersection(names):
+        may_lack_value = is_untested if name == criterion else is_ok(runs)
+        verdicts.loc[may_lack_value & runs[name].isna(), "untried"] = f"`{name}` has no value"
+    return verdicts
+
+
+def _tabulate_failures(
+    runs: pd.DataFrame, causes: Sequence[tuple[object, "pd.Series[bool]"]]
+) -> pd.DataFrame:
+    """Return the first of the causes that applies to each run, and mark the runs whose traitors found no room."""
     names = [str(name) for name, _ in causes]
     conditions = [condition for _, condition in causes]
     return pd.DataFrame(
         {
-            "tolerated": judged.is_tolerated,
-            "safe": judged.is_safe,
             "failure": np.select(conditions, names, default=""),
             "rank": np.select(conditions, range(len(causes)), default=len(causes)),
-        }
+            "untried": np.where(
+                lacks_placement(runs), "the placement `local` found no room for the traitors", ""
+            ),
+        },
+        index=runs.index,
     )

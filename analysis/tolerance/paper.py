@@ -1,29 +1,42 @@
 """The table of `Result.tolerance` for a paper, in LaTeX."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 import pandas as pd
 
-from ...experiments.result import Result
-from ...models.agreement import AgreementModel
+from ...models.mesa_model.society_run import SocietyRun
 from ..labels import heading
 from ..reports.latex.content import Column, Table
 from ..reports.latex.floats import typeset_floats
 from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
+from ..reports.latex.proper_names import spell_levels, write_level_in_note
+from ..reports.latex.settings import state_choices
+from ..reports.network_sizes import counts_final_links, describe_networks, describe_size
 from ..runs.cautions import list_paper_cautions
-from .notes import write_notes
-from .rows import Row
+from ..runs.frames import select_finished_runs
+from ..statistics.by_factor import MAX_LISTED_LEVELS
+from .glossary import define_attacks_and_placements
+from .notes import Trials, write_notes
 
 __all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
 
 _CAPTION = "Numbers of traitors that each setting tolerated."
 _DEFINITIONS = (
-    "`tolerated` is the largest number of traitors up to which all runs finished correctly.",
-    "`safe` is the largest number up to which no run gave a wrong result, although some may have stalled.",
-    "`proven` is the largest number within the proven bounds.",
-    "`fails_at` is the smallest number with which a run did not finish correctly.",
+    "`tolerated`: largest number of traitors up to which all runs succeeded.",
+    "`safe`: largest number up to which no run gave a wrong result, although some may have stalled.",
+    "`proven`: largest number within the proven bounds.",
+    "`fails_at`: smallest number with which a run did not succeed.",
+    "`failure`: what such a run violated, or why it did not finish.",
 )
+_BRACKETS = ("tolerated", "safe", "proven")
+_MEANINGS_OF_MARKS = {
+    "≥": "≥ marks the largest number that was tried.",
+    " to ": "In a range, only the first number was tried.",
+    "below": '"Below" precedes the smallest number that was tried.',
+    "none": '"None" means a failure even without traitors.',
+}
 
 
 class PaperNote(NamedTuple):
@@ -35,27 +48,75 @@ class PaperNote(NamedTuple):
     cautions: list[str]
 
 
-def write_paper_note(
-    model: type[AgreementModel], result: Result, rows: Sequence[Row], assumptions: Sequence[str]
-) -> PaperNote:
-    """Return the findings of the printed notes and cautions, without their advice."""
+def write_paper_note(trials: Trials) -> PaperNote:
+    """Return the findings of the printed notes and cautions without their advice, and what a reader cannot look up."""
+    result = trials.result
+    choices = state_choices(result.without_absolute_paths())
+    if (
+        trials.model is not SocietyRun
+    ):  # only the folder knows the default conduct of a class that is not loaded
+        choices = [sentence for sentence in choices if not sentence.startswith("Traitors: ")]
     return PaperNote(
-        factors=list(rows[0].levels),
-        row_count=len(rows),
-        sentences=[*write_notes(model, result, rows, for_paper=True), *remove_advice(assumptions)],
-        cautions=remove_advice(list_paper_cautions(result, list(result.runs.columns))),
+        factors=list(trials.rows[0].levels),
+        row_count=len(trials.rows),
+        sentences=[
+            *write_notes(trials, for_paper=True),
+            *define_attacks_and_placements(trials),
+            *_state_network_sizes(trials),
+            *choices,
+        ],
+        cautions=remove_advice(list_paper_cautions(trials.select_placed_runs(), list(result.runs.columns))),
     )
 
 
-def typeset_tolerance(cells: pd.DataFrame, note: PaperNote, caption: str | None, label: str | None) -> str:
+def _state_network_sizes(trials: Trials) -> list[str]:
+    """Return a sentence with the numbers of nodes and links. It names the networks as the rows do."""
+    runs_by_network: dict[str, list[pd.DataFrame]] = {}
+    for row in trials.rows:
+        levels = {name: level for name, level in row.levels.items() if name.partition(".")[0] == "network"}
+        network = write_level_in_note(str(levels.pop("network", "")))
+        parameters = ", ".join(f"`{name}={level}`" for name, level in levels.items())
+        name = " with ".join(filter(None, [network, parameters]))
+        runs_by_network.setdefault(name, []).append(select_finished_runs(row.runs))
+    if len(runs_by_network) > MAX_LISTED_LEVELS:
+        return describe_networks(trials.result.without_absolute_paths())
+
+    sizes = {name: describe_size(pd.concat(runs)) for name, runs in runs_by_network.items()}
+    distinct_sizes = set(sizes.values())
+    if not any(distinct_sizes):
+        return []
+    when = " at the end" if counts_final_links(trials.result) else ""
+    if len(distinct_sizes) == 1:
+        return [f"{'The' if len(sizes) == 1 else 'Each'} network has {distinct_sizes.pop()}{when}."]
+    clauses = [f"{name} has {size}{when}" for name, size in sizes.items() if size]
+    return [f"Networks: {'; '.join(clauses)}."]
+
+
+def typeset_tolerance(
+    cells: pd.DataFrame, note: PaperNote, caption: str | None, label: str | None, *, wide: bool = False
+) -> str:
     """Return the printed cells in LaTeX. The numbers of runs mean nothing without the folder, and are left out."""
     check_caption_and_label(caption, label)
-    columns = {name: Column(heading(name), cells[name].tolist()) for name in cells.columns if name != "run"}
-    notes = [*select_explanations(_DEFINITIONS, list(columns)), *note.sentences]
+    columns = {name: _build_column(name, cells[name].tolist()) for name in cells.columns if name != "run"}
+    brackets = [column for name, column in columns.items() if name in _BRACKETS]
+    notes = [*select_explanations(_DEFINITIONS, list(columns)), *_explain_marks(brackets), *note.sentences]
     if len(cells) < note.row_count:
         notes.append(f"The table shows {len(cells):,} of {note.row_count:,} settings.")
 
     keys = [column for name, column in columns.items() if name in note.factors]
     values = [column for name, column in columns.items() if name not in note.factors]
     table = Table(keys, values, caption or _CAPTION, notes, note.cautions)
-    return typeset_floats(table, label or "tab:tolerance")
+    return typeset_floats(table, label or "tab:tolerance", wide=wide)
+
+
+def _build_column(name: str, cells: Sequence[str]) -> Column:
+    title = heading(name)
+    if name in _BRACKETS:
+        return Column(title, [re.sub(r"all (\d+) tried", r"≥ \1", cell) for cell in cells])
+    return Column(title, spell_levels(cells, title))
+
+
+def _explain_marks(brackets: Sequence[Column]) -> Iterator[str]:
+    for mark, meaning in _MEANINGS_OF_MARKS.items():
+        if any(mark in cell for column in brackets for cell in column.cells):
+            yield meaning

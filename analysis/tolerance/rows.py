@@ -9,15 +9,19 @@ from ...agents.messages.protocols import protocols
 from ...core.standard_attacks import BYZANTINE, LATER_ATTACKS
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
+from ...models.mesa_model.society_run import SocietyRun
 from ...models.shares import SHARE
 from ..plain_frames import label_factor
 from ..reports.assumptions import does_f_follow_traitors
 from ..runs.frames import number_groups, select_finished_runs
 from ..runs.setting_columns import get_field_name
+from ..runs.withstanding import name_pooled_spots
 from ..statistics.pairs import list_varied_factors
-from .failures import LIMIT, judge_runs
+from .failures import LIMIT
 
-__all__ = ["Bracket", "Row", "build_rows"]
+__all__ = ["UNKNOWN_CONDUCT", "Bracket", "Row", "build_rows", "list_own_labels", "tabulate_conducts"]
+
+UNKNOWN_CONDUCT = "default"
 
 
 class Bracket(NamedTuple):
@@ -55,8 +59,9 @@ class Row(NamedTuple):
     levels: dict[str, Any]
     """The varied factors that are not pooled, in the user's words."""
     runs: pd.DataFrame
+    """The runs that count as tried."""
     attacks: "pd.Series[str]"
-    """The conduct of each run that has traitors."""
+    """The conduct of each of these runs that has traitors."""
     tolerated: Bracket
     safe: Bracket
     proven: Bracket
@@ -66,16 +71,22 @@ class Row(NamedTuple):
     placement: str | None = None
 
 
-def build_rows(model: type[AgreementModel], result: Result) -> list[Row]:
-    """Return the rows in the order of the sweep. They have a level of `conduct` if it tells them apart."""
+def build_rows(
+    model: type[AgreementModel], result: Result, verdicts: pd.DataFrame, *, has_criterion: bool = False
+) -> list[Row]:
+    """Return the rows in the order of the sweep. `verdicts` comes from `failures`.
+
+    The rows have a level of `conduct` if it tells them apart. With a user's criterion, the same holds for `placement`.
+    """
     runs = result.runs
-    pooled = {"traitors", SHARE, *model.Scenario.tolerance_criterion.pooled}
-    varied = [factor for factor in list_varied_factors(result) if get_field_name(factor) not in pooled]
-    factors = [factor for factor in varied if factor != "conduct"]
+    factors = _list_row_factors(model, result, has_criterion)
     labels = {factor: label_factor(result, factor, runs[factor]) for factor in factors}
-    conducts = _tabulate_conducts(model, result)
-    has_several_groups = conducts["group"].nunique() > 1
-    verdicts = judge_runs(model, runs)
+    conducts = tabulate_conducts(model, result)
+    groups = pd.DataFrame({"conduct": conducts["group"]})
+    if has_criterion and "placement" in result.factors:
+        groups["placement"] = _group_placements(model, result, conducts.index)
+    varied_groups = groups.columns[groups.nunique() > 1]
+    is_tried = verdicts["untried"].eq("")
     has_proof = _mark_runs_with_known_bounds(model, result)
     placements = pd.Series(dtype=str)
     if "placement" in runs.columns:
@@ -84,22 +95,31 @@ def build_rows(model: type[AgreementModel], result: Result) -> list[Row]:
     rows = []
     for _, setting in runs.groupby(number_groups(runs, factors)):
         first = setting.index[0]
-        for group, own in _split_by_conduct(setting, conducts["group"]):
+        for group, members in _split_by_group(setting, groups):
             levels = {factor: labels[factor][first] for factor in factors}
-            if has_several_groups:
-                levels["conduct"] = group
+            levels |= {name: group[name] for name in varied_groups}
+            own = members[is_tried[members.index]]
             attacks = conducts["attack"].reindex(own.index).dropna()
             row = _build_row(levels, own, attacks, placements, verdicts.loc[own.index])
-            if does_f_follow_traitors(model, own.drop_duplicates("traitors")):
+            if has_criterion or does_f_follow_traitors(model, members.drop_duplicates("traitors")):
                 row = row._replace(safe=Bracket())
-            if has_proof[first]:
+            if has_proof[first] and not has_criterion:
                 finished = select_finished_runs(own)
                 row = row._replace(proven=_find_bracket(finished["traitors"], finished["covered"]))
             rows.append(row)
     return rows
 
 
-def _tabulate_conducts(model: type[AgreementModel], result: Result) -> pd.DataFrame:
+def _list_row_factors(model: type[AgreementModel], result: Result, has_criterion: bool) -> list[str]:
+    """Return the varied factors of which each level has its own rows."""
+    pooled = {"traitors", SHARE, *model.Scenario.tolerance_criterion.pooled}
+    if has_criterion:  # the weak spots have no parameters, so `placement.most` belongs to another placement
+        pooled.discard("placement")
+    varied = [factor for factor in list_varied_factors(result) if get_field_name(factor) not in pooled]
+    return [factor for factor in varied if factor not in ("conduct", "placement")]
+
+
+def tabulate_conducts(model: type[AgreementModel], result: Result) -> pd.DataFrame:
     """Return the `attack` of each run with traitors that are not honest, and the `group` with which it is pooled."""
     runs = result.runs[result.runs["traitors"] > 0]
     if "conduct" in result.factors:
@@ -107,18 +127,33 @@ def _tabulate_conducts(model: type[AgreementModel], result: Result) -> pd.DataFr
         attacks = label_factor(result, "conduct", runs["conduct"]).astype(str)
     else:
         default = model.Scenario.model_fields["conduct"].get_default(call_default_factory=True)
+        if model is SocietyRun:  # it stands for a class that is not loaded, and that can have its own default
+            default = UNKNOWN_CONDUCT
         cells = attacks = pd.Series(str(default), index=runs.index)
 
-    built_in = cells.mask(cells.isin(_list_own_labels(result, "conduct")))
+    built_in = cells.mask(cells.isin(list_own_labels(result, "conduct")))
     standard = result._list_pooled_attacks(model.Scenario.standard_attacks)
     is_standard = built_in.isin(standard)
     tried = attacks[is_standard].unique()
     pool = BYZANTINE if standard - LATER_ATTACKS <= set(built_in) else ", ".join(tried)
     conducts = pd.DataFrame({"attack": attacks, "group": attacks.mask(is_standard, pool)})
-    return conducts[built_in != "honest"]
+    is_honest = built_in.eq("honest")
+    if (
+        issubclass(model, SocietyRun) and is_honest.all()
+    ):  # the society's own code then makes the traitors attack
+        return conducts
+    return conducts[~is_honest]
 
 
-def _list_own_labels(result: Result, factor: str) -> list[str]:
+def _group_placements(model: type[AgreementModel], result: Result, index: pd.Index) -> "pd.Series[str]":
+    """Return the placement of some runs, with one name for all weak spots."""
+    cells = result.runs["placement"][index]
+    labels = label_factor(result, "placement", cells).astype(str)
+    is_standard = cells.isin(model.Scenario.standard_placements)
+    return labels.mask(is_standard, name_pooled_spots(model, labels[is_standard]))
+
+
+def list_own_labels(result: Result, factor: str) -> list[str]:
     """Return the levels that stand for a user's class. A class `Paxos` has the same label as the built-in protocol."""
     return [
         entry["label"] for entry in result.manifest.get("classes", ()) if factor in entry.get("levels", ())
@@ -131,17 +166,19 @@ def _mark_runs_with_known_bounds(model: type[AgreementModel], result: Result) ->
     if "protocol" not in result.factors:
         return pd.Series("covered" in model.outcomes, index=runs.index)
     names = runs["protocol"].astype(str).str.extract(r"([^(#]*)", expand=False)
-    return names.isin(list(protocols)) & ~names.isin(_list_own_labels(result, "protocol"))
+    return names.isin(list(protocols)) & ~names.isin(list_own_labels(result, "protocol"))
 
 
-def _split_by_conduct(setting: pd.DataFrame, groups: "pd.Series[str]") -> Iterator[tuple[str, pd.DataFrame]]:
-    """Yield the runs of each group of conducts. Runs without traitors belong to all groups."""
+def _split_by_group(
+    setting: pd.DataFrame, groups: pd.DataFrame
+) -> Iterator[tuple["pd.Series[str]", pd.DataFrame]]:
+    """Yield the names and the runs of each group of conducts and placements. Runs without traitors belong to all."""
     groups = groups.reindex(setting.index)
     is_baseline = setting["traitors"].eq(0)
     if is_baseline.all():
-        yield "", setting
-    for group in groups.dropna().unique():
-        yield group, setting[groups.eq(group) | is_baseline]
+        yield pd.Series("", index=groups.columns), setting
+    for _, group in groups.dropna().drop_duplicates().iterrows():
+        yield group, setting[groups.eq(group).all(axis=1) | is_baseline]
 
 
 def _build_row(

@@ -16,26 +16,27 @@ _MAX_WAITING_FLOATS = 16  # LaTeX stops if too many floats wait for a page
 _MAX_WORD_LENGTH = 45  # in the caption and the note
 
 
-def typeset_floats(table: Table, label: str) -> str:
-    """Return a table in LaTeX."""
-    first, *others = divide_table(table)
+def typeset_floats(table: Table, label: str, *, wide: bool = False) -> str:
+    """Return a table in LaTeX. A `wide` one spans both columns of a page."""
+    environment = "table*" if wide else "table"
+    first, *others = divide_table(table, wide=wide)
     lines = [
-        r"\begin{table}",
+        rf"\begin{{{environment}}}",
         _STYLE,
         rf"\caption{{{_typeset_prose(table.caption)}}}",
         rf"\label{{{label}}}\smallskip",
         *_typeset_tabular(first, table.panels),
         *_typeset_note(table),
-        r"\end{table}",
+        rf"\end{{{environment}}}",
     ]
     for count, part in enumerate(others, start=1):
         lines += [
             r"\clearpage" if count % _MAX_WAITING_FLOATS == 0 else "",
-            r"\begin{table}",
+            rf"\begin{{{environment}}}",
             _STYLE,
             r"{\normalsize\tablename\ \thetable\ (continued)\par}\smallskip",
             *_typeset_tabular(part, table.panels),
-            r"\end{table}",
+            rf"\end{{{environment}}}",
         ]
     return "\n".join(lines)
 

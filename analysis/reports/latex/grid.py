@@ -12,6 +12,7 @@ from ...labels import heading, number, plural
 from ...runs.frames import number_groups
 from ...statistics.cells import format_cells
 from .content import Column, Table
+from .proper_names import spell_levels
 
 __all__ = ["build_grid"]
 
@@ -31,7 +32,7 @@ def build_grid(
     """Return all rows of a labelled summary as a grid. `factors` and `results` name columns of the summary."""
     summary = summary.reset_index(drop=True)
     summary.attrs["is_excerpt"] = True  # so that no row is dropped
-    levels = {factor: _format_levels(summary[factor]) for factor in factors}
+    levels = {factor: _format_levels(summary[factor], heading(factor)) for factor in factors}
     others = [factor for factor in factors if factor != across]
     row_factors = [factor for factor in others if levels[factor].nunique() > 1]
 
@@ -60,12 +61,12 @@ def build_grid(
     return Table(keys, values, caption, notes, panels=panels)
 
 
-def _format_levels(levels: "pd.Series[Any]") -> "pd.Series[str]":
+def _format_levels(levels: "pd.Series[Any]", title: str) -> "pd.Series[str]":
     """Return the texts of a factor's levels. They are rounded only if different levels remain different."""
     texts = pd.Series([number(level) or "none" for level in levels])
     if texts.nunique() < levels.nunique(dropna=False):
         return pd.Series([repr(level) for level in levels])
-    return texts
+    return pd.Series(spell_levels(texts.tolist(), title))
 
 
 def _order_levels(levels: "pd.Series[Any]", texts: "pd.Series[str]") -> list[str]:

@@ -18,6 +18,7 @@ ROW_GAP = 2
 TITLE_WIDTH = 300  # for the titles of panels, whose italics can be wider than the estimate
 
 _PAGE_WIDTH = 343  # LaTeX has 345 by 550 points
+_WIDE_PAGE_WIDTH = 467  # with the option `twocolumn`, it has 469
 _PAGE_HEIGHT = 540
 _MAX_KEYS_WIDTH = 260
 _LINE_HEIGHT = 11
@@ -37,6 +38,7 @@ class Part(NamedTuple):
     columns: Sequence[Column]
     widths: Sequence[float]
     is_stacked: bool  # whether intervals stand below their means
+    page_width: float
     rows: Sequence[int] = ()
 
     def count_lines(self, row: int) -> int:
@@ -52,40 +54,47 @@ class Part(NamedTuple):
     def measure_spanner_room(self) -> float:
         """Return the width that is left for the heading above the values of a grid."""
         keys = [width for column, width in zip(self.columns, self.widths, strict=True) if not column.spanner]
-        return _PAGE_WIDTH - sum(keys) - COLUMN_GAP * len(keys)
+        return self.page_width - sum(keys) - COLUMN_GAP * len(keys)
 
 
-def divide_table(table: Table) -> list[Part]:
+def divide_table(table: Table, *, wide: bool = False) -> list[Part]:
     """Return the parts of a table. The first has room for the caption and the note."""
-    groups = _divide_columns(table)
+    page_width = _WIDE_PAGE_WIDTH if wide else _PAGE_WIDTH
+    groups = _divide_columns(table, page_width)
     is_grid = any(column.spanner for column in table.values)
-    is_stacked = is_grid or not all(_fit_page(group, _GENEROUS_LIMIT, is_stacked=False) for group in groups)
+    is_stacked = is_grid or any(
+        _measure_width(group, _GENEROUS_LIMIT, is_stacked=False) > page_width for group in groups
+    )
 
     parts: list[Part] = []
     for columns in groups:
-        limit = next((limit for limit in _LIMITS if _fit_page(columns, limit, is_stacked)), _LIMITS[-1])
-        part = Part(columns, [_measure_column(column, limit, is_stacked) for column in columns], is_stacked)
-        reserved = 0 if parts else _measure_caption_and_note(table)
+        fitting_limits = (
+            limit for limit in _LIMITS if _measure_width(columns, limit, is_stacked) <= page_width
+        )
+        limit = next(fitting_limits, _LIMITS[-1])
+        widths = [_measure_column(column, limit, is_stacked) for column in columns]
+        part = Part(columns, widths, is_stacked, page_width)
+        reserved = 0 if parts else _measure_caption_and_note(table, page_width)
         parts += [part._replace(rows=rows) for rows in _divide_rows(part, table.panels, reserved)]
     return parts
 
 
-def _divide_columns(table: Table) -> list[list[Column]]:
+def _divide_columns(table: Table, page_width: float) -> list[list[Column]]:
     """Return the columns of each part, beginning with the keys."""
     keys = list(table.keys)
     values = list(table.values)
-    if _fit_page([*keys, *values], _LIMITS[-1], is_stacked=True):
+    if _measure_width([*keys, *values], _LIMITS[-1], is_stacked=True) <= page_width:
         return [[*keys, *values]]
 
     keys_width = sum(map(_measure_least_room, keys))
     widest_value = max(map(_measure_least_room, values), default=0)
-    if keys_width > min(_MAX_KEYS_WIDTH, _PAGE_WIDTH - widest_value):
+    if keys_width > min(_MAX_KEYS_WIDTH, page_width - widest_value):
         # the keys are too wide to be repeated, so numbers connect the rows of the parts
         values = [*keys, *values]
         numbers = [str(row + 1) for row in range(len(values[0].cells))]
         keys = [Column("Row", numbers, is_numeric=True)]
 
-    room = _PAGE_WIDTH + COLUMN_GAP - sum(map(_measure_least_room, keys))
+    room = page_width + COLUMN_GAP - sum(map(_measure_least_room, keys))
     widths = [_measure_least_room(column) for column in values]
     groups = _pack_columns(widths, room)
     # use the least room that needs no further part, so that the parts are about equally wide
@@ -112,9 +121,9 @@ def _pack_columns(widths: Sequence[float], room: float) -> list[list[int]]:
     return groups
 
 
-def _fit_page(columns: Sequence[Column], limit: float, is_stacked: bool) -> bool:
+def _measure_width(columns: Sequence[Column], limit: float, is_stacked: bool) -> float:
     widths = [_measure_column(column, limit, is_stacked) for column in columns]
-    return sum(widths) + COLUMN_GAP * (len(columns) - 1) <= _PAGE_WIDTH
+    return sum(widths) + COLUMN_GAP * (len(columns) - 1)
 
 
 def _measure_least_room(column: Column) -> float:
@@ -170,11 +179,11 @@ def _measure_head(part: Part) -> float:
     return _LINE_HEIGHT * line_count
 
 
-def _measure_caption_and_note(table: Table) -> float:
+def _measure_caption_and_note(table: Table, page_width: float) -> float:
     """Return their height. The caption and the bold cautions have wider letters than the table."""
-    caption_lines = _count_lines(f"Table 10: {table.caption}", 0.9 * _PAGE_WIDTH)
-    note_lines = _count_lines(" ".join(table.notes), _PAGE_WIDTH)
-    caution_lines = _count_lines(" ".join(table.cautions), 0.9 * _PAGE_WIDTH)
+    caption_lines = _count_lines(f"Table 10: {table.caption}", 0.9 * page_width)
+    note_lines = _count_lines(" ".join(table.notes), page_width)
+    caution_lines = _count_lines(" ".join(table.cautions), 0.9 * page_width)
     return 12 * caption_lines + 9.5 * (note_lines + caution_lines)
 
 

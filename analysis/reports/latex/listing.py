@@ -8,6 +8,7 @@ from ...labels import headings
 from ...statistics.cells import drop_empty_columns, format_cells
 from ...statistics.excerpts import describe_excerpt
 from .content import Column, Table
+from .proper_names import spell_levels
 
 __all__ = ["build_listing"]
 
@@ -16,10 +17,12 @@ def build_listing(frame: pd.DataFrame, caption: str, *, equal_decimals: bool = F
     """Return the content of a table. Its note says if rows were left out."""
     frame = drop_empty_columns(frame)
     cells = format_cells(frame, equal_decimals=equal_decimals)
-    columns = [
-        Column(heading, cells[name], is_numeric=pd.api.types.is_numeric_dtype(frame[name]))
-        for name, heading in zip(cells, headings(cells), strict=True)
-    ]
+    columns = []
+    for name, heading in zip(cells, headings(cells), strict=True):
+        if pd.api.types.is_numeric_dtype(frame[name]):
+            columns.append(Column(heading, cells[name], is_numeric=True))
+        else:
+            columns.append(Column(heading, spell_levels(cells[name], heading)))
     key_count = list(cells).index("runs") if "runs" in cells else _count_keys(columns)
     return Table(columns[:key_count], columns[key_count:], caption, notes=[describe_excerpt(frame)])
 

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Collection, Iterable, Iterator
 
+import pandas as pd
+
 from ....core.errors import InputError, quote_value
 from ....experiments.frames.interval_choice import PADDED
 from ...labels import headings
@@ -11,6 +13,7 @@ from .content import Table, contain_intervals
 __all__ = [
     "check_caption_and_label",
     "explain_intervals",
+    "explain_missing_intervals",
     "remove_advice",
     "select_explanations",
     "split_sentences",
@@ -21,6 +24,10 @@ _END_OF_SENTENCE = re.compile(r"(?<=[.?])(?<!\.\w\.)(?<!\bvs\.)(?<!\bal\.) (?=[A
 _NAME = re.compile(r"`(\w+)`(?: \(headed \w+\))?")
 _OUTSIDE_THE_PAPER = re.compile(r"complete table|CSV file|`accord\.|`--|the measure `")
 _CONTINUATION = re.compile(r"(It|They|This|These)\b")
+_PADDING_METHOD = (
+    "A padded interval is the t interval after adding the values {}, each weighted by the squared fraction of "
+    "observations that were whole numbers."
+)
 # Folders store some of these sentences, so the advice is removed from the finished text.
 _ADVICE = re.compile(
     r"; (also try|a cartel is) `[^`]*`"
@@ -43,18 +50,53 @@ def check_caption_and_label(caption: object, label: object) -> None:
 def remove_advice(lines: Iterable[str]) -> list[str]:
     """Return lines about the circumstances of runs, without their hints for accord's user.
 
-    >>> remove_advice(["Unless set, `f` follows `traitors`.", "Traitors: `silent` (default; also try `forging`)."])
-    ['By default, `f` follows `traitors`.', 'Traitors: `silent` (default).']
+    >>> remove_advice(["Traitors: `silent` (default; also try `forging`)."])
+    ['Traitors: `silent` (default).']
     """
-    return [_ADVICE.sub("", line).replace("Unless set, ", "By default, ") for line in lines]
+    return [_ADVICE.sub("", line) for line in lines]
 
 
-def explain_intervals(table: Table, *, is_padded: bool) -> list[str]:
-    """Return the sentences about the intervals of a table; none if no cell has one."""
+def explain_intervals(table: Table, *, is_padded: bool, is_change: bool | None = None) -> list[str]:
+    """Return the sentences about the intervals of a table; none if no cell has one.
+
+    `is_change` says whether the cells have differences, and is None if they may have means as well as differences.
+    """
     if not contain_intervals([*table.keys, *table.values]):
         return []
     sentences = ["Brackets contain 95 % confidence intervals."]
-    return [*sentences, PADDED] if is_padded else sentences
+    if not is_padded:
+        return sentences
+    values = {True: "−1 and 1", False: "0 and 1", None: "0 and 1 (−1 and 1 for differences)"}[is_change]
+    return [*sentences, PADDED, _PADDING_METHOD.format(values)]
+
+
+def explain_missing_intervals(summary: pd.DataFrame) -> list[str]:
+    """Return a sentence on why some means have no interval, unless all have one or are lower bounds.
+
+    >>> explain_missing_intervals(pd.DataFrame({"runs": [5], "price": [2.0], "price_low": [None]}))
+    ['A mean has no interval if all its runs gave the same value.']
+    """
+    has_single_value = False
+    has_equal_values = False
+    for name in summary.columns:
+        if f"{name}_low" not in summary.columns:
+            continue
+        rows = summary[summary[name].notna() & summary[f"{name}_low"].isna()]
+        if "against" not in summary.attrs and f"{name}_unfinished" in rows.columns:
+            rows = rows[~(rows[f"{name}_unfinished"] > 0)]
+        if "runs" in rows.columns:
+            counts = rows["runs"] - rows.filter([f"{name}_missing", f"{name}_untested"]).sum(axis=1)
+            has_single_value |= bool((counts <= 1).any())
+            has_equal_values |= bool((counts > 1).any())
+        elif len(rows):  # without the numbers of runs, either reason can apply
+            has_single_value = has_equal_values = True
+
+    reasons = []
+    if has_equal_values:
+        reasons.append("all its runs gave the same value")
+    if has_single_value:
+        reasons.append("only one run has a value")
+    return [f"A mean has no interval if {', or if '.join(reasons)}."] if reasons else []
 
 
 def split_sentences(text: str) -> list[str]:

@@ -144,7 +144,9 @@ def test_a_note_keeps_the_limits_of_a_placement_without_the_advice():
 
 def test_tolerance_has_its_printed_cells_and_findings(tolerance):
     latex = tolerance[["network", "tolerated", "run"]].latex()
-    printed = str(tolerance[["network", "tolerated"]]).splitlines()[1:3]
+    printed = re.sub(r"all (\d) tried", r"$\\geq$ \1", str(tolerance[["network", "tolerated"]])).splitlines()[
+        1:3
+    ]
     assert read_rows(latex) == [["Network", "Tolerated"], *(re.split("  +", line) for line in printed)]
     assert "weak spots and the witnesses were not tried." in latex
     assert "Not all standard attacks were tried." in latex

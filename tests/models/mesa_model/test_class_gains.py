@@ -137,11 +137,6 @@ def test_the_browser_shows_the_class_that_gains(shops):
     assert list_final_results(type(model), shops.runs, ["traitors"])[0] == "honest_gain_Shopper"
 
 
-def test_the_refusal_of_tolerance_points_to_the_manual(shops):
-    with pytest.raises(accord.InputError, match=r"docs/bazaar\.md#tolerance"):
-        shops.tolerance()
-
-
 def test_a_class_hears_both_values_if_each_liar_has_one_neighbour_in_each_class():
     links = [(0, 2), (1, 3), (2, 3), (0, 4), (1, 5)]
     network = nx.empty_graph(6)

@@ -1,0 +1,61 @@
+"""Proper names in tables. A user types the level "pbft", but a paper writes "PBFT"."""
+
+import re
+from collections.abc import Sequence
+
+from ...labels import heading
+from .widths import allow_breaks
+
+__all__ = ["spell_levels", "write_level_in_note"]
+
+# `heading` knows the names with a capital after the first letter, so these are only the others
+_CAPITALISED = {
+    *("bracha", "deffuant", "dutch", "english", "galam", "harary", "huber", "merkle", "metropolis"),
+    *("paxos", "petersen", "raft", "smith", "sznajd", "vicsek", "zeuthen", "q-learning"),
+}
+_FURTHER_NAMES = {
+    "chatterjee-samuelson": "Chatterjee-Samuelson",
+    "cobb-douglas": "Cobb-Douglas",
+    "davis-southern-women": "Davis Southern Women",
+    "florentine-families": "Florentine families",
+    "merkle-disk": "Merkle disk",
+    "negmas": "NegMAS",
+}
+# elsewhere, as in a user's factor `scale`, these are ordinary words
+_HEADINGS_OF_ACRONYMS = {
+    "extra": ("Algorithm",),
+    "micro": ("Tactic", "Rivals", "Opponent"),
+    "zip": ("Trader", "Sellers"),
+}
+_MAX_WORD_LENGTH = 30  # so many wide letters fit a line of the note
+_NAME_OF_LEVEL = re.compile(r"(?:^|(?<=, ))[a-z][a-z-]*(?=$|\(|, )")
+
+
+def _spell_level(level: str, title: str = "") -> str:
+    """Return a level, or a list of levels, with its proper names. `title` is the heading of its column.
+
+    >>> [_spell_level(level) for level in ("pbft", "raft, paxos", "w-msr(f=2)", "ring(n=5)", "zip")]
+    ['PBFT', 'Raft, Paxos', 'W-MSR(f=2)', 'ring(n=5)', 'zip']
+    """
+    return _NAME_OF_LEVEL.sub(lambda name: _find_proper_name(name[0], title), level)
+
+
+def spell_levels(levels: Sequence[str], title: str) -> list[str]:
+    """Return the cells of a column with their proper names, unless different levels would then look alike."""
+    spelled = [_spell_level(level, title) for level in levels]
+    return spelled if len(set(spelled)) == len(set(levels)) else list(levels)
+
+
+def write_level_in_note(level: str) -> str:
+    """Return a level as the cells show it. A user's name for it can be long, so lines may break within it."""
+    return allow_breaks(_spell_level(level), _MAX_WORD_LENGTH)
+
+
+def _find_proper_name(name: str, title: str) -> str:
+    if name in _HEADINGS_OF_ACRONYMS and title not in _HEADINGS_OF_ACRONYMS[name]:
+        return name
+    if name in _CAPITALISED:
+        return name.capitalize()
+    proper = heading(name)
+    has_inner_capital = proper[1:] != proper[1:].lower()
+    return proper if has_inner_capital else _FURTHER_NAMES.get(name, name)

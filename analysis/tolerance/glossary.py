@@ -1,0 +1,94 @@
+"""The names of attacks and placements, defined for the reader of a paper.
+
+A definition is the first sentence of the name's entry in the catalogue.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+
+import pandas as pd
+
+from ...agents.conducts import conducts
+from ...core.standard_attacks import BYZANTINE, WEAK_SPOTS
+from ...models.declarations import Feature
+from ...models.placements import placements
+from ...models.placements.local import Local
+from ..plain_frames import label_factor
+from ..reports.latex.proper_names import write_level_in_note
+from .notes import Trials, join_levels
+from .rows import UNKNOWN_CONDUCT, list_own_labels
+
+__all__ = ["define_attacks_and_placements"]
+
+# the catalogue describes these conducts by what they do to opinions
+_LIES_IN_MESSAGES = {
+    "colluding": "jointly tell two halves of the honest parties different things",
+    "random": "replace each message by a random one",
+}
+_NAME = re.compile(r"(?:^|(?<= \+ )|(?<=\(of=))[a-z][a-z-]*(?=$|[(),]| \+ )")
+
+
+def define_attacks_and_placements(trials: Trials) -> list[str]:
+    """Return sentences on the attacks that were tried, and on the placements if the sweep chose them."""
+    attacks = pd.concat([row.attacks for row in trials.rows])
+    if attacks.empty:
+        return []
+    runs = trials.result.runs.loc[attacks.index]
+    return [*_define_attacks(trials, runs, attacks), *_define_placements(trials, runs)]
+
+
+def _define_attacks(trials: Trials, runs: pd.DataFrame, labels: "pd.Series[str]") -> Iterator[str]:
+    if labels.eq(UNKNOWN_CONDUCT).all():
+        return
+    cells = runs["conduct"].astype(str) if "conduct" in trials.result.factors else labels
+    yield f"Attacks: {_define_levels(trials, 'conduct', dict(zip(labels, cells, strict=True)))}."
+
+    pooled = [row.attacks for row in trials.rows if row.levels.get("conduct") == BYZANTINE]
+    if pooled:
+        yield f'"{BYZANTINE}" pools {join_levels(pd.concat(pooled).unique())}.'
+
+
+def _define_placements(trials: Trials, runs: pd.DataFrame) -> Iterator[str]:
+    if "placement" not in trials.result.factors:
+        return
+    cells = runs["placement"].astype(str)
+    labels = label_factor(trials.result, "placement", runs["placement"]).astype(str)
+    yield f"Placements: {_define_levels(trials, 'placement', dict(zip(labels, cells, strict=True)))}."
+
+    if any(row.levels.get("placement") == WEAK_SPOTS for row in trials.rows):
+        pooled = labels[cells.isin(trials.model.Scenario.standard_placements)]
+        yield f'"{WEAK_SPOTS}" pools {join_levels(pooled.unique())}.'
+
+
+def _define_levels(trials: Trials, factor: str, cell_by_label: Mapping[str, str]) -> str:
+    """Return clauses such as "silent = say nothing to any party". Levels with the same definition share a clause."""
+    own_classes = list_own_labels(trials.result, factor)
+    user_names = trials.result._levels.get_names(factor).values()
+
+    labels_by_definition: dict[str, list[str]] = {}
+    for label, cell in cell_by_label.items():
+        names = [name for name in _NAME.findall(cell) if name not in own_classes]
+        definition = ", and ".join(filter(None, (_define_entry(trials, factor, name) for name in names)))
+        if f"{factor}.most" not in trials.result.factors and "local" in names and "most=" not in cell:
+            definition = definition.replace("`most`", str(Local().most))  # a label omits the default
+        shown = write_level_in_note(label)
+        if label in user_names and label != cell:
+            shown += f" (`{cell}`)"
+        labels_by_definition.setdefault(definition, []).append(shown)
+
+    clauses = []
+    for definition, labels in labels_by_definition.items():
+        clauses.append(f"{join_levels(labels)} = {definition}" if definition else join_levels(labels))
+    return "; ".join(clauses)
+
+
+def _define_entry(trials: Trials, factor: str, name: str) -> str:
+    """Return what the traitors do under a built-in conduct or placement; empty for other names."""
+    if factor == "conduct" and name in _LIES_IN_MESSAGES and Feature.MESSAGES in trials.result.features:
+        return _LIES_IN_MESSAGES[name]
+    catalogue = conducts if factor == "conduct" else placements
+    if name not in catalogue:
+        return ""
+    summary = str(catalogue.file(name).__doc__).partition("\n")[0]
+    clause = summary.partition("; ")[0].removesuffix(".")  # a second clause gives advice
+    return clause[0].lower() + clause[1:]
