@@ -22,7 +22,8 @@ from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, retry_while_in_use
 from ...core.shell import format_shell_command
 from ...models.records import Column
-from ..executors.packet import CAUTIONS_COLUMN, unpack
+from ..executors.packet import CAUTIONS_COLUMN, is_hidden_column, unpack
+from ..frames.honest_means import name_honest_means
 from ..frames.unanswered import has_llm_negotiation_columns, without_unanswered
 from .file_names import (
     CHECKSUMS,
@@ -107,15 +108,19 @@ def read_frame(
     layout: Layout,
     kept: NDArray[np.int64] | None = None,
     columns: Collection[str] | None = None,
+    *,
+    keeps_hidden: bool = False,
 ) -> "pd.DataFrame":
     """Return a frame with all finished runs, sorted by run. The columns have the dtypes of the schema.
 
     If `kept` is given, the frame has only the runs with these numbers, and files without such runs are not read. If
     `columns` is given, other columns of a recorded frame, such as "steps", are not read. `columns` must include "run".
+    With `keeps_hidden`, the frame also has the hidden values of the records, from which its caller derives columns.
     """
     import pandas as pd
 
-    table, declared = read_table(folder, frame, layout, kept, columns), layout.columns[frame]
+    table = read_table(folder, frame, layout, kept, columns)
+    declared = layout.columns[frame]
     # the paths in levels change if the folder moves, and further levels can change the type of a factor's column
     has_other_labels = "results_folder" in declared or (frame == "runs" and layout.growth is not None)
     if has_other_labels and table.num_columns:
@@ -132,6 +137,8 @@ def read_frame(
     present = set(table.column_names)
     order = [name for name in declared if name in present]
     others = [name for name in table.column_names if name not in declared and name != CAUTIONS_COLUMN]
+    if not keeps_hidden:
+        others = [name for name in others if not is_hidden_column(name)]
     # domains have different issues, whose order must not depend on the run that finished first
     names = order + (sorted(others) if frame == "deals" else others)
     if frame == "runs":  # columns that the model does not declare come before the last three columns
@@ -140,14 +147,14 @@ def read_frame(
     names = [name for name in names if columns is None or name in columns]
     series = {name: _series(table.column(name), declared.get(name)) for name in names}
     # Columns from several shards are new arrays, which long frames need not copy again. Others can be read-only.
-    is_new = frame == "steps" and all(each.num_chunks > 1 for each in table.columns)
-    found = pd.DataFrame(series, copy=not is_new)
+    is_new = frame == "steps" and all(column.num_chunks > 1 for column in table.columns)
+    rows = pd.DataFrame(series, copy=not is_new)
     if frame not in ("runs", "steps", "parties") or not has_llm_negotiation_columns(layout.columns["runs"]):
-        return found
+        return rows
     if frame == "runs":
-        return without_unanswered(found)
+        return without_unanswered(rows)
     finished = read_frame(folder, "runs", layout, kept).query("status == 'ok'")["run"]
-    return found[found["run"].isin(finished)].reset_index(drop=True)
+    return rows[rows["run"].isin(finished)].reset_index(drop=True)
 
 
 def read_table(
@@ -163,9 +170,9 @@ def read_table(
         kept = earlier_runs if kept is None else np.intersect1d(kept, earlier_runs)
 
     numbers = None if kept is None else pa.array(kept)
-    tables = (each for each in _tables(folder, frame, layout, numbers, columns) if each.num_columns)
+    tables = (shard for shard in _tables(folder, frame, layout, numbers, columns) if shard.num_columns)
     if numbers is not None:  # filter each shard at once, so that the other runs never fill the memory
-        tables = (each.filter(pc.is_in(each["run"], numbers)) for each in tables)
+        tables = (shard.filter(pc.is_in(shard["run"], numbers)) for shard in tables)
     table = joined(list(tables))
     if table.num_columns:
         runs = table.column("run").to_numpy()
@@ -202,7 +209,7 @@ def has_rows(folder: Path, frame: str, number: int, layout: Layout) -> bool:
     # Shards of earlier versions have no checksums. But each of their successful runs has rows of these frames.
     if frame != "steps":
         declared = layout.columns.get(frame, {}).keys() - {"run", "step"}
-        others = any(shard_file(frame, each) in names for each, names in shard_files(folder).items())
+        others = any(shard_file(frame, shard) in names for shard, names in shard_files(folder).items())
         if frame not in ("parties", "operations") or not (declared or others):
             return False
     return "ok" in _read(folder / shard_file("runs", number), ["status"])["status"].unique().to_pylist()
@@ -230,26 +237,30 @@ def _waiting(folder: Path, number: int) -> list[bytes] | None:
     runs_file = folder / shard_file("runs", number)
     if runs_file.exists():
         return None
-    found = list(read_journal(folder / journal_file(number)))
-    return (
-        None if runs_file.exists() else found
-    )  # another process may have converted the journal in the meantime
+    entries = list(read_journal(folder / journal_file(number)))
+    # another process may have converted the journal in the meantime
+    return None if runs_file.exists() else entries
 
 
 def find_undeclared_columns(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
     """Return the columns in the shards that the model does not declare, by frame."""
     dtypes = {str(arrow): dtype for dtype, arrow in ARROW.items() if dtype in ("int64", "float64", "str")}
-    found: dict[str, dict[str, Column]] = {}
-    for name in sorted(chain.from_iterable(shard_files(folder).values())):
-        frame = name.partition("-")[0]
+    dtypes_by_frame: dict[str, dict[str, str]] = {}
+    for file in sorted(chain.from_iterable(shard_files(folder).values())):
+        frame = file.partition("-")[0]
         if frame in layout.columns:
-            for each in _schema(folder / name):
-                dtype = "object" if pa.types.is_list(each.type) else dtypes.get(str(each.type))
-                dtype = "bool" if pa.types.is_boolean(each.type) else dtype
-                if each.name not in (*layout.columns[frame], CAUTIONS_COLUMN) and dtype:
-                    column = Column(dtype, "1", each.name)
-                    found.setdefault(frame, {}).setdefault(each.name, column)
-    return found
+            for field in _schema(folder / file):
+                dtype = "object" if pa.types.is_list(field.type) else dtypes.get(str(field.type))
+                dtype = "bool" if pa.types.is_boolean(field.type) else dtype
+                if field.name not in layout.columns[frame] and dtype:
+                    dtypes_by_frame.setdefault(frame, {}).setdefault(field.name, dtype)
+
+    undeclared = {}
+    for frame, stored in dtypes_by_frame.items():
+        shown = {name: dtype for name, dtype in stored.items() if not is_hidden_column(name)}
+        shown |= dict.fromkeys(name_honest_means([*layout.columns[frame], *stored]).values(), "float64")
+        undeclared[frame] = {name: Column(dtype, "1", name) for name, dtype in shown.items()}
+    return undeclared
 
 
 def read_runs(folder: Path, number: int, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
@@ -271,11 +282,11 @@ def read_runs(folder: Path, number: int, layout: Layout) -> tuple[NDArray[np.int
 
 def runs_in(payloads: Iterable[bytes], journal: Path, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
     """Return the numbers and statuses of the runs in entries of a journal."""
-    found = [unpack(payload).runs for payload in payloads]
-    runs = np.array([run for each in found for run in each["run"]], dtype=np.int64)
+    packets = [unpack(payload).runs for payload in payloads]
+    runs = np.array([run for columns in packets for run in columns["run"]], dtype=np.int64)
     if runs.max(initial=-1) >= layout.total:
         raise _another_sweep(journal)
-    return runs, [status for each in found for status in each["status"]]
+    return runs, [status for columns in packets for status in columns["status"]]
 
 
 def _check_sweep(path: Path, layout: Layout) -> None:
@@ -299,8 +310,8 @@ def _check_sweep(path: Path, layout: Layout) -> None:
 
 def _agree(column: pa.ChunkedArray, expected: pa.Array) -> bool:
     """Return whether two columns have the same settings. Paths can differ, because files can move."""
-    texts = [each for each in (column, expected) if pa.types.is_string(each.type)]
-    if any(pc.any(pc.match_substring_regex(each, r"[/\\]")).as_py() for each in texts):
+    texts = [array for array in (column, expected) if pa.types.is_string(array.type)]
+    if any(pc.any(pc.match_substring_regex(array, r"[/\\]")).as_py() for array in texts):
         return True
     try:
         equal = pc.equal(column, expected)  # other versions of accord can have other types of numbers
@@ -319,9 +330,9 @@ def read_run_numbers_and_statuses(folder: Path, layout: Layout) -> tuple[NDArray
     runs: list[NDArray[np.int64]] = [np.zeros(0, dtype=np.int64)]
     statuses: list[str] = []
     for number in shard_numbers(folder):
-        found = read_runs(folder, number, layout)
-        runs.append(found[0])
-        statuses += found[1]
+        runs_of_shard, statuses_of_shard = read_runs(folder, number, layout)
+        runs.append(runs_of_shard)
+        statuses += statuses_of_shard
     numbers = np.concatenate(runs)
     _check_distinct(numbers, folder)
     return numbers, statuses
@@ -345,7 +356,7 @@ def read_recorded_values_of_run(folder: Path, run: int) -> dict[str, Any]:
         else:
             rows = [row for packet in map(unpack, waiting) if (row := packet.row(run))]
         if rows:
-            return {name: value for name, value in rows[0].items() if name != CAUTIONS_COLUMN}
+            return {name: value for name, value in rows[0].items() if not is_hidden_column(name)}
     return {}
 
 
@@ -363,7 +374,7 @@ def _read(
             raise _build_damage_error(path)
         file = pq.ParquetFile(pa.BufferReader(content), page_checksum_verification=True, pre_buffer=False)
         if optional is not None:
-            columns = [each for each in file.schema_arrow.names if each in optional]
+            columns = [name for name in file.schema_arrow.names if name in optional]
         # if a program ends soon after Arrow has started threads, Arrow can abort it
         table = file.read(columns, use_threads=len(content) > _LARGE)
     except FileInUseError:  # the file is not damaged, so nothing may repair it
@@ -395,10 +406,8 @@ def _schema(path: Path) -> pa.Schema:
 
 
 def _build_damage_error(path: Path) -> DamageError:
-    problem, resume = (
-        "damaged" if path.exists() else "missing",
-        format_shell_command("accord", "resume", path.parent),
-    )
+    problem = "damaged" if path.exists() else "missing"
+    resume = format_shell_command("accord", "resume", path.parent)
     return DamageError(f"{path} is {problem}; {resume} repeats the runs of this shard")
 
 

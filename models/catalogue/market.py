@@ -133,6 +133,7 @@ class Market(DealingModel[MarketScenario]):
     }
 
     stage: "DealStage[Market] | None"
+    _compares_gains = True
 
     def setup(self) -> None:
         """Build supply, demand and the network, and place the traders."""

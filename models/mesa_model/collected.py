@@ -9,6 +9,8 @@ import json
 from bisect import bisect_left
 from collections import deque
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain
+from operator import itemgetter
 from typing import Any
 
 import mesa
@@ -40,7 +42,9 @@ class Collected:
     """
 
     def __init__(self, model: mesa.Model, simulator: Any, taken: Collection[str]) -> None:
-        self._model, self._simulator, self._taken = model, simulator, taken
+        self._model = model
+        self._simulator = simulator
+        self._taken = taken
         self._ends: list[float] = []  # the times of the start and of the end of each step
         # Mesa 3.3 does not store the times at which a model collects data, so accord notes them after each event
         self._seen: Any = None  # the latest DataCollector
@@ -84,18 +88,55 @@ class Collected:
             for name, values in _values(self._collector).items()
         }
 
-    def means(self) -> dict[str, float]:
-        """Return the mean of each agent reporter with numbers, over the agents at the last moment with data."""
+    def means(self, without: Collection[int] = ()) -> dict[str, float]:
+        """Return the mean of each agent reporter with numbers, over the agents at the last moment with data.
+
+        The agents whose `unique_id` is in `without` do not count.
+        """
         last = max((time for _, records in self._agent_data() for time in records), default=0.0)
-        columns = {
-            name: values_to_column([*values.values()]) for name, values in self._agents_at({0: last}).items()
-        }
+        means = {}
+        for name, values in self._agents_at({0: last}).items():
+            column = values_to_column([*values.values()])
+            if column.dtype.kind not in "biuf":
+                continue
+            if without:
+                column = column[np.array([agent not in without for _, agent in values], dtype=bool)]
+            with np.errstate(all="ignore"):
+                means[name] = float(pd.Series(column).mean())
+        return means
+
+    def means_by_moment(self, names: Collection[str], without: Collection[int]) -> Columns:
+        """Return the means of some agent reporters at each moment, without the agents with the given `unique_id`.
+
+        A mean is NaN at a moment without data. Values that are not numbers count as missing.
+        """
+        times, moment_of_time = self._moments()
+        columns = self._names
+        totals = {name: np.zeros(len(times)) for name in names}
+        counts = {name: np.zeros(len(times)) for name in names}
+        for reporters, records in self._agent_data():
+            rows_by_moment = {moment_of_time[time]: rows for time, rows in records.items()}
+            rows = [*chain.from_iterable(rows_by_moment.values())]
+            sizes = np.array([*map(len, rows_by_moment.values())], dtype=np.intp)
+            moments = np.repeat(np.array([*rows_by_moment], dtype=np.intp), sizes)
+            is_counted = np.ones(len(rows), dtype=bool)
+            if without:
+                is_counted = ~np.isin([*map(itemgetter(1), rows)], [*without])
+
+            for place, reporter in enumerate(reporters, 2):
+                if columns[reporter] in names:
+                    values = _convert_to_numbers([*map(itemgetter(place), rows)])
+                    is_known = is_counted & ~np.isnan(values)
+                    name = columns[reporter]
+                    with np.errstate(all="ignore"):
+                        totals[name] += np.bincount(moments[is_known], values[is_known], len(times))
+                    counts[name] += np.bincount(moments[is_known], minlength=len(times))
         with np.errstate(all="ignore"):
-            return {
-                name: float(pd.Series(column).mean())
-                for name, column in columns.items()
-                if column.dtype.kind in "biuf"
-            }
+            return {name: totals[name] / counts[name] for name in names}
+
+    def list_reporter_columns(self) -> list[str]:
+        """Return the columns of all reporters, of the model and of its agents."""
+        return [*self._names.values()]
 
     def by_step(self) -> Columns:
         """Return the model reporters with one value for each step: the latest one that was collected in it."""
@@ -131,7 +172,7 @@ class Collected:
         """Return the columns of the frame `parties`, at the first and the last moment with data, or at every moment."""
         times, numbers = self._moments()
         parts = [
-            (reporters, {numbers[time]: agents_then(each) for time, each in records.items()})
+            (reporters, {numbers[time]: agents_then(rows) for time, rows in records.items()})
             for reporters, records in self._agent_data()
         ]
         if not parts:
@@ -141,14 +182,14 @@ class Collected:
         steps: list[int] = []
         agents: list[Any] = []
         for moment in moments if every else sorted({*moments[:1], *moments[-1:]}):
-            found = [(reporters, records[moment]) for reporters, records in parts if moment in records]
-            present = dict.fromkeys(record[1] for _, records in found for record in records)
+            collected = [(reporters, records[moment]) for reporters, records in parts if moment in records]
+            present = dict.fromkeys(record[1] for _, records in collected for record in records)
             steps += [moment] * len(present)
             agents += present
             for name, column in columns.items():
                 at = {
                     record[1]: record[2 + reporters.index(name)]
-                    for reporters, records in found
+                    for reporters, records in collected
                     if name in reporters
                     for record in records
                 }
@@ -183,7 +224,9 @@ class Collected:
         named = getattr(self._model, "datacollector", None)
         if named is not None:
             return named
-        own = {name: each for name, each in vars(self._model).items() if isinstance(each, mesa.DataCollector)}
+        own = {
+            name: value for name, value in vars(self._model).items() if isinstance(value, mesa.DataCollector)
+        }
         if len({*map(id, own.values())}) > 1:
             raise InputError(
                 f"{type(self._model).__name__} has several DataCollectors: {', '.join(own)}; assign the one that "
@@ -226,7 +269,7 @@ class Collected:
         if getattr(collector, "agent_reporters", None):
             yield [*collector.agent_reporters], agents
         for kind, reporters in getattr(collector, "agenttype_reporters", {}).items():
-            yield [*reporters], {time: each[kind] for time, each in kinds.items() if kind in each}
+            yield [*reporters], {time: by_kind[kind] for time, by_kind in kinds.items() if kind in by_kind}
 
     def _step_at(self, time: float) -> int:
         """Return the step to which a time belongs."""
@@ -234,12 +277,13 @@ class Collected:
 
     def _agents_at(self, times: Mapping[int, float]) -> dict[str, dict[tuple[int, Any], Any]]:
         """Return the values of each agent reporter at some times, by the key of the time and by `unique_id`."""
-        names, found = self._names, dict[str, Any]()
+        names = self._names
+        reports: dict[str, dict[tuple[int, Any], Any]] = {}
         for reporters, records in self._agent_data():
             rows = [((key, row[1]), row) for key, time in times.items() for row in records.get(time, ())]
             for place, name in enumerate(reporters, 2):
-                found.setdefault(names[name], {}).update({at: row[place] for at, row in rows})
-        return found
+                reports.setdefault(names[name], {}).update({at: row[place] for at, row in rows})
+        return reports
 
     def _timed(self, times: Sequence[float]) -> Columns:
         """Return the column `time`. It is missing if neither the model nor a simulator has a time."""
@@ -253,12 +297,21 @@ class Collected:
 
     def _reported(self, places: Sequence[int], size: int) -> Columns:
         """Return a column for each model reporter, with its values at the given places. Later values replace others."""
-        columns, names = {}, self._names
+        columns = {}
+        names = self._names
         for name, values in _values(self._collector).items():
             if values:
                 at = dict(zip(places, values, strict=False))
                 columns[names[name]] = values_to_column([at.get(place) for place in range(size)])
         return columns
+
+
+def _convert_to_numbers(values: Sequence[Any]) -> NDArray[np.float64]:
+    """Return reported values as floats, with NaN for those that are not numbers."""
+    column = values_to_column(values)
+    if column.dtype.kind not in "biuf":
+        column = np.array([value if isinstance(value, int | float) else np.nan for value in column])
+    return column.astype(np.float64)
 
 
 def _values(collector: Any) -> Mapping[str, list[Any]]:
@@ -271,7 +324,7 @@ def _texts(names: Collection[Any]) -> dict[Any, str]:
     """Return a different text for each name. Names can be other objects, such as the number 1 next to the text "1"."""
     texts = {name: str(name) for name in names}
     used = {name for name in names if isinstance(name, str)}
-    for name in [each for each in texts if not isinstance(each, str)]:
+    for name in [key for key in texts if not isinstance(key, str)]:
         texts[name] = choose_unused_column_names([str(name)], used, _REPORTED)[str(name)]
         used.add(texts[name])
     return texts
