@@ -101,7 +101,7 @@ def format_latex_table(
     caption = title.strip() or _write_caption(labelled, factors, results, factor_titles.get(across))
 
     notes = [_describe_numbers(result, table)]
-    for name, result_title in zip(names, results, strict=True):
+    for name, result_title in zip(dict.fromkeys(names), results, strict=True):
         if across is not None or labelled[result_title].notna().any():  # a listing drops empty columns
             notes.append(define_result(result, name, result_title))
     if across is None:

@@ -9,12 +9,13 @@ from ...models.records import find_price_column
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["TRADE_NAMES", "add_needed_trade_names", "add_trade_names", "depends_on_domain"]
+__all__ = ["ROLE_GAINS", "TRADE_NAMES", "add_needed_trade_names", "add_trade_names", "depends_on_domain"]
 
 TRADE_NAMES = {"price": "issue_price", "buyer_gain": "first_party_gain", "seller_gain": "other_parties_gain"}
 """The stored column for each name, in a trade without roles."""
 
-_ROLE_GAINS = {"buyer_gain": "first_role_gain", "seller_gain": "other_roles_gain"}
+ROLE_GAINS = {"buyer_gain": "first_role_gain", "seller_gain": "other_roles_gain"}
+"""The stored columns if the parties have roles."""
 
 
 def depends_on_domain(name: str, columns: Collection[str]) -> bool:
@@ -40,7 +41,7 @@ def add_trade_names(runs: "pd.DataFrame") -> "pd.DataFrame":
     is_trade = runs["domain"].astype(str).str.match(r"trade(?:\(|$)") if "domain" in runs else None
     if is_trade is not None and is_trade.any():
         columns["price"] = prices  # also if all runs have failed, and thus recorded no issues
-        for name, by_role in _ROLE_GAINS.items():
+        for name, by_role in ROLE_GAINS.items():
             by_session = TRADE_NAMES[name]
             if by_role in runs and by_session in runs:
                 columns[name] = runs[by_role].fillna(runs[by_session]).where(is_trade)
@@ -62,7 +63,7 @@ def add_needed_trade_names(runs: "pd.DataFrame", names: Iterable[str]) -> "pd.Da
     if absent:
         name = absent[0]
         raise InputError(
-            f"only runs in the domain trade have {name}; use {TRADE_NAMES[name]}, or {_ROLE_GAINS[name]} "
+            f"only runs in the domain trade have {name}; use {TRADE_NAMES[name]}, or {ROLE_GAINS[name]} "
             "if the parties have roles"
         )
     return runs

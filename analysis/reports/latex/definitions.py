@@ -2,8 +2,13 @@
 
 import re
 
+import pandas as pd
+
+from ....experiments.frames.honest_means import find_honest_mean, list_honest_means
 from ....experiments.frames.outcomes import issues
+from ....experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES
 from ....experiments.result import Result
+from ....models.mesa_model.class_gains import list_class_gains
 from ...labels import heading
 from ...runs.quantities import quantities
 from ...statistics.result_titles import find_result_title
@@ -12,6 +17,7 @@ __all__ = ["define_result"]
 
 _YES_OR_NO = re.compile(r"^(whether|held, violated or inconclusive:) (the run is )?")
 _REFERENCE = re.compile(r", as in the frame of steps| \(see `\w+`\)")
+_PART_OF_COLUMN = re.compile(r"`(\w+)` of (the class .*)")  # such as `honest_change_buyer`
 _NAMED_UNITS = ("rounds", "steps", "turns", "MW", "money/MWh")
 # this description relies on another column, which the table need not show
 _SUCCEEDED = (
@@ -47,8 +53,34 @@ def _find_meaning_and_unit(result: Result, name: str) -> tuple[str, str]:
     if quantity is not None and find_result_title(name, result.runs) == quantity.title and quantity.meaning:
         return _SUCCEEDED if name == "succeeded" else quantity.meaning, ""
 
-    stored_name = issues(columns).get(name, name)
-    column = columns.get(stored_name)
-    if column is None or column.meaning == stored_name:
-        return "", ""
+    if name not in columns and name in TRADE_NAMES:
+        name = _choose_trade_column(result.runs, name)
+    name = issues(columns).get(name, name)
+    column = columns.get(name)
+    if column is None or column.meaning == name:
+        return _describe_derived_column(result.runs, name), ""
+
+    part = _PART_OF_COLUMN.match(column.meaning)
+    if part and part[1] in columns:
+        whole, _, _ = columns[part[1]].meaning.partition("; ")
+        return f"{whole}, for {part[2]}", column.unit
     return column.meaning, column.unit
+
+
+def _choose_trade_column(runs: pd.DataFrame, name: str) -> str:
+    """Return the stored column for a name such as `buyer_gain`."""
+    by_role = ROLE_GAINS.get(name, "")
+    return by_role if by_role in runs.columns and runs[by_role].notna().any() else TRADE_NAMES[name]
+
+
+def _describe_derived_column(runs: pd.DataFrame, name: str) -> str:
+    """Describe a column that accord derives from a user's issues, reporters or classes, and that it cannot declare."""
+    if name in issues(runs.columns).values():
+        return "agreed value of this issue, as a mean over the unbroken deals"
+    if name in list_honest_means(runs):
+        return f"final mean of `{name.removeprefix('honest_')}` over the honest agents"
+    if find_honest_mean(runs, name):
+        return "final mean over all agents, including any traitors"
+    if name in list_class_gains(runs):
+        return f"mean gain of the honest agents of the class {name.removeprefix('honest_gain_')}"
+    return ""

@@ -1,6 +1,7 @@
 """The note below a table says what the reader of a paper needs, and a wide table spans two columns."""
 
 import accord
+import mesa
 import pandas as pd
 import pytest
 from accord.analysis.reports.latex.notes import explain_missing_intervals
@@ -37,6 +38,32 @@ def test_each_result_has_one_clause(servers):
         "``Agreement'': share of runs in which for any two servers, one ledger is a prefix of the other.\n"
         in latex
     )
+
+
+class Club(accord.Society):
+    def __init__(self, **settings):
+        super().__init__(lambda node, data: accord.Server if node else accord.Negotiator, **settings)
+        self.datacollector = mesa.DataCollector({"mine": lambda _: 1}, {"rank": "unique_id"})
+
+    def step(self):
+        self.datacollector.collect(self)
+        self.running = False
+
+
+def test_derived_columns_are_defined_but_those_of_the_user_are_not():
+    club = accord.sweep(Club, traitors=[0, 1], conduct="silent", seed=1, workers=1)
+    latex = club.latex("honest_rank", "rank", "honest_gain_Server", "honest_change_Server", "mine")
+    assert r"final mean of \texttt{rank} over the honest agents." in latex
+    assert "``Rank'': final mean over all agents, including any traitors." in latex
+    assert "mean gain of the honest agents of the class Server." in latex
+    assert "own gains, against the run without traitors, for the class or role Server." in latex
+    assert "``Mine''" not in latex
+
+    latex = accord.sweep("negotiation", domain="trade(value=80, cost=30)", network="path(n=2)").latex(
+        "price", "buyer_gain"
+    )
+    assert "``Price'': agreed value of this issue" in latex
+    assert "``Buyer gain'': gain of the first party" in latex
 
 
 def test_a_note_omits_neutral_values_and_remarks_on_defaults(servers, ledger):
