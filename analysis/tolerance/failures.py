@@ -14,7 +14,15 @@ from ..questions.response import list_names, success_of, with_steps
 from ..runs.reporters import add_reporter_means
 from ..runs.withstanding import judge_withstanding
 
-__all__ = ["CRITERION", "ERROR", "LIMIT", "UNFINISHED", "judge_by_criterion", "judge_runs"]
+__all__ = [
+    "CRITERION",
+    "ERROR",
+    "LIMIT",
+    "UNFINISHED",
+    "judge_by_criterion",
+    "judge_runs",
+    "select_placed_runs",
+]
 
 CRITERION = "criterion"
 ERROR = "error"
@@ -77,6 +85,14 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
         may_lack_value = is_untested if name == criterion else is_ok(runs)
         verdicts.loc[may_lack_value & runs[name].isna(), "untried"] = f"`{name}` has no value"
     return verdicts
+
+
+def select_placed_runs(result: Result) -> Result:
+    """Return the result whose cautions apply. A note counts the runs without room, so they need no caution."""
+    is_placed = ~lacks_placement(result.runs)
+    if is_placed.all() or not is_placed.any():
+        return result
+    return result.only(result.runs["run"][is_placed])
 
 
 def _tabulate_failures(

@@ -6,19 +6,22 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from ...experiments.result import Result
+from ...models.agreement import AgreementModel
 from ...models.mesa_model.society_run import SocietyRun
 from ..labels import heading
 from ..reports.latex.content import Column, Table
 from ..reports.latex.floats import typeset_floats
 from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
 from ..reports.latex.proper_names import spell_levels, write_level_in_note
-from ..reports.latex.settings import state_choices
 from ..reports.network_sizes import counts_final_links, describe_networks, describe_size
 from ..runs.cautions import list_paper_cautions
 from ..runs.frames import select_finished_runs
 from ..statistics.by_factor import MAX_LISTED_LEVELS
+from .failures import select_placed_runs
 from .glossary import define_attacks_and_placements
 from .notes import Trials, write_notes
+from .rows import Row
 
 __all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
 
@@ -48,24 +51,28 @@ class PaperNote(NamedTuple):
     cautions: list[str]
 
 
-def write_paper_note(trials: Trials) -> PaperNote:
+def write_paper_note(
+    model: type[AgreementModel],
+    result: Result,
+    rows: Sequence[Row],
+    assumptions: Sequence[str],
+    criterion: str | None = None,
+) -> PaperNote:
     """Return the findings of the printed notes and cautions without their advice, and what a reader cannot look up."""
-    result = trials.result
-    choices = state_choices(result.without_absolute_paths())
-    if (
-        trials.model is not SocietyRun
-    ):  # only the folder knows the default conduct of a class that is not loaded
-        choices = [sentence for sentence in choices if not sentence.startswith("Traitors: ")]
+    trials = Trials(model, result, rows)
+    # the glossary names the attacks, but only the folder knows the default conduct of a class that is not loaded
+    if model is not SocietyRun:
+        assumptions = [sentence for sentence in assumptions if not sentence.startswith("Traitors: ")]
     return PaperNote(
-        factors=list(trials.rows[0].levels),
-        row_count=len(trials.rows),
+        factors=list(rows[0].levels),
+        row_count=len(rows),
         sentences=[
-            *write_notes(trials, for_paper=True),
+            *write_notes(model, result, rows, criterion, for_paper=True),
             *define_attacks_and_placements(trials),
             *_state_network_sizes(trials),
-            *choices,
+            *remove_advice(assumptions),
         ],
-        cautions=remove_advice(list_paper_cautions(trials.select_placed_runs(), list(result.runs.columns))),
+        cautions=remove_advice(list_paper_cautions(select_placed_runs(result), list(result.runs.columns))),
     )
 
 

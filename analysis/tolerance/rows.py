@@ -1,6 +1,7 @@
 """Rows: the runs that each row of the table pools, and the numbers of traitors up to which they all passed."""
 
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator, Mapping
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 import pandas as pd
@@ -17,7 +18,7 @@ from ..runs.frames import number_groups, select_finished_runs
 from ..runs.setting_columns import get_field_name
 from ..runs.withstanding import name_pooled_spots
 from ..statistics.pairs import list_varied_factors
-from .failures import LIMIT
+from .failures import LIMIT, judge_by_criterion, judge_runs
 
 __all__ = ["UNKNOWN_CONDUCT", "Bracket", "Row", "build_rows", "list_own_labels", "tabulate_conducts"]
 
@@ -69,16 +70,18 @@ class Row(NamedTuple):
     attack: str | None = None
     run: int | None = None
     placement: str | None = None
+    untried: Mapping[Hashable, str] = MappingProxyType({})
+    """For each further run of the setting, by its index, why it counts as not tried."""
 
 
-def build_rows(
-    model: type[AgreementModel], result: Result, verdicts: pd.DataFrame, *, has_criterion: bool = False
-) -> list[Row]:
-    """Return the rows in the order of the sweep. `verdicts` comes from `failures`.
+def build_rows(model: type[AgreementModel], result: Result, criterion: str | None = None) -> list[Row]:
+    """Return the rows in the order of the sweep.
 
     The rows have a level of `conduct` if it tells them apart. With a user's criterion, the same holds for `placement`.
     """
     runs = result.runs
+    has_criterion = criterion is not None
+    verdicts = judge_runs(model, runs) if criterion is None else judge_by_criterion(result, criterion)
     factors = _list_row_factors(model, result, has_criterion)
     labels = {factor: label_factor(result, factor, runs[factor]) for factor in factors}
     conducts = tabulate_conducts(model, result)
@@ -101,6 +104,7 @@ def build_rows(
             own = members[is_tried[members.index]]
             attacks = conducts["attack"].reindex(own.index).dropna()
             row = _build_row(levels, own, attacks, placements, verdicts.loc[own.index])
+            row = row._replace(untried=verdicts["untried"][members.index.difference(own.index)].to_dict())
             if has_criterion or does_f_follow_traitors(model, members.drop_duplicates("traitors")):
                 row = row._replace(safe=Bracket())
             if has_proof[first] and not has_criterion:
@@ -138,10 +142,8 @@ def tabulate_conducts(model: type[AgreementModel], result: Result) -> pd.DataFra
     pool = BYZANTINE if standard - LATER_ATTACKS <= set(built_in) else ", ".join(tried)
     conducts = pd.DataFrame({"attack": attacks, "group": attacks.mask(is_standard, pool)})
     is_honest = built_in.eq("honest")
-    if (
-        issubclass(model, SocietyRun) and is_honest.all()
-    ):  # the society's own code then makes the traitors attack
-        return conducts
+    if issubclass(model, SocietyRun) and is_honest.all():
+        return conducts  # the society's own code then makes the traitors attack
     return conducts[~is_honest]
 
 

@@ -11,7 +11,6 @@ import pytest
 from accord.__main__ import main
 from accord.analysis.tolerance import notes
 from accord.analysis.tolerance.advice import _passed_only_with_faulty_sender, advise_further_trials
-from accord.analysis.tolerance.failures import judge_runs
 from accord.analysis.tolerance.rows import Bracket, Row, build_rows
 from accord.analysis.tolerance.table import _format_level
 from accord.models.catalogue import models
@@ -42,11 +41,7 @@ def quorums():
 
 @pytest.fixture(scope="module")
 def quorum_row(quorums):
-    return build_rows(models["generals"], quorums, judge_runs(models["generals"], quorums.runs))[0]
-
-
-def write_notes(result, rows):
-    return notes.write_notes(notes.Trials(models["generals"], result, rows, pd.Series("", result.runs.index)))
+    return build_rows(models["generals"], quorums)[0]
 
 
 def test_a_quorum_trades_safety_against_liveness(quorums):
@@ -389,7 +384,7 @@ def test_up_to_three_reasons_for_a_missing_proof_are_given(quorums, quorum_row, 
     for reason in reasons:
         runs = quorum_row.runs.head(5).assign(traitors=[1, 3, 2, 2, 2], uncovered=["x", "y", "", reason, "z"])
         rows.append(quorum_row._replace(runs=runs, proven=Bracket(1, 2)))
-    _, note = write_notes(quorums, rows)
+    _, note = notes.write_notes(models["generals"], quorums, rows)
     assert note == f"Some settings passed outside the proven bounds: {ending}"
 
 
@@ -399,7 +394,7 @@ def test_up_to_three_reasons_for_a_missing_proof_are_given(quorums, quorum_row, 
 )
 def test_notes_on_a_failure_within_the_proven_bounds(quorums, quorum_row, failure, beginnings):
     row = quorum_row._replace(tolerated=Bracket(0, 1), failure=failure)
-    _, *others = write_notes(quorums, [row])
+    _, *others = notes.write_notes(models["generals"], quorums, [row])
     assert [note.split()[0] for note in others] == beginnings
 
 
