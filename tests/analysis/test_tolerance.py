@@ -347,9 +347,9 @@ def test_levels_are_printed_without_rounding_errors():
 @pytest.mark.parametrize(
     ("model", "placement", "replicates", "beginnings"),
     [
-        ("generals", ["random"], 2, []),
-        ("generals", ["last"], 1, ["Inputs"]),
-        ("price-ledger", ["random"], 1, ["Inputs"]),
+        ("generals", ["random"], 10, []),
+        ("generals", ["last"], 9, ["Few"]),
+        ("price-ledger", ["random"], 1, ["Few"]),
     ],
 )
 def test_advice_on_replicates(model, placement, replicates, beginnings):
