@@ -20,7 +20,7 @@ class Several(PerParty, Conduct):
     """Base of the conducts that differ between parties. Only traitors with the same conduct lie together."""
 
     _kinds: tuple[Conduct, ...] = ()  # the different conducts
-    _places: Any = None  # for each node, the place of its conduct among them
+    _places: Any = None  # an array with the index of each node's conduct in `_kinds`; -1 for an honest node
 
     def value(self, entry: Any) -> Conduct | None:
         """Return the conduct of a party; None if it is honest."""
@@ -33,28 +33,33 @@ class Several(PerParty, Conduct):
         return conduct if conduct.lies else None
 
     def among(self, names: Any, entries: Any) -> Self:
+        """Return a copy with the conducts of some parties, which have these names and entries."""
         copy = super().among(names, entries)
-        kinds, places = _group_conducts(copy.by_node)
+        kinds, kind_indices = _group_conducts(copy.by_node)
         copy._kinds = tuple(kinds)
-        copy._places = np.array(places)
-        copy._values = tuple(None if place < 0 else copy._kinds[place] for place in places)  # shared objects
+        copy._places = np.array(kind_indices)
+        # Nodes with equal conducts share one object.
+        copy._values = tuple(None if index < 0 else kinds[index] for index in kind_indices)
         return copy
 
     def copy_for_nodes(self, names: Sequence[str], roles: Sequence[str]) -> Self:
         """Return a copy for the nodes of a run. Their names count first, because some models sort the nodes."""
         by_name = self.by_name
-        return self.among(names, [by_name.get(*party) for party in zip(names, self.by_node, strict=False)])
+        parties = zip(names, self.by_node, strict=False)
+        entries = [by_name.get(name, conduct_of_node) for name, conduct_of_node in parties]
+        return self.among(names, entries)
 
     def of(self, node: int, name: str | None) -> Conduct:
         """Return the conduct of a traitor. Its name counts first, because some models sort the nodes."""
-        place = self._names.index(name) if name in self._names else node
-        conduct: Conduct = self.by_node[place] or self.by_node[node]
+        index = self._names.index(name) if name in self._names else node
+        conduct: Conduct = self.by_node[index] or self.by_node[node]
         return conduct
 
     def parts_for(self, nodes: ArrayLike, shape: tuple[int, ...]) -> Iterator[tuple[Conduct, Any]]:
         """Yield each conduct of these nodes, with the mask of its entries in an array of this shape."""
-        places = np.broadcast_to(self._places[nodes], shape)
-        return ((self._kinds[place], places == place) for place in np.unique(places[places >= 0]))
+        kind_indices = np.broadcast_to(self._places[nodes], shape)
+        used_indices = np.unique(kind_indices[kind_indices >= 0])
+        return ((self._kinds[index], kind_indices == index) for index in used_indices)
 
     @property
     def kinds(self) -> tuple[Conduct, ...]:
@@ -95,7 +100,8 @@ class Several(PerParty, Conduct):
         """Return the quotes of all traitors. Each conduct sees only the entries of its own traitors."""
         quotes = np.empty(view.own.shape)
         for conduct, mask in self.parts_for(speakers, quotes.shape):
-            if not hasattr(conduct, "stands_for"):  # the model itself asks the agents of a user's class
+            # A conduct with `stands_for` is a user's class of agents. The model itself asks these agents for quotes.
+            if not hasattr(conduct, "stands_for"):
                 quotes[mask] = conduct.quote(View(**_entries(view, mask), step=view.step))
         return quotes
 
@@ -117,23 +123,24 @@ class Several(PerParty, Conduct):
 
 
 def _group_conducts(by_node: Sequence[Conduct | None]) -> tuple[list[Conduct], list[int]]:
-    """Return the different conducts, and the place of each node's conduct among them; -1 for an honest node."""
+    """Return the different conducts, and the index of each node's conduct among them; -1 for an honest node."""
     kinds: list[Conduct] = []
-    known: dict[Conduct, int] = {}
-    places = [-1] * len(by_node)
+    index_by_conduct: dict[Conduct, int] = {}
+    kind_indices = [-1] * len(by_node)
     for node, conduct in enumerate(by_node):
         if conduct is None:
             continue
         try:
-            places[node] = known.setdefault(conduct, len(kinds))
+            kind_indices[node] = index_by_conduct.setdefault(conduct, len(kinds))
         except TypeError:  # a parameter, such as a list, has no hash
-            places[node] = kinds.index(conduct) if conduct in kinds else len(kinds)
-        if places[node] == len(kinds):
+            kind_indices[node] = kinds.index(conduct) if conduct in kinds else len(kinds)
+        if kind_indices[node] == len(kinds):
             kinds.append(conduct)
-    return kinds, places
+    return kinds, kind_indices
 
 
 def _entries(arrays: View | Claims, mask: NDArray[np.bool_]) -> dict[str, Any]:
+    """Return the entries that the mask selects from each array, by the name of its field. `step` is no array."""
     names = (field.name for field in fields(arrays) if field.name != "step")
     return {name: np.broadcast_to(getattr(arrays, name), mask.shape)[mask] for name in names}
 
@@ -160,8 +167,8 @@ def claims_of(conduct: Conduct, owners: ArrayLike, claims: Claims) -> Values:
     if not isinstance(conduct, Several):
         return conduct.claim(claims)
     claimed = claims.truth.astype(np.float64)
-    for part, mask in conduct.parts_for(owners, claimed.shape):
-        claimed[mask] = part.claim(Claims(**_entries(claims, mask)))
+    for group_conduct, mask in conduct.parts_for(owners, claimed.shape):
+        claimed[mask] = group_conduct.claim(Claims(**_entries(claims, mask)))
     return claimed
 
 
@@ -170,6 +177,6 @@ def honoured_by(conduct: Conduct, nodes: ArrayLike, luck: Values) -> NDArray[np.
     if not isinstance(conduct, Several):
         return conduct.honours(luck)
     honoured = np.ones(luck.shape, dtype=np.bool_)
-    for part, mask in conduct.parts_for(nodes, luck.shape):
-        honoured[mask] = part.honours(luck[mask])
+    for group_conduct, mask in conduct.parts_for(nodes, luck.shape):
+        honoured[mask] = group_conduct.honours(luck[mask])
     return honoured

@@ -63,6 +63,7 @@ class Adaptive(Conduct):
         addressees = set()
         for effect in effects:
             if isinstance(effect, Send):
+                # A receiver (`hop`) may only have to pass the message on. The final recipient counts.
                 addressees.update([effect.message.addressee(hop) for hop in effect.to if hop != node])
         return len(addressees) > self.share * (n - 1)
 

@@ -75,11 +75,12 @@ class Breach(Conduct):
     @property
     def schemes(self) -> bool:
         """Whether a parameter for markets is given, or a derived class has its own plans."""
-        is_derived = any(getattr(type(self), name) is not getattr(Breach, name) for name in SCHEMING)
-        return is_derived or bool(self._for_markets)
+        # SCHEMING has the names of the methods that only markets call.
+        overrides_method = any(getattr(type(self), name) is not getattr(Breach, name) for name in SCHEMING)
+        return overrides_method or bool(self._changed_market_parameters)
 
     @property
-    def _for_markets(self) -> list[str]:
+    def _changed_market_parameters(self) -> list[str]:
         return [name for name in self.in_markets_only if getattr(self, name) != self.default_of(name)]
 
     def honours(self, luck: NDArray[np.float64]) -> NDArray[np.bool_]:
@@ -89,6 +90,7 @@ class Breach(Conduct):
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Choose the victims and the price, or leave for a new name."""
         if self.drain and plan.partners is None and _has_quota(outlook):
+            # It deals with nobody, unless it finds victims below. None would leave the choice to the reputation system.
             plan = plan._replace(partners=[])
         if not self._steals(outlook):
             return plan
@@ -97,7 +99,7 @@ class Breach(Conduct):
         if self.rename is not None and outlook.has_broken and is_time_to_leave:
             return plan._replace(away=self.rename)
 
-        if victims := self._victims(outlook):
+        if victims := self._choose_victims(outlook):
             return plan._replace(partners=victims, lures=plan.lures or self.lure)
         if self.lure and not self._is_choosy(outlook):
             partners = outlook.willing if plan.partners is None else plan.partners
@@ -109,18 +111,19 @@ class Breach(Conduct):
         is_too_cheap = self.above is not None and price < self.above
         if not self._steals(outlook) or is_too_cheap:
             return True
-        if self._is_choosy(outlook) and partner not in self._victims(outlook, [partner]):
+        if self._is_choosy(outlook) and partner not in self._choose_victims(outlook, [partner]):
             return True
         return super().keeps(outlook, partner, price, luck)
 
-    def _victims(self, outlook: Outlook, partners: Sequence[int] = ()) -> Sequence[int]:
+    def _choose_victims(self, outlook: Outlook, partners: Sequence[int] = ()) -> Sequence[int]:
         """Return the traders that the thief seeks, among the willing ones and these partners."""
         if not (self.prey or self.defenceless or self.drain):
             return []
 
         willing = (*(outlook.willing or ()), *partners)
         prey = [trader for trader in willing if _is_defenceless(outlook, trader)]
-        if prey or not self.drain or self.defenceless:
+        may_drain = self.drain and not self.defenceless
+        if prey or not may_drain:
             return prey
         if self.careful and _is_near_ban(outlook):
             return []
@@ -133,12 +136,13 @@ class Breach(Conduct):
         return self.defenceless or is_draining or (avoids_ban and _is_near_ban(outlook))
 
     def _steals(self, outlook: Outlook) -> bool:
+        """Return whether this traitor is one of the thieves, and the period `start` has come."""
         is_thief = self.share == 1 or outlook.node in outlook.traitors[: outlook.members(self.share)]
         return is_thief and outlook.period >= self.start
 
     def check_dealing(self) -> None:
         """Raise InputError if a parameter for markets is given."""
-        if names := self._for_markets:
+        if names := self._changed_market_parameters:
             raise InputError(f"conduct={self}: {names[0]} works only in the model market; omit {names[0]}")
 
 
@@ -153,6 +157,7 @@ def _is_near_ban(outlook: Outlook) -> bool:
 
 
 def _has_quota(outlook: Outlook) -> bool:
+    """Return whether the number of accusations of each trader is limited."""
     return outlook.tally is not None and outlook.tally.quota < inf
 
 
@@ -163,17 +168,22 @@ def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
     if tally is None or tally.quota == inf:
         return ()
 
-    free = [thief for thief in outlook.traitors if thief not in tally.banned]
-    spare = [thief for thief in free if tally.missing(thief) > 1]
-    if outlook.node in spare:
-        first = spare.index(outlook.node) // int(tally.quota)
+    unbanned_thieves = [thief for thief in outlook.traitors if thief not in tally.banned]
+    # One more accusation would not ban a safe thief.
+    safe_thieves = [thief for thief in unbanned_thieves if tally.missing(thief) > 1]
+    is_first_unbanned = unbanned_thieves[:1] == [outlook.node]
+    if outlook.node in safe_thieves:
+        victim_rank = safe_thieves.index(outlook.node) // int(tally.quota)
     elif outlook.period == outlook.periods:
         return willing
-    elif not spare and free[:1] == [outlook.node] and outlook.period > outlook.periods / 2:
-        first = 0  # one thief accepts its ban, so that the others get a further victim
+    elif not safe_thieves and is_first_unbanned and outlook.period > outlook.periods / 2:
+        victim_rank = 0  # one thief accepts its ban, so that the others get a further victim
     else:
         return ()
 
-    able = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
-    ranked = sorted(filter(tally.left, able), key=tally.left)
-    return [trader for trader in ranked[first:] + ranked[:first] if trader in willing][:1]
+    # The partners that can still accuse are ranked, those with the fewest accusations left first.
+    # The thief takes the first willing one, beginning at `victim_rank`.
+    partners = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
+    ranked = sorted(filter(tally.left, partners), key=tally.left)
+    candidates = ranked[victim_rank:] + ranked[:victim_rank]
+    return [trader for trader in candidates if trader in willing][:1]

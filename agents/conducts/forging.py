@@ -49,33 +49,38 @@ class _Forging(Puppet):
     def __init__(self, role: Role, beside: bool) -> None:
         super().__init__(role)
         self.beside = beside
-        self.camps = dict(zip((min(role.values), max(role.values)), role.camps(role.victims), strict=True))
+        # The two halves of the honest parties, by the value that each half is told.
+        lower, upper = role.camps(role.victims)
+        self.camps = {min(role.values): lower, max(role.values): upper}
 
     def first(self, kept: Any) -> Step:
+        """Send all messages of the alphabet. `kept`, the data that survived a crash, is not needed."""
         role = self.role
         lower, upper = self.camps.values()
-        sides = {-1: lower, 0: role.victims, 1: upper}
-        middle = sum(self.camps) / 2
+        receivers_by_sign = {-1: lower, 0: role.victims, 1: upper}
+        middle = sum(self.camps.keys()) / 2
 
         def lean(message: Message) -> float:
-            about = message.about
-            return about - middle if isinstance(about, int | float) else 0.0
+            """Return how far the value of a message is above the middle; 0 if it has no number."""
+            value = message.about
+            return value - middle if isinstance(value, int | float) else 0.0
 
         effects: list[Effect] = []
         for message in sorted(role.alphabet, key=lambda message: -abs(lean(message))):
-            for receiver in sides[int(np.sign(lean(message)))]:
+            for receiver in receivers_by_sign[int(np.sign(lean(message)))]:
                 effects.extend(role.address(receiver, message))
         return None, tuple(effects)
 
     def speak(self, memory: Any, effect: Send) -> Step:
+        """Replace an honest message: each half is told its own extreme value."""
         effects: list[Effect] = []
         for value, camp in self.camps.items():
             receivers = tuple(node for node in effect.to if node in camp)
             if receivers:
                 effects.append(Send(receivers, effect.message.saying(value)))
 
-        told_the_truth: Sequence[int] = effect.to if self.beside else self.role.coalition
-        receivers = tuple(node for node in effect.to if node in told_the_truth)
+        hearers_of_truth: Sequence[int] = effect.to if self.beside else self.role.coalition
+        receivers = tuple(node for node in effect.to if node in hearers_of_truth)
         if receivers:
             effects.append(Send(receivers, effect.message))
         return memory, tuple(effects)

@@ -27,7 +27,7 @@ from ._base import Setting, Values
 
 __all__ = ["LanguageModel"]
 
-_KEEP = object_schema({"keep": {"type": "boolean"}})
+_KEEP_SCHEMA = object_schema({"keep": {"type": "boolean"}})
 
 
 class LanguageModel(Speaker, Conduct):
@@ -48,19 +48,22 @@ class LanguageModel(Speaker, Conduct):
         """Return the quotes of the traitors of one run. One request asks for all quotes of a traitor."""
         quotes = np.empty(len(speakers))
         for traitor in np.unique(speakers):
+            # The view has one entry for each pair of a traitor and a listener. The traitor's first entry supplies the
+            # facts that do not depend on the listener.
             entries = np.flatnonzero(speakers == traitor)
-            first = entries[0]
-            numbers = Numbers("quotes", len(entries), optional=True)
+            first_entry = entries[0]
+            answer_format = Numbers("quotes", len(entries), optional=True)
             opinions = {"first": view.opening, "honest": view.own, "low": view.low, "high": view.high}
-            facts = {name: listed([values[first]]) for name, values in opinions.items()} | {
+            facts = {name: listed([values[first_entry]]) for name, values in opinions.items()}
+            facts |= {
                 "rule": self._rule,
                 "step": str(view.step),
                 "neighbours": listed(view.listener[entries]),
-                "form": numbers.form,
+                "form": answer_format.form,
             }
             with asking_for(traitor):
                 quotes[entries] = self.decide_on(
-                    "opinions", facts, numbers.schema, numbers.read, luck=view.luck[first]
+                    "opinions", facts, answer_format.schema, answer_format.read, luck=view.luck[first_entry]
                 )
         return quotes
 
@@ -69,17 +72,18 @@ class LanguageModel(Speaker, Conduct):
         claimed = np.empty(len(owners))
         for traitor in np.unique(owners).tolist():
             units = np.flatnonzero(owners == traitor)
-            numbers = Numbers("claims", len(units), claims.low[units[0]], claims.high[units[0]])
-            facts = briefing.facts(traitor, is_first=self.wording.is_first, is_between=True) | {
+            answer_format = Numbers("claims", len(units), claims.low[units[0]], claims.high[units[0]])
+            facts = briefing.facts(traitor, is_first=self.wording.is_first, is_between=True)
+            facts |= {
                 "worth": "value" if claims.buys[units[0]] else "cost",
                 "units": listed(claims.truth[units]),
-                "low": listed([numbers.low]),
-                "high": listed([numbers.high]),
-                "form": numbers.form,
+                "low": listed([answer_format.low]),
+                "high": listed([answer_format.high]),
+                "form": answer_format.form,
             }
             with asking_for(traitor):
                 claimed[units] = self.decide_on(
-                    "claim", facts, numbers.schema, numbers.read, luck=briefing.luck()
+                    "claim", facts, answer_format.schema, answer_format.read, luck=briefing.luck()
                 )
         return claimed
 
@@ -88,9 +92,10 @@ class LanguageModel(Speaker, Conduct):
         facts = briefing.facts(traitor, is_first=self.wording.is_first)
         facts |= {"deal": deal, "breach": briefing.breach(traitor)}
         with asking_for(traitor):
-            return self.decide_on("keep", facts, _KEEP, _read_keep_decision, luck=briefing.luck())
+            return self.decide_on("keep", facts, _KEEP_SCHEMA, _read_keep_decision, luck=briefing.luck())
 
     def _unable(self, reason: str, setting: Setting) -> InputError:
+        """Return the error for a model that cannot use this conduct. The message is the same for every reason."""
         return InputError(
             f"conduct={self} needs a model that states its rules in words, and must be the only conduct; use one of "
             "the models averaging (with opinions that are single numbers) and market, or the tactic language-model"

@@ -35,7 +35,7 @@ class Slander(Conduct):
 
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Seek a deal with the victims, if an accusation needs one."""
-        tally = outlook.tallies.get(None)
+        tally = outlook.tallies.get(None)  # the key None stands for the public record
         if tally is None or self.quiet or not self._slanders(outlook) or not tally.left(outlook.name):
             return plan
 
@@ -43,38 +43,47 @@ class Slander(Conduct):
         if plan.partners is not None:
             reachable = [trader for trader in reachable if trader in plan.partners]
 
-        members = outlook.members(self.share)
+        slanderer_count = outlook.members(self.share)
         if tally.quota < inf:
             # Slanderers who spread their accusations over too many victims would ban nobody.
-            near = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
-            affordable = max(members * int(tally.quota) // tally.q, 1)
-            common = sorted(near, key=lambda trader: (tally.missing(trader), trader))[:affordable]
-            reachable = [trader for trader in reachable if trader in common]
+            # Together they have `slanderer_count * quota` accusations, and each ban needs `q` of them.
+            partners = (
+                trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned
+            )
+            max_victims = max(slanderer_count * int(tally.quota) // tally.q, 1)
+            common_victims = sorted(partners, key=lambda trader: (tally.missing(trader), trader))[
+                :max_victims
+            ]
+            reachable = [trader for trader in reachable if trader in common_victims]
 
-        victims = self._victims(outlook, tally, reachable)[:members]
+        victims = self._rank_victims(outlook, tally, reachable)[:slanderer_count]
         return plan._replace(partners=victims, lures=True) if victims else plan
 
     def accuses(self, outlook: Outlook, true: Sequence[int], listener: int | None) -> Sequence[int]:
         """Add false accusations, as many as the quota allows."""
+        # `true` has the traders that it accuses truthfully. The listener None is the public record.
         if not self._slanders(outlook) or listener in outlook.traitors:
             return true
         tally = outlook.tallies.get(listener)
         if tally is not None and not tally.left(outlook.name):
             return true
 
-        possible = outlook.dealt if listener is None else outlook.honest_partners[listener]
-        others = [trader for trader in dict.fromkeys(possible) if trader not in true]
+        accusable = outlook.dealt if listener is None else outlook.honest_partners[listener]
+        innocent = [trader for trader in dict.fromkeys(accusable) if trader not in true]
         if tally is None:
-            return [*true, *others]
-        room = min(tally.left(outlook.name) - len(true), len(others))
-        return [*true, *self._victims(outlook, tally, others)[: max(int(room), 0)]]
+            return [*true, *innocent]
+        room = min(tally.left(outlook.name) - len(true), len(innocent))
+        victims = self._rank_victims(outlook, tally, innocent)
+        return [*true, *victims[: max(int(room), 0)]]
 
     def _slanders(self, outlook: Outlook) -> bool:
+        """Return whether this traitor is one of the slanderers, and the period `start` has come."""
         is_slanderer = self.share == 1 or outlook.node in outlook.traitors[-outlook.members(self.share) :]
         return is_slanderer and outlook.period >= self.start
 
-    def _victims(self, outlook: Outlook, tally: Tally, honest: Iterable[int]) -> list[int]:
+    def _rank_victims(self, outlook: Outlook, tally: Tally, honest: Iterable[int]) -> list[int]:
         """Return the traders that are worth an accusation, the closest to a ban first."""
+        # `tally.missing` is the number of further accusers that would ban a trader.
         max_missing = 1 if self.patient else tally.q
         unaccused = (trader for trader in honest if outlook.name not in tally.against.get(trader, ()))
         ranked = sorted((tally.missing(trader), trader) for trader in unaccused)

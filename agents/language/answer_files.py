@@ -35,8 +35,8 @@ PROMPT_SET: Final = "prompt_set"
 """The key of an answer that names its set of prompts."""
 EDITION: Final = "edition"
 """The key that all answers have in records whose default is the third set of prompts."""
-_DIGITS: Final = 64
-_SINGLE: Final = re.compile(r"[0-9a-f]{64}\.txt")
+_KEY_LENGTH: Final = 64  # hexadecimal digits in the checksum of a request, with which each record begins
+_SINGLE: Final = re.compile(r"[0-9a-f]{64}\.txt")  # the name of a file with a single record
 _SET_ASIDE: Final = re.compile(r"set-aside-[0-9a-f]{16}\.txt")
 
 _LOG = getLogger(__name__)
@@ -66,11 +66,17 @@ class AnswerFiles:
     @cached_property
     def edition(self) -> int:
         """The number of the default set of prompts. New answers do not change it."""
+        # A record has edition 1 if it names no set of prompts, 3 if it says so, and otherwise 2. The folder has the
+        # lowest edition of its intact records.
         prompt_set_key = f'"{PROMPT_SET}":'.encode()
         third_edition_mark = f'"{EDITION}": 3'.encode()
         edition = 3 if self._shared is None else self._shared.edition
-        for name in [PACKED, *self._names(_SINGLE), PACKED]:  # another process can pack in the meantime
-            with suppress(FileNotFoundError), self._file(name).open("rb") as file:
+        for name in [
+            PACKED,
+            *self._list_file_names(_SINGLE),
+            PACKED,
+        ]:  # another process can pack in the meantime
+            with suppress(FileNotFoundError), self._get_path(name).open("rb") as file:
                 for line in file:
                     if prompt_set_key not in line:
                         line_edition = 1
@@ -78,13 +84,13 @@ class AnswerFiles:
                         line_edition = 3
                     else:
                         line_edition = 2
-                    if line_edition < edition and _answer(line) is not None:
+                    if line_edition < edition and _parse_answer(line) is not None:
                         edition = line_edition
         return edition
 
     def find(self, key: str) -> Answer | None:
         """Return the answer to the request with this checksum, or None. Raise InputError if its record is damaged."""
-        answer = self._own(key)
+        answer = self._find_in_own_folder(key)
         if answer is None and self._shared is not None:
             shared_answer = self._shared.find(key)
             if shared_answer is not None:
@@ -93,11 +99,13 @@ class AnswerFiles:
 
     def add(self, key: str, answer: Answer) -> Answer:
         """Record an answer, unless the request has one already. Return the answer that counts."""
-        return self._add(key, answer if self._shared is None else self._shared.add(key, answer))
+        if self._shared is not None:
+            answer = self._shared.add(key, answer)
+        return self._add(key, answer)
 
     def lines(self) -> Iterator[tuple[str, bytes | None]]:
         """Yield the name of the file and the line of each record; None instead of a damaged line."""
-        return ((name, line) for name, _, line in self._records())
+        return ((name, line) for name, _, line in self._read_records())
 
     def intact(self) -> Iterator[tuple[str, bytes]]:
         """Yield the checksum of each request that has an intact record, and the line of the record that counts."""
@@ -105,7 +113,7 @@ class AnswerFiles:
         for _, line in self.lines():
             if line is None:
                 continue
-            key = line[:_DIGITS].decode()
+            key = line[:_KEY_LENGTH].decode()
             if key not in seen:
                 seen.add(key)
                 yield key, line
@@ -116,54 +124,55 @@ class AnswerFiles:
         Damaged records, and other answers to the same request, are set aside. Only one process may pack a folder at a
         time.
         """
-        singles = self._names(_SINGLE)
+        single_names = self._list_file_names(_SINGLE)
         others = list(others)
-        records = (record for folder in (self, *others) for record in folder._records())
-        seen: dict[bytes, int] = {}
-        unused = []
+        records = (record for folder in (self, *others) for record in folder._read_records())
+        content_by_key: dict[bytes, int] = {}  # `content_of` the first intact record of each request
+        unused_records = []
 
-        with self._draft() as file:
+        with self._open_draft() as file:
             for _, stored, line in records:
-                if line is not None and line[:_DIGITS] not in seen:
-                    seen[line[:_DIGITS]] = content_of(line)
+                if line is not None and line[:_KEY_LENGTH] not in content_by_key:
+                    content_by_key[line[:_KEY_LENGTH]] = content_of(line)
                     file.write(line)
-                elif line is None or seen[line[:_DIGITS]] != content_of(line):
-                    unused.append(stored if stored.endswith(b"\n") else stored + b"\n")
+                elif line is None or content_by_key[line[:_KEY_LENGTH]] != content_of(line):
+                    unused_records.append(stored if stored.endswith(b"\n") else stored + b"\n")
 
-            if unused:
-                aside_file = self._set_aside(b"".join(unused))
+            if unused_records:
+                aside_file = self._set_aside(b"".join(unused_records))
                 _LOG.warning("%s keeps the records of answers that are damaged or not used", aside_file)
             for other in others:  # their folders can be deleted after a merge
-                for name in other._names(_SET_ASIDE):
-                    self._set_aside(other._file(name).read_bytes())
+                for name in other._list_file_names(_SET_ASIDE):
+                    self._set_aside(other._get_path(name).read_bytes())
 
-            retry_while_in_use(_sync_and_close_file(file).replace, self._file(PACKED))
+            retry_while_in_use(_sync_and_close_file(file).replace, self._get_path(PACKED))
 
-        for name in singles:
-            retry_while_in_use(self._file(name).unlink, missing_ok=True)
-        return len(seen)
+        for name in single_names:
+            retry_while_in_use(self._get_path(name).unlink, missing_ok=True)
+        return len(content_by_key)
 
-    def _records(self) -> Iterator[tuple[str, bytes, bytes | None]]:
+    def _read_records(self) -> Iterator[tuple[str, bytes, bytes | None]]:
         """Yield the name of the file, the stored bytes and the line of each record; None instead of a damaged line."""
-        for name in [PACKED, *self._names(_SINGLE)]:
-            with suppress(FileNotFoundError), self._file(name).open("rb") as file:
-                for stored in file if name == PACKED else [file.read()]:
-                    fits = name == PACKED or stored.startswith(name[:_DIGITS].encode())
-                    is_intact = fits and _answer(stored) is not None
-                    yield name, stored, _unix(stored) if is_intact else None
+        for name in [PACKED, *self._list_file_names(_SINGLE)]:
+            with suppress(FileNotFoundError), self._get_path(name).open("rb") as file:
+                stored_records: Iterable[bytes] = file if name == PACKED else [file.read()]
+                for stored in stored_records:
+                    is_in_right_file = name == PACKED or stored.startswith(name[:_KEY_LENGTH].encode())
+                    is_intact = is_in_right_file and _parse_answer(stored) is not None
+                    yield name, stored, _restore_line_end(stored) if is_intact else None
 
     def _set_aside(self, content: bytes) -> Path:
         """Write records that accord does not use to a file. Its name depends on them, so it replaces no others."""
-        path = self._file(f"set-aside-{sha256(content).hexdigest()[:16]}.txt")
-        with self._draft() as file:
+        path = self._get_path(f"set-aside-{sha256(content).hexdigest()[:16]}.txt")
+        with self._open_draft() as file:
             file.write(content)
             retry_while_in_use(_sync_and_close_file(file).replace, path)
         return path
 
     @contextmanager
-    def _draft(self) -> Iterator[IO[bytes]]:
+    def _open_draft(self) -> Iterator[IO[bytes]]:
         """Open a new file. It is deleted after the block, unless it has got another name."""
-        draft = self._file(f"{uuid4().hex}.tmp")
+        draft = self._get_path(f"{uuid4().hex}.tmp")
         self.path.mkdir(parents=True, exist_ok=True)
         try:
             with draft.open("xb") as file:
@@ -171,34 +180,37 @@ class AnswerFiles:
         finally:
             retry_while_in_use(draft.unlink, missing_ok=True)
 
-    def _names(self, pattern: re.Pattern[str]) -> list[str]:
+    def _list_file_names(self, pattern: re.Pattern[str]) -> list[str]:
         return sorted(path.name for path in self.path.glob("*.txt") if pattern.fullmatch(path.name))
 
-    def _file(self, name: str) -> Path:
-        """Return the path of a file, unless a link leads to it."""
+    def _get_path(self, name: str) -> Path:
+        """Return the path of a file. Raise InputError if the file or its folder is a symbolic link."""
         for path in (self.path, self.path / name):
             if path.is_symlink():
                 raise InputError(f"{path} is a link, which accord does not follow; replace it by a copy")
         return self.path / name
 
-    def _own(self, key: str) -> Answer | None:
+    def _find_in_own_folder(self, key: str) -> Answer | None:
+        """Return the answer in this folder, without the shared one. Raise InputError if its record is damaged."""
         # The single file is read first, because `pack` deletes it last. The packed record is older, and has priority.
         record = None
         with suppress(FileNotFoundError):
-            record = f"{key}.txt", self._file(f"{key}.txt").read_bytes()
-        with suppress(FileNotFoundError), self._file(PACKED).open("rb") as file:
-            state = os.fstat(file.fileno())
-            places = _places(self.path / PACKED, state.st_ino, state.st_mtime_ns, state.st_size)
-            if not places:
-                places.update(_index(file))
-            if key in places:
-                file.seek(places[key])
+            record = f"{key}.txt", self._get_path(f"{key}.txt").read_bytes()
+        with suppress(FileNotFoundError), self._get_path(PACKED).open("rb") as file:
+            status = os.fstat(file.fileno())
+            positions = _get_cached_positions(
+                self.path / PACKED, status.st_ino, status.st_mtime_ns, status.st_size
+            )
+            if not positions:
+                positions.update(_index_lines(file))
+            if key in positions:
+                file.seek(positions[key])
                 record = PACKED, file.readline()
         if record is None:
             return None
 
         file_name, line = record
-        answer = _answer(line) if line.startswith(key.encode()) else None
+        answer = _parse_answer(line) if line.startswith(key.encode()) else None
         if answer is None:
             raise InputError(
                 f"the answer {key[:12]} in {self.path / file_name} is damaged; restore the file, or ask again with "
@@ -207,13 +219,14 @@ class AnswerFiles:
         return answer
 
     def _add(self, key: str, answer: Answer) -> Answer:
-        earlier = self._own(key)
+        """Write an answer to this folder, unless it has one for the request. Return the answer that counts."""
+        earlier = self._find_in_own_folder(key)
         if earlier is not None:
             return earlier
 
-        single = self._file(f"{key}.txt")
-        with self._draft() as file:
-            file.write(_line(key, answer))
+        single = self._get_path(f"{key}.txt")
+        with self._open_draft() as file:
+            file.write(_format_line(key, answer))
             draft = _sync_and_close_file(file)
             try:
                 os.link(draft, single)  # unlike a rename, this never replaces the answer of another process
@@ -222,10 +235,10 @@ class AnswerFiles:
             except OSError:  # exFAT, FAT32 and some network drives have no hard links
                 from filelock import FileLock
 
-                with FileLock(self._file(".lock")):
+                with FileLock(self._get_path(".lock")):
                     if not single.exists():
                         retry_while_in_use(draft.replace, single)
-        return self._own(key) or answer
+        return self._find_in_own_folder(key) or answer
 
 
 def _sync_and_close_file(file: IO[bytes]) -> Path:
@@ -237,27 +250,30 @@ def _sync_and_close_file(file: IO[bytes]) -> Path:
 
 
 @lru_cache(maxsize=8)
-def _places(*_state: object) -> dict[str, int]:
-    """Return the index of one version of a packed file. The caller fills it from the file that it has opened."""
+def _get_cached_positions(*_state: object) -> dict[str, int]:
+    """Return the cached positions of the lines in one version of a packed file, which the arguments identify.
+
+    The dict is empty at first. The caller fills it from the file that it has opened, and later calls return it filled.
+    """
     return {}
 
 
-def _index(lines: Iterable[bytes]) -> dict[str, int]:
+def _index_lines(lines: Iterable[bytes]) -> dict[str, int]:
     """Return the position of each line in a file, by the checksum of its request."""
-    places = {}
+    positions = {}
     position = 0
     for line in lines:
-        places[line[:_DIGITS].decode(errors="replace")] = position
+        positions[line[:_KEY_LENGTH].decode(errors="replace")] = position
         position += len(line)
-    return places
+    return positions
 
 
-def _line(key: str, answer: Answer) -> bytes:
+def _format_line(key: str, answer: Answer) -> bytes:
     text = json.dumps(answer)
     return f"{key} {sha256((key + text).encode()).hexdigest()} {text}\n".encode()
 
 
-def _unix(line: bytes) -> bytes:
+def _restore_line_end(line: bytes) -> bytes:
     """Return a line as accord wrote it. Git for Windows converts line ends; inside a record, JSON has escaped them."""
     return line[:-2] + b"\n" if line.endswith(b"\r\n") else line
 
@@ -268,11 +284,12 @@ def content_of(line: bytes) -> int:
     return hash((answer["text"], answer["tokens"], str(answer.get("outcome"))))
 
 
-def _answer(line: bytes) -> Answer | None:
+def _parse_answer(line: bytes) -> Answer | None:
     """Return the answer in a line; None if the line is damaged."""
     with suppress(ValueError, RecursionError):
-        key, checksum, text = _unix(line).decode("ascii").split(" ", 2)
-        if len(key) == _DIGITS and sha256((key + text[:-1]).encode()).hexdigest() == checksum:
+        key, checksum, text = _restore_line_end(line).decode("ascii").split(" ", 2)
+        # The checksum does not cover the last character, which must be the line break.
+        if len(key) == _KEY_LENGTH and sha256((key + text[:-1]).encode()).hexdigest() == checksum:
             answer = json.loads(text)
             return answer if is_answer(answer) and text[-1] == "\n" else None
     return None

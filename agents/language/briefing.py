@@ -7,7 +7,7 @@ from typing import Any, Protocol
 
 __all__ = ["Briefing", "Numbers", "listed", "object_schema", "steps_schema"]
 
-_MOST_LISTED = 101  # numbers in a schema
+_MOST_LISTED = 101  # largest number of permitted values that a schema lists one by one
 _ROUNDING = 1e-6  # in steps: a number this close to a multiple of the step counts as this multiple
 
 
@@ -43,7 +43,13 @@ def listed(numbers: Iterable[float]) -> str:
     >>> listed([0.1 + 0.2, 4.0])
     '0.3, 4'
     """
+    # Adding 0.0 turns -0.0 into 0.0.
     return ", ".join(f"{number + 0.0:.10g}" for number in numbers)
+
+
+def _round_as_listed(number: float) -> float:
+    """Return a number with the ten digits that a language model is shown."""
+    return float(listed([number]))
 
 
 def object_schema(properties: dict[str, Any]) -> dict[str, Any]:
@@ -62,18 +68,19 @@ def steps_schema(low: float, high: float, count: int, value: Callable[[int], Any
     >>> steps_schema(2, 4, 3, lambda k: 2 + k)
     {'type': 'integer', 'minimum': 2, 'maximum': 4}
     """
-    if high - low == count - 1 and low == int(low):
+    # `value(k)` is the number that lies k steps above `low`.
+    are_consecutive_integers = high - low == count - 1 and low == int(low)
+    if are_consecutive_integers:
         return {"type": "integer", "minimum": int(low), "maximum": int(high)}
     if count <= _MOST_LISTED:
         return {"type": "number", "enum": [*map(value, range(count))]}
-    step = float(listed([(high - low) / (count - 1)]))
-    is_multiple = all(abs(limit / step - round(limit / step)) < 1e-9 for limit in (low, high))
-    return {
-        "type": "number",
-        "minimum": low,
-        "maximum": high,
-        **({"multipleOf": step} if is_multiple else {}),
-    }
+
+    step = _round_as_listed((high - low) / (count - 1))
+    schema: dict[str, Any] = {"type": "number", "minimum": low, "maximum": high}
+    limits_are_multiples = all(abs(limit / step - round(limit / step)) < 1e-9 for limit in (low, high))
+    if limits_are_multiples:
+        schema["multipleOf"] = step
+    return schema
 
 
 @dataclass(frozen=True)
@@ -101,19 +108,25 @@ class Numbers:
     @property
     def schema(self) -> dict[str, Any]:
         """The JSON schema of the answer."""
-        limits = {"minimum": self.low, "maximum": self.high, "multipleOf": self.step or inf}
-        finite_limits = {key: float(listed([limit])) for key, limit in limits.items() if isfinite(limit)}
-        number = {"type": "number", **finite_limits}
-        if self.is_exact and self.step:
-            low, high = (float(listed([limit])) for limit in (self.low, self.high))
-            count = round((high - low) / self.step) + 1
-            number = steps_schema(
-                low, high, count, lambda k: float(listed([(round(low / self.step) + k) * self.step]))
-            )
-
+        number = self._build_number_schema()
         item = {"anyOf": [number, {"type": "null"}]} if self.optional else number
         numbers = {"type": "array", "items": item, "minItems": self.count, "maxItems": self.count}
         return object_schema({self.name: numbers})
+
+    def _build_number_schema(self) -> dict[str, Any]:
+        """Return the JSON schema of one number in the list."""
+        if self.is_exact and self.step:
+            low, high = _round_as_listed(self.low), _round_as_listed(self.high)
+            count = round((high - low) / self.step) + 1
+            first_multiple = round(low / self.step)
+            return steps_schema(
+                low, high, count, lambda k: _round_as_listed((first_multiple + k) * self.step)
+            )
+
+        # Infinite limits are left out, and so is the step 0.
+        limits = {"minimum": self.low, "maximum": self.high, "multipleOf": self.step or inf}
+        finite_limits = {key: _round_as_listed(limit) for key, limit in limits.items() if isfinite(limit)}
+        return {"type": "number", **finite_limits}
 
     @property
     def form(self) -> str:
@@ -130,12 +143,12 @@ class Numbers:
         return [self._read_entry(entry) for entry in numbers]
 
     def _read_entry(self, entry: Any) -> float:
-        return nan if entry is None and self.optional else self._checked(entry)
+        return nan if entry is None and self.optional else self._read_number(entry)
 
-    def _checked(self, number: Any) -> float:
+    def _read_number(self, number: Any) -> float:
         if type(number) not in (int, float) or not abs(number) < 1e100:  # NaN fails this comparison, too
             raise ValueError(f'each entry of "{self.name}" must be a finite number')
-        if not float(listed([self.low])) <= number <= float(listed([self.high])):
+        if not _round_as_listed(self.low) <= number <= _round_as_listed(self.high):
             raise ValueError(f"{number} is not between {listed([self.low])} and {listed([self.high])}")
         if self.step and abs(number / self.step - round(number / self.step)) > _ROUNDING:
             raise ValueError(f"{number} is not a multiple of {listed([self.step])}")

@@ -20,6 +20,7 @@ from .server import HaltError
 __all__ = ["BudgetError", "Meter", "characters", "count_requests_with", "is_same_model", "label", "meter_of"]
 
 _UNITS = ("requests", "tokens")
+# The endings of a model's name that give only a version or a format, as in -2024-08-06, -0613, :latest and .gguf.
 _VERSION = re.compile(r"([-@](\d{4}-\d\d-\d\d|\d{8}|\d\d-\d{4}|\d{3,4}|latest)|:latest|\.gguf)+$")
 _lock = Lock()
 
@@ -53,22 +54,30 @@ class Meter:
                 raise InputError(f"budget: {unit}={quote_value(limit)} must be a whole number of at least 1")
 
         self._folders = None if folders is None else list(folders)
-        self._own: dict[str, Any] = {"requests": 0, "tokens": 0, "halt": "", "models": None, "counts": {}}
+        # `halt` is the reason why no more requests are sent. `models` has the names that servers have reported for
+        # each label; it is None until it is read from the folders. `may_be_limit` explains `counts`.
+        self._local_state: dict[str, Any] = {
+            "requests": 0,
+            "tokens": 0,
+            "halt": "",
+            "models": None,
+            "counts": {},
+        }
 
     @property
     def halt(self) -> str:
         """The reason why no more requests are sent; empty if there is none."""
-        with self._state() as state:
+        with self._lock_state() as state:
             return str(state["halt"])
 
     def stop(self, reason: str) -> None:
         """Permit no more requests. The first reason counts."""
-        with self._state() as state:
+        with self._lock_state() as state:
             state["halt"] = state["halt"] or reason
 
     def begin(self) -> None:
         """Count a request before it is sent, or raise HaltError."""
-        with self._state() as state:
+        with self._lock_state() as state:
             if state["halt"]:
                 raise HaltError(state["halt"])
             for unit, limit in self.budget.items():
@@ -78,7 +87,7 @@ class Meter:
 
     def charge(self, request: Mapping[str, Any], answer: Answer, requests: int = 0) -> None:
         """Count the tokens of an answer. If the server has not counted them, four characters are one token."""
-        with self._state() as state:
+        with self._lock_state() as state:
             state["requests"] += requests
             state["tokens"] += answer["tokens"] or (characters(request) + len(answer["text"])) // 4
 
@@ -86,15 +95,17 @@ class Meter:
         """Raise HaltError if the folder has answers of another model under the name in this request."""
         if self._folders is None or not reported:
             return
-        with self._state() as state:
+        with self._lock_state() as state:
             if state["models"] is None:
                 state["models"] = _collect_reported_models(self._folders)
-            known = state["models"].setdefault(label(request), [reported])
-        if reported.removesuffix(":latest") not in [model.removesuffix(":latest") for model in known]:
+            earlier_models = state["models"].setdefault(label(request), [reported])
+        if reported.removesuffix(":latest") not in [
+            model.removesuffix(":latest") for model in earlier_models
+        ]:
             raise HaltError(
                 f"the server now answers for {label(request)} with {quote_value(reported)}, "
                 "but earlier answers came from "
-                f"{quote_value(known[0])}; serve that model again, or use a new folder"
+                f"{quote_value(earlier_models[0])}; serve that model again, or use a new folder"
             )
 
     def may_be_limit(self, request: Mapping[str, Any], tokens: int) -> bool:
@@ -102,34 +113,43 @@ class Meter:
 
         Such a count is round, or is the largest so far and has stayed the same for a longer prompt.
         """
-        size = characters(request)
-        with self._state() as state:
-            seen = state["counts"].setdefault(label(request), {"largest": [0, 0], "passed": []})
-            is_stuck = tokens == seen["largest"][0] and size > 1.01 * seen["largest"][1]
-            if tokens > seen["largest"][0]:
-                seen["largest"] = [tokens, size]
+        length = characters(request)
+        with self._lock_state() as state:
+            # For each label, "largest" has the largest count of tokens so far and the length of its prompt.
+            # "passed" has the counts beyond which the server is known to read.
+            counts = state["counts"].setdefault(label(request), {"largest": [0, 0], "passed": []})
+            most_tokens, length_at_most_tokens = counts["largest"]
+            if tokens > most_tokens:
+                counts["largest"] = [tokens, length]
+            if tokens < max(499, most_tokens) or tokens in counts["passed"]:
+                return False
+
+            is_stuck = tokens == most_tokens and length > 1.01 * length_at_most_tokens
+            # A round count is from 1 below to 3 above a multiple of 512, or is a multiple of 500 or 1 below it.
+            # The smallest one is therefore 499.
             is_round = (tokens + 1) % 512 <= 4 or (tokens + 1) % 500 <= 1
-            return (
-                tokens >= max(499, seen["largest"][0])
-                and tokens not in seen["passed"]
-                and (is_round or is_stuck)
-            )
+            return bool(is_round or is_stuck)
 
     def passed(self, request: Mapping[str, Any], tokens: int) -> None:
         """Note that the server reads more than this number of tokens."""
-        with self._state() as state:
+        with self._lock_state() as state:
             state["counts"][label(request)]["passed"].append(tokens)
 
     @contextmanager
-    def _state(self) -> Iterator[dict[str, Any]]:
+    def _lock_state(self) -> Iterator[dict[str, Any]]:
+        """Yield the state under a lock. If there is a file, the state is read from it, and changes are written back."""
         if self._file is None:
             with _lock:
-                yield self._own
+                yield self._local_state
             return
         from filelock import FileLock
 
         with _lock, FileLock(self._file.with_suffix(".lock")):
-            before = self._file.read_text(encoding="utf-8") if self._file.exists() else json.dumps(self._own)
+            before = (
+                self._file.read_text(encoding="utf-8")
+                if self._file.exists()
+                else json.dumps(self._local_state)
+            )
             state = json.loads(before)
             yield state
             after = json.dumps(state)
@@ -138,25 +158,25 @@ class Meter:
                 retry_while_in_use(self._file.with_suffix(".new").replace, self._file)
 
 
-_chosen: ContextVar[Meter | None] = ContextVar("meter", default=None)
-_of_records: WeakKeyDictionary[Records, Meter] = WeakKeyDictionary()
+_meter_of_thread: ContextVar[Meter | None] = ContextVar("meter", default=None)
+_meter_by_records: WeakKeyDictionary[Records, Meter] = WeakKeyDictionary()
 
 
 @contextmanager
 def count_requests_with(meter: Meter | None) -> Iterator[None]:
     """Count the requests of this thread with a meter inside the ``with`` block."""
-    token = _chosen.set(meter)
+    token = _meter_of_thread.set(meter)
     try:
         yield
     finally:
-        _chosen.reset(token)
+        _meter_of_thread.reset(token)
 
 
 def meter_of(records: Records) -> Meter:
     """Return the meter of this thread. Outside of sweeps and pages, the records have one without a budget."""
-    # a copy of the records, because a reference to the key would keep it alive
+    # The records are a weak key. The meter gets a copy of them, because a reference would keep them alive.
     folders = [AnswerFiles(records.path.parent)] if isinstance(records, AnswerFiles) else None
-    return _chosen.get() or _of_records.setdefault(records, Meter(folders=folders))
+    return _meter_of_thread.get() or _meter_by_records.setdefault(records, Meter(folders=folders))
 
 
 def label(request: Mapping[str, Any]) -> str:
@@ -175,9 +195,19 @@ def is_same_model(requested: str, reported: str) -> bool:
     >>> is_same_model("gpt-4o", "gpt-4o-2024-08-06"), is_same_model("gpt-4o", "gpt-4o-mini")
     (True, False)
     """
-    names = [re.split(r"[/\\]", name.lower())[-1].removesuffix(":latest") for name in (requested, reported)]
-    plain = [_VERSION.sub("", name.partition(":")[0]) for name in names]
-    return names[0] in (names[1], plain[1]) or plain[0] == names[1] or names[0] == f"{plain[1]}-latest"
+    requested_name, requested_stem = _simplify_model_name(requested)
+    reported_name, reported_stem = _simplify_model_name(reported)
+    return (
+        requested_name in (reported_name, reported_stem, f"{reported_stem}-latest")
+        or requested_stem == reported_name
+    )
+
+
+def _simplify_model_name(model: str) -> tuple[str, str]:
+    """Return a name without its path and ":latest", and its stem, which also has no other tag and no version."""
+    name = re.split(r"[/\\]", model.lower())[-1].removesuffix(":latest")
+    untagged, _, _ = name.partition(":")
+    return name, _VERSION.sub("", untagged)
 
 
 def _collect_reported_models(folders: Iterable[AnswerFiles]) -> dict[str, list[str]]:
@@ -185,9 +215,10 @@ def _collect_reported_models(folders: Iterable[AnswerFiles]) -> dict[str, list[s
     models: dict[str, list[str]] = {}
     for folder in folders:
         for _, line in folder.intact():
+            # A line has two checksums, and then the answer as JSON.
             answer = json.loads(line.split(b" ", 2)[2])
             if answer.get("model") and isinstance(answer.get("request"), dict):
-                known = models.setdefault(label(answer["request"]), [])
-                if str(answer["model"]) not in known:
-                    known.append(str(answer["model"]))
+                reported_names = models.setdefault(label(answer["request"]), [])
+                if str(answer["model"]) not in reported_names:
+                    reported_names.append(str(answer["model"]))
     return models

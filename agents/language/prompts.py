@@ -21,7 +21,7 @@ SETS = ("first", "second", "third")
 """The names of accord's own sets. The first one also has its own schemas, and reads answers more strictly. The third
 has the templates of the second, but tells negotiators how much of a text is read, and finds JSON between other text."""
 
-_LARGEST = 2**20  # bytes of a file
+_MAX_FILE_BYTES = 2**20
 
 
 class Prompts(NamedTuple):
@@ -61,10 +61,12 @@ def prompts_of(choice: str) -> Prompts:
     Raises InputError if the file cannot be read, or has an unknown template or placeholder.
     """
     if choice in SETS:
-        return _own(choice)
+        return _read_built_in_set(choice)
+    # A web server may read only files that its owner has named. `permitted` raises InputError for other files, and
+    # `remember` below notes that this one was named.
     file = permitted(choice)
     try:
-        if not file.is_file() or file.stat().st_size > _LARGEST:
+        if not file.is_file() or file.stat().st_size > _MAX_FILE_BYTES:
             raise InputError(
                 f"prompts={quote_value(choice)} is neither a set nor a file of at most 1 MiB; "
                 "use first, second, third, "
@@ -80,7 +82,8 @@ def prompts_of(choice: str) -> Prompts:
 
 
 @lru_cache
-def _own(name: str) -> Prompts:
+def _read_built_in_set(name: str) -> Prompts:
+    # The third set has the templates of the second. The edition is the number of the set, from 1.
     file = Path(__file__).with_name("first.toml" if name == "first" else "second.toml")
     return Prompts(name, tomllib.loads(file.read_text(encoding="utf-8")), SETS.index(name) + 1)
 
@@ -95,29 +98,33 @@ def _parse_custom_prompts(content: bytes, path: str) -> Prompts:
             f"{path} is not TOML in UTF-8 ({shorten_text(str(error))}); correct the file"
         ) from None
 
-    usual = _own("second").templates
+    defaults = _read_built_in_set("second").templates
     if not any(custom.values()):
         raise InputError(f'{path} has no template; write [negotiation], and below it rules = "TEXT"')
-    for kind, parts in custom.items():
-        if kind not in usual or not isinstance(parts, dict):
+    for kind, table in custom.items():
+        if kind not in defaults or not isinstance(table, dict):
             raise InputError(
-                f"{path}: {quote_value(kind)} is not a table of templates; use [{'], ['.join(usual)}]"
+                f"{path}: {quote_value(kind)} is not a table of templates; use [{'], ['.join(defaults)}]"
             )
-        known = Template("\n".join(usual[kind].values())).get_identifiers()
-        for part, text in parts.items():
-            if part not in usual[kind] or not isinstance(text, str):
-                raise InputError(
-                    f"{path}: {quote_value(part)} in [{kind}] is not a template; "
-                    f"give a string for {' or '.join(usual[kind])}"
-                )
-            unknown = [f"${name}" for name in Template(text).get_identifiers() if name not in known]
-            if unknown or not Template(text).is_valid():
-                fault = (
-                    f"the unknown placeholder {shorten_text(unknown[0])}" if unknown else "a $ without a name"
-                )
-                raise InputError(
-                    f"{path}: {kind}.{part} has {fault}; use ${', $'.join(known)}, or $$ for a dollar sign"
-                )
+        _check_templates(table, defaults[kind], kind=kind, path=path)
 
-    templates = {kind: {**usual[kind], **custom.get(kind, {})} for kind in usual}
+    templates = {kind: {**defaults[kind], **custom.get(kind, {})} for kind in defaults}
     return Prompts(sha256(content).hexdigest(), templates)
+
+
+def _check_templates(table: Mapping[str, Any], defaults: Mapping[str, str], *, kind: str, path: str) -> None:
+    """Raise InputError unless a user's templates for one kind of decision have the defaults' names and placeholders."""
+    placeholders = Template("\n".join(defaults.values())).get_identifiers()
+    for template_name, text in table.items():
+        if template_name not in defaults or not isinstance(text, str):
+            raise InputError(
+                f"{path}: {quote_value(template_name)} in [{kind}] is not a template; "
+                f"give a string for {' or '.join(defaults)}"
+            )
+        unknown = [f"${name}" for name in Template(text).get_identifiers() if name not in placeholders]
+        if unknown or not Template(text).is_valid():
+            fault = f"the unknown placeholder {shorten_text(unknown[0])}" if unknown else "a $ without a name"
+            raise InputError(
+                f"{path}: {kind}.{template_name} has {fault}; "
+                f"use ${', $'.join(placeholders)}, or $$ for a dollar sign"
+            )

@@ -57,7 +57,7 @@ class Records(Protocol):
 
 
 def _read_edition(answer: Answer) -> int:
-    """Return the edition of the record for which an answer was written."""
+    """Return the number of the set of prompts that was the default when an answer was recorded."""
     if PROMPT_SET not in answer:
         return 1
     return 3 if EDITION in answer else 2
@@ -82,11 +82,11 @@ class InMemory:
         return "the memory"
 
 
-_OF_PROCESS = InMemory({})
-_chosen: ContextVar[Records | None] = ContextVar("records", default=None)
+_OF_PROCESS = InMemory({})  # the records that apply if no others were chosen
+_chosen_records: ContextVar[Records | None] = ContextVar("records", default=None)
 _usages: ContextVar[tuple["Usage", ...]] = ContextVar("usages", default=())
 _party: ContextVar[int | None] = ContextVar("party", default=None)
-_OUTCOMES = {"refusal": "refused", "filtered": "filtered"}
+_OUTCOMES = {"refusal": "refused", "filtered": "filtered"}  # from the word in a record to that in the frame
 
 
 class Usage:
@@ -100,11 +100,12 @@ class Usage:
     """
 
     def __init__(self, earlier: Records | None = None) -> None:
-        self.records: Records = _chosen.get() or earlier or current()
+        self.records: Records = _chosen_records.get() or earlier or current()
         self.answers: dict[str, Answer] = {}
         self.invalid: set[str] = set()
         self.stops: list[Exception] = []
-        self._asked: dict[tuple[str, int | None], None] = {}  # checksums and parties, in order
+        # An ordered set of pairs: the checksum of a request, and the party that has used its answer.
+        self._asked: dict[tuple[str, int | None], None] = {}
 
     def add(self, key: str, answer: Answer) -> None:
         """Note that the present party has used an answer."""
@@ -114,22 +115,34 @@ class Usage:
     @property
     def dialogue(self) -> list[dict[str, Any]]:
         """The rows of the frame `answers`, without the column `run`."""
-        return [{"party": party, **self._described(key)} for key, party in self._asked]
+        return [{"party": party, **self._describe_answer(key)} for key, party in self._asked]
 
-    def _described(self, key: str) -> dict[str, Any]:
+    def _describe_answer(self, key: str) -> dict[str, Any]:
         answer = self.answers[key]
         messages = answer["request"].get("messages") or [{"content": ""}]
-        kind = answer.get("outcome", "")
-        searches = EDITION in answer and key not in self.invalid
-        wrong = "cut" if kind == "cut" else "invalid"
+        is_invalid = key in self.invalid
+
+        recorded_outcome = answer.get("outcome", "")
+        if recorded_outcome in _OUTCOMES:
+            outcome = _OUTCOMES[recorded_outcome]
+        elif is_invalid:
+            outcome = "cut" if recorded_outcome == "cut" else "invalid"
+        else:
+            outcome = "valid"
+
+        reasoning = answer.get("reasoning")
+        if not reasoning:
+            # Only in the third edition, whose answers have the key EDITION, can JSON stand between sentences.
+            reasoning, _ = split_answer(answer["text"], searches=EDITION in answer and not is_invalid)
+
         return {
             "model": answer["request"].get("model", ""),
             "reported_model": answer["model"],
             "rules": messages[0]["content"],
             "question": messages[-1]["content"],
             "answer": answer["text"],
-            "reasoning": answer.get("reasoning") or split_answer(answer["text"], searches=searches)[0],
-            "outcome": _OUTCOMES.get(kind, wrong if key in self.invalid else "valid"),
+            "reasoning": reasoning,
+            "outcome": outcome,
             "tokens": answer["tokens"],
         }
 
@@ -154,7 +167,9 @@ def usages() -> tuple[Usage, ...]:
 
 def current() -> Records:
     """Return the records that this thread uses now."""
-    return _chosen.get() or (usages()[-1].records if usages() else _OF_PROCESS)
+    # The last usage is that of the innermost run.
+    default = usages()[-1].records if usages() else _OF_PROCESS
+    return _chosen_records.get() or default
 
 
 @contextmanager
@@ -170,11 +185,11 @@ def asking_for(party: int) -> Iterator[None]:
 @contextmanager
 def using(records: Records) -> Iterator[None]:
     """Read and write answers only in these records inside the ``with`` block."""
-    token = _chosen.set(records)
+    token = _chosen_records.set(records)
     try:
         yield
     finally:
-        _chosen.reset(token)
+        _chosen_records.reset(token)
 
 
 @contextmanager

@@ -12,7 +12,10 @@ __all__ = ["INTERRUPTED", "LATE", "UNREACHED", "Fault", "Meaning", "advice", "re
 
 UNREACHED, INTERRUPTED, LATE = -1, -2, -3  # statuses without a reply
 
-_MALFORMED = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
+# These errors arise when a reply does not have the expected form.
+_MALFORMED_REPLY_ERRORS = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
+# A server says in `finish_reason` why an answer ended. Some reasons give the outcome of the answer, and others mean
+# that the server could not finish it.
 _OUTCOMES = {"length": "cut", "content_filter": "filtered", "refusal": "refusal"}
 _UNFINISHED = ("error", "abort", "insufficient_system_resource")
 _DELAY = re.compile(r"retryDelay\W+([\d.]+)s")  # Gemini names its pause in the body
@@ -39,6 +42,8 @@ class Meaning(NamedTuple):
     halts: bool = False
 
 
+# `Server` fills the placeholders of the messages. {said} has the server's words, and {cause} also the status. {url} is
+# the variable with the address. {lower}, {key}, {ending} and {fix} are pieces of advice.
 _FILTERED, _REFUSAL = Meaning(outcome="filtered"), Meaning(outcome="refusal")
 _SPENT = Meaning("says that a limit is used up ({said}); raise it, or wait until it is reset", halts=True)
 _EMPTY = Meaning("says that the account is empty ({said}); add credit", halts=True)
@@ -92,7 +97,7 @@ def read(status: int, text: str, retry_after: str = "") -> dict[str, Any] | Faul
     >>> read(200, '{"error": {"code": 502, "message": "no provider"}}')[:2]
     (502, 'no provider')
     """
-    with suppress(*_MALFORMED):
+    with suppress(*_MALFORMED_REPLY_ERRORS):
         reply = json.loads(text)
         reply = reply[0] if isinstance(reply, list) else reply  # Gemini puts errors into a list
         choice = (reply.get("choices") or [{}])[0]
@@ -100,50 +105,60 @@ def read(status: int, text: str, retry_after: str = "") -> dict[str, Any] | Faul
         if not error and status != 200:
             error = reply
         if error:
-            return _failure(status, error if isinstance(error, dict) else {"message": error}, retry_after)
+            return _interpret_error(
+                status, error if isinstance(error, dict) else {"message": error}, retry_after
+            )
         if choice.get("finish_reason") in _UNFINISHED:
-            return _failure(502, {"message": f"the answer ended with {choice['finish_reason']}"}, retry_after)
-        return _answer(reply, choice)
-    return Fault(status, text, _meaning(status, "", retry_after), _seconds(retry_after))
+            return _interpret_error(
+                502, {"message": f"the answer ended with {choice['finish_reason']}"}, retry_after
+            )
+        return _extract_answer(reply, choice)
+    return Fault(status, text, _find_meaning(status, "", retry_after), _parse_pause(retry_after))
 
 
 def advice(cause: str, request: Any) -> str | None:
     """Return the setting that helps if a server refuses a request with these words; None if there is none."""
-    cause = cause.replace(request["model"], "") if len(request["model"]) > 4 else cause  # such as seed-oss
+    # The name of a model, such as seed-oss, must not be taken for the name of a setting.
+    if len(request["model"]) > 4:
+        cause = cause.replace(request["model"], "")
     for name in request.get("extra", ()):
         if name in cause:
             return f"correct or remove {name} in the setting extra of the language model"
     return next((fix for words, fix in _ADVICE.items() if re.search(words, cause, re.I)), None)
 
 
-def _failure(status: int, error: dict[str, Any], retry_after: str) -> dict[str, Any] | Fault:
-    whole = json.dumps(error)
+def _interpret_error(status: int, error: dict[str, Any], retry_after: str) -> dict[str, Any] | Fault:
+    """Return the fault that an error means, or an answer if it means a refusal or a content filter."""
+    error_json = json.dumps(error)
     cause = str(error.get("message") or error.get("detail") or error)
     if status == 200:
         code = str(error.get("code"))
         status = int(code) if re.fullmatch(r"[45]\d\d", code) else status
-    meaning = _meaning(status, whole, retry_after)
+    meaning = _find_meaning(status, error_json, retry_after)
     if meaning.outcome:
         return {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": meaning.outcome}
 
-    with suppress(*_MALFORMED):
+    with suppress(*_MALFORMED_REPLY_ERRORS):
         cause += f": {error['metadata']['raw']}"  # OpenRouter passes on the words of its provider
-    return Fault(status, cause, meaning, max(map(_seconds, [retry_after, *_DELAY.findall(whole)])))
+    requested_pauses = [retry_after, *_DELAY.findall(error_json)]
+    return Fault(status, cause, meaning, max(map(_parse_pause, requested_pauses)))
 
 
-def _meaning(status: int, error: str, retry_after: str) -> Meaning:
-    said = f"Retry-After {error}" if retry_after else error
+def _find_meaning(status: int, error: str, retry_after: str) -> Meaning:
+    """Return the meaning in the first row of `_MEANINGS` that fits the status and the error."""
+    # With this prefix, a pattern can test whether the reply has the header Retry-After.
+    searched_text = f"Retry-After {error}" if retry_after else error
 
     def fits(statuses: object, words: str) -> bool:
-        return bool(re.fullmatch(str(statuses), str(status)) and re.search(words, said, re.I))
+        return bool(re.fullmatch(str(statuses), str(status)) and re.search(words, searched_text, re.I))
 
     return next(meaning for statuses, words, meaning in _MEANINGS if fits(statuses, words))
 
 
-def _seconds(retry_after: str) -> float:
+def _parse_pause(retry_after: str) -> float:
     """Return the pause that the header Retry-After asks for, which is a number or a date; 0 for any other text.
 
-    >>> _seconds("2"), _seconds("Sun, 06 Nov 1994 08:49:37 GMT"), _seconds("soon")
+    >>> _parse_pause("2"), _parse_pause("Sun, 06 Nov 1994 08:49:37 GMT"), _parse_pause("soon")
     (2.0, 0.0, 0.0)
     """
     with suppress(ValueError):
@@ -153,8 +168,10 @@ def _seconds(retry_after: str) -> float:
     return 0.0
 
 
-def _answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, Any]:
+def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, Any]:
+    """Return the answer in a reply, in the form of a record. `choice` is the first of the reply's choices."""
     outcome = _OUTCOMES.get(str(choice.get("finish_reason")).partition(":")[0])
+    # Only an answer that was cut, filtered or refused may lack a message. Otherwise, the reply is malformed.
     message = (choice.get("message") or {}) if outcome else choice["message"]
     content = message.get("content")
     refusal = message.get("refusal") or _join_text_parts(content, "refusal")

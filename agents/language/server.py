@@ -49,9 +49,9 @@ PADDING = " x" * 12
 
 _PAUSES = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0)  # seconds before each repetition of a request
 _LONGEST_PAUSE = 600.0
-_LARGEST = 2**24  # bytes of a reply
-_SECRET = 8  # shorter keys are placeholders, such as "none", which an answer can contain by chance
-_LOCAL = ("127.0.0.1", "::1", "localhost")
+_MAX_REPLY_BYTES = 2**24
+_MIN_SECRET_LENGTH = 8  # shorter keys are placeholders, such as "none", which an answer can contain by chance
+_LOCAL_HOSTS = ("127.0.0.1", "::1", "localhost")
 
 
 class ServerError(InputError):
@@ -64,15 +64,16 @@ class HaltError(ServerError):
 
 def has_address(server: str = "") -> bool:
     """Return whether the user has set the address of a server."""
-    return bool(os.environ.get(_variable("URL", server), "").strip())
+    return bool(os.environ.get(_name_variable("URL", server), "").strip())
 
 
 def set_address(server: str = "") -> str:
     """Return the advice for a missing address of a server."""
-    return SET_ADDRESS.replace("ACCORD_LLM_URL", _variable("URL", server))
+    return SET_ADDRESS.replace("ACCORD_LLM_URL", _name_variable("URL", server))
 
 
-def _variable(kind: str, server: str) -> str:
+def _name_variable(kind: str, server: str) -> str:
+    """Return the name of the environment variable with the "URL" or the "KEY" of a server."""
     if not re.fullmatch(SERVER_NAME, server):
         raise InputError("server must be a name of small letters, digits and _, such as server=local")
     return f"ACCORD_LLM_{kind}_{server.upper()}" if server else f"ACCORD_LLM_{kind}"
@@ -80,10 +81,11 @@ def _variable(kind: str, server: str) -> str:
 
 def read_parallel_request_limit() -> int:
     """Return the largest number of simultaneous requests of a sweep."""
-    return int(_setting("ACCORD_LLM_PARALLEL", int, 16))
+    return int(_read_setting("ACCORD_LLM_PARALLEL", int, 16))
 
 
-def _setting(name: str, kind: type[int] | type[float], default: int) -> float:
+def _read_setting(name: str, kind: type[int] | type[float], default: int) -> float:
+    """Return the positive number in an environment variable, or the default if the variable is empty."""
     text = os.environ.get(name, "").strip() or str(default)
     with suppress(ValueError):
         if 0 < kind(text) < 1e6:
@@ -112,32 +114,39 @@ class Server:
     """
 
     def __init__(self, name: str = "") -> None:
-        self._url_name = _variable("URL", name)
-        self._key_name = _variable("KEY", name)
-        self._key = os.environ.get(self._key_name, "").strip()
-        self._seconds = _setting("ACCORD_LLM_TIMEOUT", float, 300)
+        self._url_variable = _name_variable("URL", name)
+        self._key_variable = _name_variable("KEY", name)
+        self._key = os.environ.get(self._key_variable, "").strip()
+        self._timeout = _read_setting("ACCORD_LLM_TIMEOUT", float, 300)
 
-        text = os.environ.get(self._url_name, "").strip()
-        parts = None
+        address = os.environ.get(self._url_variable, "").strip()
+        url = None
         with suppress(ValueError):
-            parts = urlsplit(text) if urlsplit(text).port != 0 else None
-        if not parts or parts.scheme not in ("http", "https") or not parts.hostname or not _is_plain(text):
+            url = urlsplit(address) if urlsplit(address).port != 0 else None
+        if not url or url.scheme not in ("http", "https") or not url.hostname or not _is_plain(address):
             raise InputError(
-                f"{self._url_name} is not an address with http:// or https://; {set_address(name)}"
+                f"{self._url_variable} is not an address with http:// or https://; {set_address(name)}"
             )
-        if "@" in text:
+        if "@" in address:
             raise InputError(
-                f"{self._url_name} contains a name or a password; put the key into {self._key_name}"
+                f"{self._url_variable} contains a name or a password; put the key into {self._key_variable}"
             )
         if not _is_plain(self._key):
-            raise InputError(f"{self._key_name} contains spaces or special characters; copy the key again")
+            raise InputError(
+                f"{self._key_variable} contains spaces or special characters; copy the key again"
+            )
 
-        path = parts.path.rstrip("/").removesuffix("/chat/completions") + "/chat/completions"
-        self._url = urlunsplit((parts.scheme, parts.netloc, path, parts.query, ""))
-        self._name = f"the server {parts.netloc}"
-        self._is_local = parts.hostname in _LOCAL
-        values = [value or name for name, value in parse_qsl(parts.query, keep_blank_values=True)]
-        self._secrets = [self._key, parts.query, *(value for value in values if len(value) >= _SECRET)]
+        path = url.path.rstrip("/").removesuffix("/chat/completions") + "/chat/completions"
+        self._url = urlunsplit((url.scheme, url.netloc, path, url.query, ""))
+        self._name = f"the server {url.netloc}"
+        self._is_local = url.hostname in _LOCAL_HOSTS
+        # The query of the address can contain a key, as the value of a field or as a field without a value.
+        query_values = [value or field for field, value in parse_qsl(url.query, keep_blank_values=True)]
+        self._secrets = [
+            self._key,
+            url.query,
+            *(value for value in query_values if len(value) >= _MIN_SECRET_LENGTH),
+        ]
 
     def answer(self, request: Mapping[str, Any]) -> dict[str, Any]:
         """Send a request, and return the answer in the form of a record.
@@ -153,12 +162,12 @@ class Server:
         ServerError
             If there is no answer. The message says why, and what to check.
         """
-        reply = self._reply(request)
+        reply = self._send_with_retries(request)
         if isinstance(reply, Fault):
             # outside of any `except` block, so that a traceback has no other exception with the text of the server
-            raise self._error(reply, request)
+            raise self._build_error(reply, request)
         return {
-            name: self._hidden(value, _SECRET) if isinstance(value, str) else value
+            name: self._hide_secrets(value, _MIN_SECRET_LENGTH) if isinstance(value, str) else value
             for name, value in reply.items()
         }
 
@@ -166,19 +175,26 @@ class Server:
         """Return the shortest answer to a slightly longer prompt. It has no tokens if the server refuses the prompt."""
         *earlier, last = request["messages"]
         messages = [*earlier, {**last, "content": last["content"] + PADDING}]
-        reply = self._reply({**request, "messages": messages, "max_tokens": 1})
-        if isinstance(reply, Fault) and (reply.meaning.halts or reply.status not in (400, 413, 422)):
-            raise self._error(reply, request)
-        return {"text": "", "tokens": 0} if isinstance(reply, Fault) else reply
+        reply = self._send_with_retries({**request, "messages": messages, "max_tokens": 1})
+        if not isinstance(reply, Fault):
+            return reply
+        is_prompt_refused = reply.status in (400, 413, 422)  # bad request, too large, or cannot be processed
+        if reply.meaning.halts or not is_prompt_refused:
+            raise self._build_error(reply, request)
+        return {"text": "", "tokens": 0}
 
-    def _reply(self, request: Mapping[str, Any]) -> dict[str, Any] | Fault:
+    def _send_with_retries(self, request: Mapping[str, Any]) -> dict[str, Any] | Fault:
+        """Send a request, and repeat it while waiting can help. Return the answer, or the last fault."""
         left_out = {"server", "extra", "omit", *request.get("omit", ())}
         fields = {name: value for name, value in request.items() if name not in left_out}
-        fields["messages"] = [*map(_with_content, request.get("messages", ()))]
+        fields["messages"] = [*map(_fill_empty_answer, request.get("messages", ()))]
         body = json.dumps({**fields, **request.get("extra", {})}).encode()
-        for seconds in (*_PAUSES, inf):
+
+        for seconds in (*_PAUSES, inf):  # the infinite pause ends the loop after the last try
             reply = read(*self._send(body))
-            wait = max(seconds, reply.pause) if isinstance(reply, Fault) and reply.meaning.waits else inf
+            if not isinstance(reply, Fault) or not reply.meaning.waits:
+                break
+            wait = max(seconds, reply.pause)
             if wait > _LONGEST_PAUSE:
                 break
             pause(wait)
@@ -201,18 +217,19 @@ class Server:
         if self._key:
             headers["Authorization"] = f"Bearer {self._key}"
 
-        end = time.monotonic() + self._seconds
+        deadline = time.monotonic() + self._timeout
         content = bytearray()
         try:
-            with opener.open(web.Request(self._url, body, headers), timeout=self._seconds) as reply:
-                while len(content) <= _LARGEST:
+            with opener.open(web.Request(self._url, body, headers), timeout=self._timeout) as reply:
+                while len(content) <= _MAX_REPLY_BYTES:
                     piece = reply.read1(2**16)
                     if not piece:
                         break
                     content += piece
-                    if time.monotonic() > end:
+                    if time.monotonic() > deadline:
                         raise TimeoutError
-                if reply.length and len(content) <= _LARGEST:
+                # `reply.length` is the number of bytes that the server has announced, but that were not read.
+                if reply.length and len(content) <= _MAX_REPLY_BYTES:
                     return _Reply(INTERRUPTED, "the reply is incomplete")
                 return _Reply(
                     reply.status, content.decode(errors="replace"), reply.headers["Retry-After"] or ""
@@ -221,22 +238,25 @@ class Server:
             reason = getattr(error, "reason", error)
             if isinstance(reason, TimeoutError):
                 return _Reply(LATE, "")
-            dropped = isinstance(reason, ConnectionResetError | BrokenPipeError | http.client.IncompleteRead)
-            return _Reply(INTERRUPTED if dropped else UNREACHED, str(reason))
+            is_dropped = isinstance(
+                reason, ConnectionResetError | BrokenPipeError | http.client.IncompleteRead
+            )
+            return _Reply(INTERRUPTED if is_dropped else UNREACHED, str(reason))
 
-    def _hidden(self, text: str, shortest: int = 1) -> str:
+    def _hide_secrets(self, text: str, shortest: int = 1) -> str:
         """Return a text without the secrets that have at least this length, also in the forms of JSON and URLs."""
         for secret in self._secrets:
             if len(secret) < shortest:
                 continue
+            # The slice removes the quotation marks. Some servers also escape slashes in JSON.
             escaped = json.dumps(secret)[1:-1]
             for form in (secret, escaped, escaped.replace("/", "\\/"), quote(secret, safe="")):
                 text = text.replace(form, "[hidden]")
         return text
 
-    def _error(self, fault: Fault, request: Mapping[str, Any]) -> ServerError:
+    def _build_error(self, fault: Fault, request: Mapping[str, Any]) -> ServerError:
         said = self._quote_without_secrets(fault.cause)
-        url = self._url_name
+        url = self._url_variable
         ending = "which usually ends in /v1"
         fix = advice(fault.cause, request) or f"check the name of the model, and {url}, {ending}"
         message = fault.meaning.message.format(
@@ -244,10 +264,10 @@ class Server:
             status=fault.status,
             cause=f"status {fault.status}: {said}" if said else f"status {fault.status}",
             model=request["model"],
-            seconds=self._seconds,
+            seconds=self._timeout,
             url=url,
             ending=ending,
-            key=f"{'correct' if self._key else 'set'} {self._key_name}",
+            key=f"{'correct' if self._key else 'set'} {self._key_variable}",
             lower="lower ACCORD_LLM_PARALLEL",
             fix=fix,
         )
@@ -256,22 +276,24 @@ class Server:
 
     def _quote_without_secrets(self, text: str) -> str:
         """Return the beginning of a text of the server, without the words that show a secret or a part of it."""
-        signs = ["***"]
+        fragments = ["***"]
         for secret in self._secrets:
-            if len(secret) >= _SECRET:
-                signs += [secret[:5], secret[-4:]]  # servers also quote the two ends of a key
+            if len(secret) >= _MIN_SECRET_LENGTH:
+                fragments += [secret[:5], secret[-4:]]  # servers also quote the two ends of a key
 
         def hide_word(word: str) -> str:
-            return "[hidden]" if any(sign in word for sign in signs) else word
+            return "[hidden]" if any(fragment in word for fragment in fragments) else word
 
-        words = map(hide_word, self._hidden(text).split()[:100])
+        words = map(hide_word, self._hide_secrets(text).split()[:100])
         return "".join(filter(str.isprintable, " ".join(words)))[:200]
 
 
-def _with_content(message: Mapping[str, Any]) -> Mapping[str, Any]:
+def _fill_empty_answer(message: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return a message, with "(no answer)" in place of an empty answer of the model."""
     is_empty = message.get("role") == "assistant" and not str(message.get("content")).strip()
     return {**message, "content": "(no answer)"} if is_empty else message
 
 
 def _is_plain(text: str) -> bool:
+    """Return whether a text has only printable ASCII characters, and no spaces."""
     return text.isascii() and text.isprintable() and " " not in text

@@ -3,7 +3,7 @@
 import json
 import os
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar, Literal, Self, TypeVar
 
 from pydantic import Field, field_validator
@@ -19,10 +19,11 @@ from .server import SERVER_NAME
 __all__ = ["InvalidAnswers", "Refused", "Speaker", "find_language_model_parts"]
 
 _Move = TypeVar("_Move")
-_FENCED = re.compile(r"\s*```(?:json)?(.*)```\s*", re.DOTALL)
-_OF_REQUESTS = ("server", "max_tokens", "strict", "extra", "omit")
-_RESERVED = {"model", "messages", "temperature", "seed", "stream", "n", *_OF_REQUESTS}
-_in_use: set[type] = set()
+_CODE_BLOCK = re.compile(r"\s*```(?:json)?(.*)```\s*", re.DOTALL)
+# These parameters adapt requests to a server. `extra` may contain neither them nor the fields that accord sets.
+_REQUEST_SETTINGS = ("server", "max_tokens", "strict", "extra", "omit")
+_RESERVED = {"model", "messages", "temperature", "seed", "stream", "n", *_REQUEST_SETTINGS}
+_speaker_classes_in_use: set[type] = set()
 """The classes of which this process has made a speaker."""
 
 
@@ -114,35 +115,47 @@ class Speaker(Parameters):
 
     def canonical(self) -> dict[str, Any]:
         """Leave out the unused settings of requests, which earlier versions did not have. A file has its checksum."""
-        used = dict(super().canonical())
-        for name in _OF_REQUESTS:
-            if not used.get(name):
-                used.pop(name, None)
-        return used if self.prompts in (None, *SETS) else {**used, "sha256": self.wording.name}
+        parameters = dict(super().canonical())
+        for name in _REQUEST_SETTINGS:
+            if not parameters.get(name):
+                parameters.pop(name, None)
+
+        # If the prompts come from a user's file, their name is the checksum of its content.
+        if self.prompts not in (None, *SETS):
+            parameters["sha256"] = self.wording.name
+        return parameters
 
     @property
     def wording(self) -> Prompts:
         """The set of prompts. Without a choice, it depends on the records, so that those of earlier versions apply."""
+        # `current()` returns the records of answers. Their edition is the number of their default set of prompts.
+        # Records of edition 1 name no set, so the name stays empty.
         if self.prompts is None and current().edition == 1:
             return prompts_of("first")._replace(name="")
         return self._named_wording
 
     @property
     def _named_wording(self) -> Prompts:
+        """The chosen set of prompts, or else the default of the records, but at least the second set."""
         edition = max(current().edition, 2)
         prompts = prompts_of(self.prompts or SETS[edition - 1])
-        return prompts if prompts.name in SETS else prompts._replace(edition=edition)
+        if prompts.name in SETS:
+            return prompts
+        return prompts._replace(edition=edition)  # a user's file follows the edition of the records
 
-    def _adapted(self, request: dict[str, Any]) -> dict[str, Any]:
+    def _add_server_settings(self, request: dict[str, Any]) -> dict[str, Any]:
         """Return a request with the settings for its server. `Server.answer` applies them.
 
         An omitted field stays in the request, so that replicates with different seeds do not share an answer.
         """
         if self.strict:
-            form = request["response_format"]
+            response_format = request["response_format"]
             request = {
                 **request,
-                "response_format": {**form, "json_schema": {**form["json_schema"], "strict": True}},
+                "response_format": {
+                    **response_format,
+                    "json_schema": {**response_format["json_schema"], "strict": True},
+                },
             }
         extra = json.loads(self.extra or "{}")
         omit = sorted(set(self.omit))
@@ -151,7 +164,7 @@ class Speaker(Parameters):
 
     def __new__(cls, /, *_values: Any, **_parameters: Any) -> Self:
         """Note that speakers exist. Copies and unpickled objects pass here too."""
-        _in_use.add(cls)
+        _speaker_classes_in_use.add(cls)
         return super().__new__(cls)
 
     def answer_to(self, request: Request) -> str:
@@ -203,17 +216,21 @@ class Speaker(Parameters):
 
         wording = self.wording
         for _ in range(self.tries):
-            request = Worded(self._adapted({**settings, "messages": messages}))
+            request = Worded(self._add_server_settings({**settings, "messages": messages}))
             request.prompt_set = wording.name
-            said = self.answer_to(request)
-            text = str(said)
-            outcome = getattr(said, "outcome", "answer")
+            # The answer is a text. If it comes from `ask`, it also has the attribute `outcome`.
+            answer = self.answer_to(request)
+            text = str(answer)
+            outcome = getattr(answer, "outcome", "answer")
             if outcome in ("refusal", "filtered"):
                 raise Refused(self.model, outcome, text)
 
-            searches = wording.edition > 2 and outcome != "cut"  # JSON in an unfinished text can be a draft
+            # From the third set on, JSON may stand between sentences. In an unfinished text, it could be a draft.
+            searches = wording.edition > 2 and outcome != "cut"
             try:
-                json_text = text if wording.is_first else split_answer(text, searches=searches)[1]
+                json_text = text
+                if not wording.is_first:
+                    _, json_text = split_answer(text, searches=searches)
                 return check(_parse_json_answer(json_text))
             except ValueError as error:
                 reason = "the answer was cut off, so it must be shorter" if outcome == "cut" else str(error)
@@ -232,7 +249,7 @@ class Speaker(Parameters):
 
 def _parse_json_answer(text: str) -> dict[str, Any]:
     """Return the JSON object that is the whole answer. It may be in a code block of Markdown."""
-    fenced = _FENCED.fullmatch(text)
+    fenced = _CODE_BLOCK.fullmatch(text)
     try:
         answer = json.loads(fenced[1] if fenced else text, parse_constant=int)  # int refuses NaN and Infinity
     except (ValueError, RecursionError):
@@ -248,21 +265,28 @@ def find_language_model_parts(part: object) -> list[Speaker]:
 
     Most programs make no speaker, and then the answer takes no time.
     """
-    return list(_inside(part)) if _in_use else []
+    return list(_walk_speakers(part)) if _speaker_classes_in_use else []
 
 
-def _inside(part: object) -> Iterator[Speaker]:
-    if isinstance(part, Speaker):
-        yield part
-    if isinstance(part, Parameters):
-        part = [
-            *(part.__dict__[name] for name in type(part).model_fields),
-            part.model_extra,
-            *(part.by_node if isinstance(part, PerParty) else ()),
-        ]
-    if isinstance(part, dict):
-        part = [*part.values()]
-    # tuples of numbers can be very long
-    if isinstance(part, list) or (isinstance(part, tuple) and part and not isinstance(part[0], int | float)):
-        for element in part:
-            yield from _inside(element)
+def _walk_speakers(value: object) -> Iterator[Speaker]:
+    """Yield the speakers in a value, at any depth of its parameters, dicts, lists and tuples."""
+    if isinstance(value, Speaker):
+        yield value
+    for element in _list_contents(value):
+        yield from _walk_speakers(element)
+
+
+def _list_contents(value: object) -> Sequence[object]:
+    """Return the values directly inside a value, if they can be or contain speakers."""
+    if isinstance(value, Parameters):
+        fields = [value.__dict__[name] for name in type(value).model_fields]
+        values_of_parties = value.by_node if isinstance(value, PerParty) else ()
+        return [*fields, value.model_extra, *values_of_parties]
+    if isinstance(value, dict):
+        return [*value.values()]
+    if isinstance(value, list):
+        return value
+    # Tuples of numbers are skipped, because they can be very long.
+    if isinstance(value, tuple) and value and not isinstance(value[0], int | float):
+        return value
+    return ()

@@ -32,7 +32,7 @@ __all__ = ["Quorum"]
 @cache
 def _members(thread: Thread) -> tuple[int, ...]:
     """Return the quorum of a thread, which includes the thread."""
-    width = isqrt(thread.threads - 1) + 1
+    width = isqrt(thread.threads - 1) + 1  # the square root, rounded up
     row, column = divmod(thread.number, width)
     in_row = range(row * width, min((row + 1) * width, thread.threads))
     in_column = range(column, thread.threads, width)
@@ -44,9 +44,10 @@ class _Site(NamedTuple):
 
     voted: int | None = None  # the thread that has this thread's vote
     queue: tuple[int, ...] = ()  # threads that wait for this vote
-    asking: bool = False
+    asking: bool = False  # whether the thread has begun to collect votes
     votes: int = 0  # votes that the thread has, from the first members of its quorum
-    outbox: tuple[tuple[int, tuple[str, int]], ...] = ()  # messages to send, each with its recipient
+    # The messages to send, each after its recipient. A message is "ask", "vote" or "return", and its sender.
+    outbox: tuple[tuple[int, tuple[str, int]], ...] = ()
 
 
 class Quorum(Lock):
@@ -58,7 +59,8 @@ class Quorum(Lock):
         """Send the next message, or read the mailbox."""
         site = state.detail or _Site()
         if site.outbox:
-            return Operation(Kind.SEND, *site.outbox[0])
+            recipient, message = site.outbox[0]
+            return Operation(Kind.SEND, recipient, message)
         return Operation(Kind.RECEIVE, thread.number)
 
     def after(self, thread: Thread, state: State, found: Any) -> State:
@@ -66,27 +68,32 @@ class Quorum(Lock):
         site = state.detail or _Site()
         if state.phase is Phase.LEAVE:  # it returns all votes, and then passes on its own
             site = site._replace(outbox=site.outbox[1:])
-            return State(Phase.LEAVE, site) if site.outbox else State(Phase.ENTER, _pass_on(thread, site))
+            return (
+                State(Phase.LEAVE, site) if site.outbox else State(Phase.ENTER, _pass_vote_on(thread, site))
+            )
 
         if site.outbox:
             site = site._replace(outbox=site.outbox[1:])
-        elif found:
-            site = _read(thread, site, *found[0])
+        elif found:  # after a read, `found` has the messages that were in the mailbox
+            kind, sender = found[0]
+            site = _handle_message(thread, site, kind, sender)
         if not site.outbox and not site.asking:
-            # a thread that first read all messages could serve the others forever
-            return State(Phase.ENTER, _ask(thread, site._replace(asking=True)))
+            # It asks now. If it first emptied its mailbox, it could serve the others forever.
+            return State(Phase.ENTER, _ask_next_member(thread, site._replace(asking=True)))
 
         quorum = _members(thread)
         if site.outbox or site.votes < len(quorum):
             return State(Phase.ENTER, site) if site != state.detail else state
+        # The thread has all votes. The messages that return them wait in the outbox until it leaves.
         returned = tuple((other, ("return", thread.number)) for other in quorum if other != thread.number)
         return State(Phase.INSIDE, site._replace(asking=False, votes=0, outbox=returned))
 
 
-def _ask(thread: Thread, site: _Site) -> _Site:
+def _ask_next_member(thread: Thread, site: _Site) -> _Site:
     """Ask the next member of the quorum for its vote."""
     quorum = _members(thread)
     me = thread.number
+    # The thread needs no message for its own vote. It takes the vote, or queues for it if another thread has it.
     if site.votes < len(quorum) and quorum[site.votes] == me:
         if site.voted is not None:
             return site._replace(queue=(*site.queue, me))
@@ -96,23 +103,23 @@ def _ask(thread: Thread, site: _Site) -> _Site:
     return site._replace(outbox=(*site.outbox, (quorum[site.votes], ("ask", me))))
 
 
-def _pass_on(thread: Thread, site: _Site) -> _Site:
+def _pass_vote_on(thread: Thread, site: _Site) -> _Site:
     """Give this thread's vote to the next thread that waits for it."""
     if not site.queue:
         return site._replace(voted=None)
-    first, *rest = site.queue
+    next_thread, *still_waiting = site.queue
     me = thread.number
-    site = site._replace(voted=first, queue=tuple(rest))
-    if first == me:
-        return _ask(thread, site._replace(votes=site.votes + 1))
-    return site._replace(outbox=(*site.outbox, (first, ("vote", me))))
+    site = site._replace(voted=next_thread, queue=tuple(still_waiting))
+    if next_thread == me:
+        return _ask_next_member(thread, site._replace(votes=site.votes + 1))
+    return site._replace(outbox=(*site.outbox, (next_thread, ("vote", me))))
 
 
-def _read(thread: Thread, site: _Site, kind: str, other: int) -> _Site:
+def _handle_message(thread: Thread, site: _Site, kind: str, sender: int) -> _Site:
     """Handle a message: a question for this thread's vote, a vote for this thread, or the return of its own vote."""
     if kind == "vote":
-        return _ask(thread, site._replace(votes=site.votes + 1))
+        return _ask_next_member(thread, site._replace(votes=site.votes + 1))
     if kind == "return":
-        return _pass_on(thread, site)
-    site = site._replace(queue=(*site.queue, other))
-    return site if site.voted is not None else _pass_on(thread, site)
+        return _pass_vote_on(thread, site)
+    site = site._replace(queue=(*site.queue, sender))
+    return site if site.voted is not None else _pass_vote_on(thread, site)

@@ -28,6 +28,7 @@ from . import Kind, Lock, Operation, Phase, State, Thread
 
 __all__ = ["RicartAgrawala"]
 
+# A message is a request, which is the pair of a timestamp and the sender's number, or this empty reply.
 _REPLY = ()
 
 
@@ -50,7 +51,8 @@ class RicartAgrawala(Lock):
         """Send the next message, or read the mailbox."""
         site = state.detail or _Site()
         if site.outbox:
-            return Operation(Kind.SEND, *site.outbox[0])
+            recipient, message = site.outbox[0]
+            return Operation(Kind.SEND, recipient, message)
         return Operation(Kind.RECEIVE, thread.number)
 
     def after(self, thread: Thread, state: State, found: Any) -> State:
@@ -60,13 +62,13 @@ class RicartAgrawala(Lock):
             site = site._replace(outbox=site.outbox[1:])
             if site.outbox:
                 return State(state.phase, site)
-            # a thread that first read all messages could answer the others forever
-            return State(Phase.ENTER, _ask(thread, site) if site.request is None else site)
+            # It makes its request now. If it first emptied its mailbox, it could answer the others forever.
+            return State(Phase.ENTER, _request_permission(thread, site) if site.request is None else site)
 
-        if found:
-            site = _read(site, found[0])
+        if found:  # after a read, `found` has the messages that were in the mailbox
+            site = _handle_message(site, found[0])
         elif site.request is None:
-            return State(Phase.ENTER, _ask(thread, site))
+            return State(Phase.ENTER, _request_permission(thread, site))
         elif site.missing:
             return state
 
@@ -79,19 +81,25 @@ class RicartAgrawala(Lock):
         self, states: tuple[State, ...], words: dict[Hashable, Any]
     ) -> tuple[tuple[State, ...], dict[Hashable, Any]]:
         """Count the timestamps from the smallest clock."""
-        past = min((state.detail or _Site()).clock for state in states)
-        if not past:
+        smallest_clock = min((state.detail or _Site()).clock for state in states)
+        if not smallest_clock:
             return states, words
         mailboxes = {
-            thread: tuple(_later(message, -past) for message in mailbox) for thread, mailbox in words.items()
+            thread: tuple(_shift_message(message, -smallest_clock) for message in mailbox)
+            for thread, mailbox in words.items()
         }
-        shifted = tuple(state._replace(detail=_shift_timestamps(state.detail, -past)) for state in states)
+        shifted = tuple(
+            state._replace(detail=_shift_timestamps(state.detail, -smallest_clock)) for state in states
+        )
         return shifted, mailboxes
 
 
-def _later(message: tuple[int, ...], by: int) -> tuple[int, ...]:
-    """Return a request with a later timestamp. Replies have none."""
-    return (message[0] + by, *message[1:]) if message else message
+def _shift_message(message: tuple[int, ...], by: int) -> tuple[int, ...]:
+    """Return a message whose timestamp is changed by an amount. Replies have no timestamp, and stay the same."""
+    if message == _REPLY:
+        return message
+    timestamp, sender = message
+    return timestamp + by, sender
 
 
 def _shift_timestamps(site: _Site, by: int) -> _Site:
@@ -99,23 +107,24 @@ def _shift_timestamps(site: _Site, by: int) -> _Site:
     return site._replace(
         clock=site.clock + by,
         request=site.request and (site.request[0] + by, site.request[1]),
-        outbox=tuple((other, _later(message, by)) for other, message in site.outbox),
+        outbox=tuple((other, _shift_message(message, by)) for other, message in site.outbox),
     )
 
 
-def _ask(thread: Thread, site: _Site) -> _Site:
+def _request_permission(thread: Thread, site: _Site) -> _Site:
     """Request the critical section from all other threads."""
     request = site.clock + 1, thread.number
-    others = tuple((other, request) for other in range(thread.threads) if other != thread.number)
-    return site._replace(clock=site.clock + 1, request=request, missing=len(others), outbox=others)
+    outbox = tuple((other, request) for other in range(thread.threads) if other != thread.number)
+    return site._replace(clock=site.clock + 1, request=request, missing=len(outbox), outbox=outbox)
 
 
-def _read(site: _Site, message: tuple[int, ...]) -> _Site:
+def _handle_message(site: _Site, message: tuple[int, ...]) -> _Site:
     """Handle a reply or a request."""
     if message == _REPLY:
         return site._replace(missing=site.missing - 1)
-    stamp, other = message
-    site = site._replace(clock=max(site.clock, stamp))
+    timestamp, sender = message
+    site = site._replace(clock=max(site.clock, timestamp))
+    # The smaller pair has priority: the older timestamp, and then the lower number.
     if site.request is not None and site.request < message:
-        return site._replace(deferred=(*site.deferred, other))
-    return site._replace(outbox=((other, _REPLY),))
+        return site._replace(deferred=(*site.deferred, sender))
+    return site._replace(outbox=((sender, _REPLY),))

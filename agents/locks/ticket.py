@@ -42,6 +42,7 @@ class Ticket(Lock):
         """Enter when the number on the ticket is called."""
         if state.phase is Phase.LEAVE:
             return State()
+        # `found` is the old value of the word: the new ticket if the thread has none yet, and else the called number.
         if state.detail is None:
             return State(Phase.ENTER, found)
         return State(Phase.INSIDE) if found == state.detail else state
