@@ -71,11 +71,8 @@ class AnswerFiles:
         prompt_set_key = f'"{PROMPT_SET}":'.encode()
         third_edition_mark = f'"{EDITION}": 3'.encode()
         edition = 3 if self._shared is None else self._shared.edition
-        for name in [
-            PACKED,
-            *self._list_file_names(_SINGLE),
-            PACKED,
-        ]:  # another process can pack in the meantime
+        # The packed file is read again at the end, because another process can pack in the meantime.
+        for name in [PACKED, *self._list_file_names(_SINGLE), PACKED]:
             with suppress(FileNotFoundError), self._get_path(name).open("rb") as file:
                 for line in file:
                     if prompt_set_key not in line:

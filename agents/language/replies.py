@@ -109,9 +109,8 @@ def read(status: int, text: str, retry_after: str = "") -> dict[str, Any] | Faul
                 status, error if isinstance(error, dict) else {"message": error}, retry_after
             )
         if choice.get("finish_reason") in _UNFINISHED:
-            return _interpret_error(
-                502, {"message": f"the answer ended with {choice['finish_reason']}"}, retry_after
-            )
+            message = f"the answer ended with {choice['finish_reason']}"
+            return _interpret_error(502, {"message": message}, retry_after)
         return _extract_answer(reply, choice)
     return Fault(status, text, _find_meaning(status, "", retry_after), _parse_pause(retry_after))
 

@@ -142,11 +142,8 @@ class Server:
         self._is_local = url.hostname in _LOCAL_HOSTS
         # The query of the address can contain a key, as the value of a field or as a field without a value.
         query_values = [value or field for field, value in parse_qsl(url.query, keep_blank_values=True)]
-        self._secrets = [
-            self._key,
-            url.query,
-            *(value for value in query_values if len(value) >= _MIN_SECRET_LENGTH),
-        ]
+        long_values = [value for value in query_values if len(value) >= _MIN_SECRET_LENGTH]
+        self._secrets = [self._key, url.query, *long_values]
 
     def answer(self, request: Mapping[str, Any]) -> dict[str, Any]:
         """Send a request, and return the answer in the form of a record.
@@ -238,10 +235,8 @@ class Server:
             reason = getattr(error, "reason", error)
             if isinstance(reason, TimeoutError):
                 return _Reply(LATE, "")
-            is_dropped = isinstance(
-                reason, ConnectionResetError | BrokenPipeError | http.client.IncompleteRead
-            )
-            return _Reply(INTERRUPTED if is_dropped else UNREACHED, str(reason))
+            dropped = isinstance(reason, ConnectionResetError | BrokenPipeError | http.client.IncompleteRead)
+            return _Reply(INTERRUPTED if dropped else UNREACHED, str(reason))
 
     def _hide_secrets(self, text: str, shortest: int = 1) -> str:
         """Return a text without the secrets that have at least this length, also in the forms of JSON and URLs."""

@@ -52,9 +52,9 @@ class Hashing(Parameters):
 
     @model_validator(mode="after")
     def _bits_are_there(self) -> "Hashing":
-        full = 8 * hashlib.new(self.name).digest_size
-        if self.bits is not None and self.bits > full:
-            raise InputError(f"bits={self.bits}: {self.name} has {full} bits; use bits <= {full}")
+        full_bits = 8 * hashlib.new(self.name).digest_size
+        if self.bits is not None and self.bits > full_bits:
+            raise InputError(f"bits={self.bits}: {self.name} has {full_bits} bits; use bits <= {full_bits}")
         return self
 
     @cached_property
@@ -63,7 +63,9 @@ class Hashing(Parameters):
 
         If truncation ends within a byte, the rest of this byte is zero.
         """
-        return hashlib.new(self.name).digest_size if self.bits is None else -(-self.bits // 8)
+        if self.bits is None:
+            return hashlib.new(self.name).digest_size
+        return (self.bits + 7) // 8  # rounded up
 
     @cached_property
     def new_leaf(self) -> Callable[[], Any]:
@@ -71,7 +73,7 @@ class Hashing(Parameters):
 
         Pass the data of a leaf to the object's method `update`.
         """
-        return self._begun(b"\x00")
+        return self._build_hash_factory(b"\x00")
 
     @cached_property
     def new_node(self) -> Callable[[], Any]:
@@ -79,11 +81,12 @@ class Hashing(Parameters):
 
         Pass the two hashes below a node to the object's method `update`.
         """
-        return self._begun(b"\x01")
+        return self._build_hash_factory(b"\x01")
 
     def empty(self) -> bytes:
         """Return the hash of a tree without leaves, which is the hash of the empty string."""
-        return self.cut(self._begun(b"")().digest())
+        new_hash = self._build_hash_factory(b"")
+        return self.cut(new_hash().digest())
 
     def leaf(self, data: bytes) -> bytes:
         """Return the hash of a leaf: H(0x00 || data)."""
@@ -101,27 +104,28 @@ class Hashing(Parameters):
 
     def leaves(self, entries: Iterable[bytes]) -> list[bytes]:
         """Return the hash of each leaf."""
-        new = self.new_leaf
+        new_leaf = self.new_leaf
         digests = []
         for data in entries:
-            leaf = new()
+            leaf = new_leaf()
             leaf.update(data)
             digests.append(leaf.digest())
-        return self._all_cut(digests)
+        return self._cut_digests(digests)
 
     def nodes(self, level: Sequence[bytes]) -> list[bytes]:
         """Return the hash of the parent of each pair of nodes on a level.
 
         A last node without a partner is ignored.
         """
-        new = self.new_node
+        new_node = self.new_node
         digests = []
         children = iter(level)
+        # Both arguments are the same iterator, so each turn takes the next two nodes.
         for left, right in zip(children, children, strict=False):
-            node = new()
+            node = new_node()
             node.update(left + right)
             digests.append(node.digest())
-        return self._all_cut(digests)
+        return self._cut_digests(digests)
 
     def cut(self, digest: bytes) -> bytes:
         """Return a digest truncated to its first `bits` bits.
@@ -131,7 +135,7 @@ class Hashing(Parameters):
         """
         if self.bits is None:
             return digest
-        spare = -self.bits % 8
+        spare = -self.bits % 8  # the last byte has this many bits too many; the two shifts set them to zero
         prefix = digest[: self.size]
         return prefix[:-1] + bytes((prefix[-1] >> spare << spare,)) if spare else prefix
 
@@ -145,10 +149,11 @@ class Hashing(Parameters):
                 return False
         return self.bits is None or all(value == self.cut(value) for value in values)
 
-    def _all_cut(self, digests: list[bytes]) -> list[bytes]:
+    def _cut_digests(self, digests: list[bytes]) -> list[bytes]:
         return digests if self.bits is None else list(map(self.cut, digests))
 
-    def _begun(self, prefix: bytes) -> Callable[[], Any]:
+    def _build_hash_factory(self, prefix: bytes) -> Callable[[], Any]:
+        """Return a function that returns a new hashlib object, which has already hashed the salt and the prefix."""
         salt = b"" if self.salt is None else self.salt.to_bytes(8, "big")
         return hashlib.new(self.name, salt + prefix).copy  # faster than a new hash object each time
 

@@ -38,21 +38,23 @@ class _Proof:
     """A proof whose fields are two numbers, and then a list of hashes."""
 
     def __post_init__(self) -> None:
-        *numbers, path = (field.name for field in fields(self))  # type: ignore[arg-type]
-        for name in numbers:
+        *number_fields, path_field = (field.name for field in fields(self))  # type: ignore[arg-type]
+        for name in number_fields:
             value = getattr(self, name)
             if type(value) is not int or not 0 <= value < 2**64:
                 raise InputError(f"{name} must be an integer from 0 to 2^64 - 1; use the numbers of the tree")
-        hashes = getattr(self, path)
+        hashes = getattr(self, path_field)
         if not _is_list_of_bytes(hashes):
-            raise InputError(f"{path} must be a list of hashes as bytes; use the result of the tree's method")
-        object.__setattr__(self, path, tuple(map(bytes, hashes)))
+            raise InputError(
+                f"{path_field} must be a list of hashes as bytes; use the result of the tree's method"
+            )
+        object.__setattr__(self, path_field, tuple(map(bytes, hashes)))
 
     def to_json(self) -> str:
         """Return the proof as a JSON object."""
-        *numbers, path = (field.name for field in fields(self))  # type: ignore[arg-type]
-        content = {name: getattr(self, name) for name in numbers}
-        content[path] = [b64encode(digest).decode() for digest in getattr(self, path)]
+        *number_fields, path_field = (field.name for field in fields(self))  # type: ignore[arg-type]
+        content = {name: getattr(self, name) for name in number_fields}
+        content[path_field] = [b64encode(digest).decode() for digest in getattr(self, path_field)]
         return json.dumps(content)
 
     @classmethod
@@ -65,11 +67,11 @@ class _Proof:
             If the text is not such an object.
         """
         names = [field.name for field in fields(cls)]  # type: ignore[arg-type]
-        kind: Any = cls
+        proof_class: Any = cls
         try:
             content = json.loads(text)
             *numbers, path = (content[name] for name in names)
-            proof: Self = kind(*numbers, tuple(b64decode(digest, validate=True) for digest in path))
+            proof: Self = proof_class(*numbers, tuple(b64decode(digest, validate=True) for digest in path))
         except InputError:
             raise
         except (KeyError, TypeError, ValueError, RecursionError) as error:
@@ -119,7 +121,7 @@ class InclusionProof(_Proof):
         index, size, path = self.leaf_index, self.tree_size, self.audit_path
         if verify_inclusion(root, index, size, leaf, path, hashing):
             return ""
-        if not hashing.made((root,), 1):
+        if not _is_hash(root, hashing):
             return f"the root is not a hash of {hashing.size} bytes"
         if type(leaf) is not bytes:
             return f"the leaf must be bytes, not {type(leaf).__name__}"
@@ -127,7 +129,7 @@ class InclusionProof(_Proof):
             return f"a tree with {size} leaves has no leaf {index}"
         reached = root_from_inclusion_proof(index, size, leaf, path, hashing)
         if reached is None:
-            return _wrong(path, inclusion_proof_length(index, size), hashing)
+            return _describe_path_fault(path, inclusion_proof_length(index, size), hashing)
         return f"leaf and path lead to the root {reached.hex()}, not to {root.hex()}"
 
 
@@ -156,7 +158,7 @@ class ConsistencyProof(_Proof):
         if verify_consistency(first_root, second_root, first, second, path, hashing):
             return ""
         for name, root in (("first", first_root), ("second", second_root)):
-            if not hashing.made((root,), 1):
+            if not _is_hash(root, hashing):
                 return f"the {name} root is not a hash of {hashing.size} bytes"
         if first > second:
             return f"the first tree has {first} leaves, and the second tree only {second}"
@@ -164,14 +166,20 @@ class ConsistencyProof(_Proof):
             return "the first root is not the hash of an empty tree"
         if first == second and first_root != second_root:
             return f"both trees have {first} leaves, but their roots differ"
-        return _wrong(path, consistency_proof_length(first, second), hashing) or (
-            "the path does not lead to both roots, so the second tree does not extend the first one"
-        )
+        path_fault = _describe_path_fault(path, consistency_proof_length(first, second), hashing)
+        if path_fault:
+            return path_fault
+        return "the path does not lead to both roots, so the second tree does not extend the first one"
 
 
-def _wrong(path: Sequence[bytes], length: int, hashing: Hashing) -> str:
+def _is_hash(value: object, hashing: Hashing) -> bool:
+    """Return whether a value of any type has the form of a hash of this function."""
+    return hashing.made((value,), 1)
+
+
+def _describe_path_fault(path: Sequence[bytes], length: int, hashing: Hashing) -> str:
     """Return what is wrong with the form of a path; empty if it has the right number of possible hashes."""
     if len(path) != length:
         return f"the path has the length {len(path)}, and needs the length {length}"
-    wrong = [place for place, digest in enumerate(path) if not hashing.made((digest,), 1)]
-    return f"hash {wrong[0]} of the path is not a hash of {hashing.size} bytes" if wrong else ""
+    malformed = [index for index, digest in enumerate(path) if not _is_hash(digest, hashing)]
+    return f"hash {malformed[0]} of the path is not a hash of {hashing.size} bytes" if malformed else ""

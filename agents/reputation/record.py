@@ -44,16 +44,18 @@ class PublicRecord:
         self.keys = Keys((), secret)
         self.roots: dict[int, Root] = {}
         self._trees: dict[int, MerkleTree] = {}
+        # For each accusation, its signed statement and its position in the tree of its period.
         self._written: dict[Accusation, tuple[Statement, int]] = {}
 
     def write(self, accusation: Accusation, deal: Dealt) -> None:
         """Add an accusation about a deal."""
         period, accuser, accused, _ = accusation
+        # These keys sign for both traders. Each of them signs the deal, and the accuser signs the accusation.
         keys = Keys((accuser, accused), self.keys.secret)
         terms = (deal.buyer, deal.seller, deal.price)
         traders = (deal.buyer, deal.seller)
-        signed = (Statement.signed(keys, trader, "deal", period, terms) for trader in traders)
-        statement = Statement.signed(keys, accuser, "accusation", period, (accused, *signed))
+        signed_deals = (Statement.signed(keys, trader, "deal", period, terms) for trader in traders)
+        statement = Statement.signed(keys, accuser, "accusation", period, (accused, *signed_deals))
 
         if period not in self._trees:
             self._trees[period] = MerkleTree()
@@ -80,17 +82,21 @@ def proves_ban(entries: Iterable[Entry], accused: int, q: int, roots: Mapping[in
 
 
 def _is_valid(entry: Entry, accused: int, roots: Mapping[int, Root], keys: Keys) -> bool:
+    """Return whether an entry is in the record, and accuses this trader about a deal that both have signed."""
     statement = entry.statement
     root, size = roots.get(statement.number, (b"", 0))
     if not verify_inclusion(root, entry.position, size, repr(statement).encode(), entry.path):
         return False
 
-    named, first, second = statement.content
-    signers = first.signature.signer, second.signature.signer
+    named_trader, buyer_statement, seller_statement = statement.content
+    signers = buyer_statement.signature.signer, seller_statement.signature.signer
+    terms = buyer_statement.content  # the buyer, the seller and the price
+    # The first three fields of a statement are its kind, its number and its content.
+    deal = ("deal", statement.number, terms)
     return (
-        named == accused
-        and first[:3] == second[:3] == ("deal", statement.number, first.content)
-        and first.content[:2] == signers
+        named_trader == accused
+        and buyer_statement[:3] == seller_statement[:3] == deal
+        and terms[:2] == signers
         and set(signers) == {accused, statement.signature.signer}
-        and all(signed.is_genuine(keys) for signed in (statement, first, second))
+        and all(signed.is_genuine(keys) for signed in (statement, buyer_statement, seller_statement))
     )

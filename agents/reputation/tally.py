@@ -49,8 +49,9 @@ class Tally:
         self.quota = inf if quota is None else quota
         self.against: dict[int, dict[int, Accusation]] = {}
         self.banned: set[int] = set()
-        self._made = defaultdict[int, int](int)
+        self._made = defaultdict[int, int](int)  # the number of standing accusations of each accuser
         self._standing = deque[Accusation]()  # the oldest first
+        # The traders that have reached `q` accusers since the last call of `due`.
         self._reached: list[int] = []
 
     def missing(self, accused: int) -> int:
@@ -86,7 +87,7 @@ class Tally:
         """Return the traders that have reached enough accusers since the last call, and are not banned yet."""
         if not self._reached:
             return []
-        reached = dict.fromkeys(self._reached)
+        reached = dict.fromkeys(self._reached)  # each trader once, in order
         self._reached = []
         with_quorum = [trader for trader in reached if not self.missing(trader)]
         return [trader for trader in with_quorum if trader not in self.banned]

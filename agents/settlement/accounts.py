@@ -72,8 +72,10 @@ def transfers(rows: Iterable[Sequence[int]]) -> Transfers:
                 "payer, payee, asset, amount and number"
             )
         if not all(-_LARGEST <= value <= _LARGEST for value in values):
-            values = [value if -_LARGEST <= value <= _LARGEST else -1 for value in values]
-            values[3] = -1
+            payer, payee, asset, _, number = (
+                value if -_LARGEST <= value <= _LARGEST else -1 for value in values
+            )
+            values = [payer, payee, asset, -1, number]
         checked.append(values)
     return np.array(checked, dtype=np.int64).reshape(-1, 5)
 
@@ -161,10 +163,10 @@ class Accounts:
         [[0, 0], [100, 0]]
         """
         signed = np.broadcast_to(np.asarray(genuine, dtype=np.bool_), len(given))
-        follows = np.broadcast_to(np.asarray(linked, dtype=np.bool_), len(given))
+        is_linked = np.broadcast_to(np.asarray(linked, dtype=np.bool_), len(given))
         if len(given) > _FEW and signed.all() and self._settle_all(given):
-            return np.zeros(len(given), dtype=np.int8)
-        return self._settle_each(given, signed, follows)
+            return np.full(len(given), Result.SETTLED, dtype=np.int8)
+        return self._settle_each(given, signed, is_linked)
 
     def _settle_all(self, batch: Transfers) -> bool:
         """Execute all transfers at once and return True, if they are valid whatever their order between payers is.
@@ -173,19 +175,23 @@ class Accounts:
         """
         payer, payee, asset, amount, number = np.ascontiguousarray(batch.T)
         n = self.balances.shape[1]
-        ends = ((payer, n), (payee, n), (asset, len(Asset)))
-        is_unknown = any(column.min() < 0 or column.max() >= end for column, end in ends)
+        columns_and_limits = ((payer, n), (payee, n), (asset, len(Asset)))
+        is_unknown = any(column.min() < 0 or column.max() >= limit for column, limit in columns_and_limits)
         if amount.min() < 0 or is_unknown:
             return False
         if float(amount.max()) * len(amount) > _LARGEST / 2:  # a sum could overflow
             return False
 
+        # The transfers of each payer must have consecutive numbers, from the next number of its account. `rank` counts
+        # the earlier transfers of the same payer in this batch.
         order = np.argsort(payer, kind="stable")
-        payers = payer[order]
-        rank = np.arange(len(payers)) - np.searchsorted(payers, payers)
-        if (number[order] != self.numbers[payers] + rank).any():
+        sorted_payers = payer[order]
+        rank = np.arange(len(sorted_payers)) - np.searchsorted(sorted_payers, sorted_payers)
+        if (number[order] != self.numbers[sorted_payers] + rank).any():
             return False
 
+        # These sums are indexed like the flattened balances: the goods of all accounts, and then their money. Each
+        # payer must afford its transfers without what it receives in this batch.
         spent, received = np.zeros((2, 2 * n), dtype=np.int64)
         np.add.at(spent, asset * n + payer, amount)
         if (spent > self.balances.ravel()).any():
@@ -198,6 +204,7 @@ class Accounts:
     def _settle_each(
         self, batch: Transfers, signed: NDArray[np.bool_], linked: NDArray[np.bool_]
     ) -> NDArray[np.int8]:
+        """Execute transfers one by one, and return the `Result` of each. `settle` explains the arguments."""
         balances = self.balances.tolist()
         numbers = self.numbers.tolist()
         n = len(numbers)
@@ -205,36 +212,37 @@ class Accounts:
         genuine = signed.tolist()
 
         # Linked transfers form a chain. The first transfer always starts one.
-        later_starts = [place for place, follows in enumerate(linked.tolist()[1:], 1) if not follows]
+        later_starts = [index for index, is_linked in enumerate(linked.tolist()[1:], 1) if not is_linked]
         results: list[Result] = []
         for start, end in pairwise([0, *later_starts, len(rows)]):
             chain = rows[start:end]
-            of_chain = []
+            chain_results = []
             for row, is_signed in zip(chain, genuine[start:end], strict=True):
                 payer, payee, asset, amount, number = row
                 if not (0 <= payer < n and 0 <= payee < n and 0 <= asset < len(Asset) and amount >= 0):
-                    of_chain.append(Result.MALFORMED)
+                    chain_results.append(Result.MALFORMED)
                 elif number < numbers[payer]:
-                    of_chain.append(Result.REPLAYED)
+                    chain_results.append(Result.REPLAYED)
                 elif not is_signed:
-                    of_chain.append(Result.FORGED)
+                    chain_results.append(Result.FORGED)
                 elif number > numbers[payer]:
-                    of_chain.append(Result.EARLY)
+                    chain_results.append(Result.EARLY)
                 elif balances[asset][payer] < amount:
-                    of_chain.append(Result.OVERDRAFT)
+                    chain_results.append(Result.OVERDRAFT)
                 else:
                     balances[asset][payer] -= amount
                     balances[asset][payee] += amount
                     numbers[payer] += 1
-                    of_chain.append(Result.SETTLED)
+                    chain_results.append(Result.SETTLED)
 
-            if any(of_chain):  # a linked transfer was rejected, so undo the others
-                for place, (payer, payee, asset, amount, _) in enumerate(chain):
-                    if of_chain[place] is Result.SETTLED:
+            # Only SETTLED is 0. If a transfer of the chain was rejected, the others are undone.
+            if any(chain_results):
+                for index, (payer, payee, asset, amount, _) in enumerate(chain):
+                    if chain_results[index] is Result.SETTLED:
                         balances[asset][payer] += amount
                         balances[asset][payee] -= amount
-                        of_chain[place] = Result.CANCELLED
-            results += of_chain
+                        chain_results[index] = Result.CANCELLED
+            results += chain_results
 
         self.balances = np.array(balances, dtype=np.int64)
         self.numbers = np.array(numbers, dtype=np.int64)

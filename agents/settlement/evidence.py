@@ -137,16 +137,16 @@ def contradictions(statements: Iterable[Statement], keys: Keys) -> dict[int, Evi
     >>> {party: [each.content for each in pair] for party, pair in found.items()}
     {7: ['to 1', 'to 2']}
     """
-    first: dict[tuple[int, str, int], Statement] = {}
+    first_statements: dict[tuple[int, str, int], Statement] = {}  # by signer, kind and number
     evidence: dict[int, Evidence] = {}
     for statement in statements:
         signer = statement.signature.signer
-        about = signer, statement.kind, statement.number
-        earlier = first.setdefault(about, statement)
+        topic = signer, statement.kind, statement.number
+        earlier = first_statements.setdefault(topic, statement)
         if earlier is statement or signer in evidence:
             continue
         if not earlier.is_genuine(keys):  # somebody else wrote it, perhaps to hide the contradiction
-            first[about] = statement
+            first_statements[topic] = statement
         elif convicted(earlier, statement, keys) is not None:
             evidence[signer] = Evidence(earlier, statement)
     return evidence

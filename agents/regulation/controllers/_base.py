@@ -77,4 +77,6 @@ class Controller(Parameters, ABC):
     def is_stable(self, eigenvalues: NDArray[np.float64]) -> bool:
         """Return whether all disagreement vanishes if there is no bias, for the positive eigenvalues of L."""
         matrices: Any = np.array([self.mode(float(eigenvalue)) for eigenvalue in eigenvalues])
+        # A component vanishes if all eigenvalues of its matrix are inside the unit circle. One that is within a
+        # rounding error of the circle counts as unstable.
         return bool(np.abs(np.linalg.eigvals(matrices)).max() < 1 - _ROUNDING)

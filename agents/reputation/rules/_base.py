@@ -66,4 +66,5 @@ class Reputation(Parameters, ABC):
 
     def most_cheated(self, traitors: int, accidents: int) -> float:
         """Return how many deals with honest traders the traitors can break; infinite if the rule promises nothing."""
+        # The arguments count the traitors' names, and the deals that honest traders have broken by accident.
         return inf

@@ -54,7 +54,7 @@ class Accusers(Own):
 
     def begin(self, n: int, secret: bytes) -> None:
         super().begin(n, secret)
-        listeners = [None] if self.record else range(n)
+        listeners = [None] if self.record else range(n)  # None stands for the public record
         self._tallies: dict[int | None, Tally] = {node: Tally(self.q, self.quota) for node in listeners}
         self._record = PublicRecord(secret)
         self._deals: dict[tuple[int, int], Dealt] = {}  # of the current period, by accuser and accused
@@ -71,7 +71,7 @@ class Accusers(Own):
         if deal is None or not self._tallies[None].add(accusation):
             return False
         self._record.write(accusation, deal)
-        self._grudges[accused].add(accuser)
+        self._grudges[accused].add(accuser)  # the accused never deals with its accuser again
         return True
 
     def close(self, period: int) -> Iterable[tuple[int | None, int]]:
@@ -81,6 +81,7 @@ class Accusers(Own):
         for listener, tally in self._tallies.items():
             if self.forget is not None:
                 tally.lapse(period - self.forget)
+            # `due` returns the traders that have newly reached `q` accusers.
             for accused in tally.due():
                 if not self.record or self._is_proven(accused, tally.against[accused].values()):
                     tally.banned.add(accused)
@@ -92,16 +93,19 @@ class Accusers(Own):
         return proves_ban(map(record.entry, accusations), accused, self.q, record.roots, record.keys)
 
     def _shunned(self, party: int) -> set[int]:
+        """Return the traders that a party refuses: those against which it has a grudge, and the banned ones."""
         tally = self._tallies.get(None if self.record else party)
         grudges = self._grudges[party]
-        return grudges | tally.banned if tally is not None and tally.banned else grudges
+        if tally is None or not tally.banned:
+            return grudges
+        return grudges | tally.banned
 
     @property
     def wording(self) -> str:
-        by = "Everybody" if self.record else "Each neighbour of the accusers"
+        refusers = "Everybody" if self.record else "Each neighbour of the accusers"
         quota = f" Only {self.quota} accusations of each trader can stand at once." if self.quota else ""
         lapse = f" An accusation lapses after {self.forget} periods." if self.forget else ""
-        ban = f"It also accuses this partner. {by} refuses a trader with {self.q} accusers."
+        ban = f"It also accuses this partner. {refusers} refuses a trader with {self.q} accusers."
         deposit = f" Each trader has a {self.deposit_wording}." if self.deposit else ""
         return f"{super().wording} {ban}{quota}{lapse}{deposit}"
 
@@ -132,5 +136,8 @@ class Accusers(Own):
         Each name is banned after q victims that can accuse. A victim whose quota is used up can be cheated once by
         each name, and only so many victims exist as the true accusations fill quotas.
         """
-        accused = traitors * self.q
-        return accused + (0 if self.quota is None else traitors * ((accused + accidents) // self.quota))
+        accusations = traitors * self.q
+        if self.quota is None:
+            return accusations
+        victims_without_accusations = (accusations + accidents) // self.quota
+        return accusations + traitors * victims_without_accusations

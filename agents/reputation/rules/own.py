@@ -28,7 +28,7 @@ class Own(Reputation):
     """Refuse the partners who have failed the trader itself."""
 
     def begin(self, n: int, secret: bytes) -> None:
-        self._grudges = defaultdict[int, set[int]](set)
+        self._grudges = defaultdict[int, set[int]](set)  # for each trader, the partners that it refuses
 
     def hear(self, deal: Dealt, broken_by: Sequence[int]) -> None:
         for breaker in broken_by:
@@ -39,8 +39,9 @@ class Own(Reputation):
         return partner not in self._shunned(party)
 
     def refused(self, party: int, partners: Iterable[int]) -> Set[int]:
-        is_changed = type(self).accepts is not Own.accepts
-        return super().refused(party, partners) if is_changed else self._shunned(party)
+        # The shortcut returns all traders that the party refuses. It is wrong if a subclass has its own `accepts`.
+        overrides_accepts = type(self).accepts is not Own.accepts
+        return super().refused(party, partners) if overrides_accepts else self._shunned(party)
 
     @property
     def wording(self) -> str:

@@ -71,6 +71,7 @@ class Scene:
         """The shortest way from the first to the second robot of each pair, (p, 2)."""
         gaps = self.differences(self.positions)
         if self.wraps:
+            # On a torus, the way across an edge of the square can be the shorter one.
             gaps -= self.side * np.rint(gaps / self.side)
         return gaps
 
@@ -89,6 +90,7 @@ class Scene:
         """
         first, second = self.ends
         n = len(self.positions)
+        # `bincount` adds up the weights by robot, once for the x components and once for the y components.
         components = np.ascontiguousarray(given.T)
         sums = [np.bincount(first, weights, n) - np.bincount(second, weights, n) for weights in components]
         return np.column_stack(sums)

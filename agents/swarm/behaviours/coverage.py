@@ -35,13 +35,16 @@ class Coverage(Behaviour):
 
     def velocities(self, scene: Scene) -> Values:
         """Return the way to the centroid of each cell; zero if a cell has no points."""
-        steps = scene.side * (np.arange(self.points) + 0.5) / self.points
-        grid = np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
+        grid_lines = scene.side * (np.arange(self.points) + 0.5) / self.points
+        grid = np.stack(np.meshgrid(grid_lines, grid_lines), axis=-1).reshape(-1, 2)
         n = len(scene.positions)
+
+        # The owner of a point is its nearest robot. If none is near enough, it is n, which `[:n]` leaves out below.
         _, owners = cKDTree(scene.positions).query(grid, distance_upper_bound=scene.sight / 2)
-        count = np.bincount(owners, minlength=n + 1)[:n, None]  # number n owns the points without a robot
-        total = np.column_stack([np.bincount(owners, coordinates, n + 1)[:n] for coordinates in grid.T])
-        return np.where(count > 0, total / np.maximum(count, 1) - scene.positions, 0.0)
+        cell_sizes = np.bincount(owners, minlength=n + 1)[:n, None]
+        sums = np.column_stack([np.bincount(owners, coordinates, n + 1)[:n] for coordinates in grid.T])
+        centroids = sums / np.maximum(cell_sizes, 1)
+        return np.where(cell_sizes > 0, centroids - scene.positions, 0.0)
 
     def common(self, scene: Scene) -> Values:
         """Return the ways to the centroids, which are all zero at the goal."""
