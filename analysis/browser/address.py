@@ -15,8 +15,8 @@ from ...models.scenario import Scenario
 
 __all__ = ["Address"]
 
-_LONGEST = 8_000  # characters; all common browsers and servers accept this length
-_ROOM = 200  # characters that stay free for the last moves and the step
+_MAX_LENGTH = 8_000  # characters; all common browsers and servers accept this length
+_RESERVED_LENGTH = 200  # characters that stay free for the last moves and the step
 
 
 @dataclass(frozen=True)
@@ -63,7 +63,8 @@ class Address:
             if str(getattr(scenario, key)) != str(scenario.default_of(key))
         }
         if isinstance(scenario, FittedScenario) and scenario.has_fitted_default:
-            settings["network"] = format_as_typed(scenario.network)  # or the model would choose its size
+            # The address must name even the default network. Otherwise, the model would choose its size.
+            settings["network"] = format_as_typed(scenario.network)
         return cls(name, settings, seed, replicate, step)
 
     @classmethod
@@ -75,13 +76,14 @@ class Address:
         InputError
             If the text is not a valid address, for example because it was cut off or changed by hand.
         """
-        if len(text) > _LONGEST:
+        if len(text) > _MAX_LENGTH:
             raise InputError(
-                f"the address is longer than {_LONGEST} characters; open the model and change its settings there"
+                f"the address is longer than {_MAX_LENGTH} characters; open the model and change its settings there"
             )
 
         settings: dict[str, str] = {}
-        pairs = parse_qsl(text.partition("?")[2], keep_blank_values=True)
+        _, _, query = text.partition("?")
+        pairs = parse_qsl(query, keep_blank_values=True)
         moves = tuple(value for key, value in pairs if key == "move")
         for key, value in pairs:
             if key == "move":
@@ -90,8 +92,8 @@ class Address:
                 raise InputError(f"the address sets {key} twice; remove one of the two")
             settings[key] = value
 
-        seed, replicate = (_number(key, settings.pop(key, "0")) for key in ("seed", "replicate"))
-        step = _number("step", settings.pop("step")) if "step" in settings else None
+        seed, replicate = (_parse_whole_number(key, settings.pop(key, "0")) for key in ("seed", "replicate"))
+        step = _parse_whole_number("step", settings.pop("step")) if "step" in settings else None
         return cls(settings.pop("model", ""), settings, seed, replicate, step, moves)
 
     def scenario(self, model: type[AgreementModel]) -> Scenario:
@@ -114,7 +116,8 @@ class Address:
     @property
     def link(self) -> str:
         """The text that opens this very run. The name of a model alone would open its first scene."""
-        return str(self.at(0) if self == Address(self.model) else self)
+        names_only_model = self == Address(self.model)
+        return str(self.at(0) if names_only_model else self)
 
     def after(self, move: str) -> "Address":
         """Return the address of the run with one more move.
@@ -125,21 +128,21 @@ class Address:
             If the address would be too long. There is always room to accept or to leave.
         """
         longer = replace(self, moves=(*self.moves, move), step=None)
-        if move not in ("accept", "leave") and len(str(longer)) > _LONGEST - _ROOM:
+        if move not in ("accept", "leave") and len(str(longer)) > _MAX_LENGTH - _RESERVED_LENGTH:
             raise InputError(
                 "the address of this game has no room for this move; write a shorter text, accept or leave"
             )
         return longer
 
     def __str__(self) -> str:
-        parts = {"model": self.model, **self.settings}
+        query = {"model": self.model, **self.settings}
         if self.seed:
-            parts["seed"] = str(self.seed)
+            query["seed"] = str(self.seed)
         if self.replicate:
-            parts["replicate"] = str(self.replicate)
+            query["replicate"] = str(self.replicate)
         if self.step is not None:
-            parts["step"] = str(self.step)
-        pairs = [*parts.items(), *(("move", move) for move in self.moves)]
+            query["step"] = str(self.step)
+        pairs = [*query.items(), *(("move", move) for move in self.moves)]
         return "/?" + "&".join(f"{quote(key)}={quote(text, safe='(),=[]:/')}" for key, text in pairs)
 
 
@@ -151,11 +154,10 @@ def _format_setting(scenario: Scenario, key: str) -> str:
     return str(value)
 
 
-def _number(key: str, text: str) -> int:
+def _parse_whole_number(key: str, text: str) -> int:
     if not text.isascii() or not text.isdigit() or len(text) > 19:
         raise InputError(
             f"{key}={quote_value(text)} must be a whole number, 0 or greater, with at most 19 digits; "
-            "correct it in the "
-            "address or remove it"
+            "correct it in the address or remove it"
         )
     return int(text)

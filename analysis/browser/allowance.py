@@ -36,10 +36,11 @@ class _OnlyRecorded(InMemory):
     def __init__(self, folder: Path | None) -> None:
         super().__init__({})
         self._files = None if folder is None else AnswerFiles(folder)
-        self.edition = self.edition if self._files is None else self._files.edition
+        if self._files is not None:
+            self.edition = self._files.edition  # the number of the default set of prompts
 
     def find(self, key: str) -> Answer:
-        answer = self._files and self._files.find(key)
+        answer = None if self._files is None else self._files.find(key)
         if not answer:
             raise InputError(_REFUSAL)
         return answer
@@ -66,13 +67,14 @@ class Allowance:
         if not any(speaker.needs_server for speaker in find_language_model_parts(scenario)):
             return nullcontext
         if Address.of(address.model, scenario, address.seed, address.replicate) == self.named:
-            return self._asking
+            return self._permit_requests
         if self.results is None:
             raise InputError(_REFUSAL)
         return partial(using, _OnlyRecorded(self.results))
 
     @contextmanager
-    def _asking(self) -> Iterator[None]:
+    def _permit_requests(self) -> Iterator[None]:
+        """Permit requests inside the ``with`` block. Their answers are kept, and they count against the budget."""
         with kept_in(self._answers), count_requests_with(self.meter):
             yield
 

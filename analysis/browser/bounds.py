@@ -12,8 +12,8 @@ from ...models.limits import LINKS, PARTIES, LargeSize
 __all__ = ["require_watchable"]
 
 _FIX = "or run the model without the browser: accord sweep"
-_COUNT = 1_000_000  # limit of all other whole numbers, such as the number of traders, levels or events
-_FREE = ("seed", "salt", "keys", "max_steps")  # not limited, because large values need no memory at the start
+_MAX_WHOLE_NUMBER = 1_000_000  # for parameters such as the number of traders, levels or events
+_UNLIMITED_FIELDS = ("seed", "salt", "keys", "max_steps")  # large values need no memory at the start
 
 
 def require_watchable(parameters: Parameters) -> None:
@@ -25,21 +25,23 @@ def require_watchable(parameters: Parameters) -> None:
     ...
     accord.core.errors.InputError: complete(n=20000): edges=199,990,000 is above the browser's limit of 250,000; ...
     """
+    # `accord.models.limits` creates a LargeSize only to report a size above the browser's limit.
     if isinstance(parameters, LargeSize):
         raise InputError(f"{parameters.refusal}, {_FIX}")
 
+    # The size of a network is the pair of its numbers of nodes and edges.
     size = getattr(parameters, "size", None)
     nodes, edges = size if isinstance(size, tuple) else (0, 0)
-    limited = [("nodes", nodes, PARTIES.in_browser), ("edges", edges, LINKS.in_browser)]
+    counts_and_limits = [("nodes", nodes, PARTIES.in_browser), ("edges", edges, LINKS.in_browser)]
     for field in type(parameters).model_fields:
         value = getattr(parameters, field)
-        if type(value) is int and field not in _FREE:
-            limited.append((field, value, _COUNT))
+        if type(value) is int and field not in _UNLIMITED_FIELDS:
+            counts_and_limits.append((field, value, _MAX_WHOLE_NUMBER))
 
-    for name, count, limit in limited:
+    for name, count, limit in counts_and_limits:
         if count > limit:
-            part = str(parameters) if size else get_name_for_errors(type(parameters))
+            owner = str(parameters) if size else get_name_for_errors(type(parameters))
             raise InputError(
-                f"{part}: {name}={shorten_text(f'{round(count):,}')} is above the browser's limit of {limit:,}; "
+                f"{owner}: {name}={shorten_text(f'{round(count):,}')} is above the browser's limit of {limit:,}; "
                 f"use a smaller value, {_FIX}"
             )

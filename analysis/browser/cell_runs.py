@@ -26,8 +26,8 @@ __all__ = ["MOST", "Listed", "listed", "table"]
 MOST = 20
 """Largest number of runs on one page of the list."""
 
-# the list shows these words in red
-_WORDS = ("violated", "failed", "invalid", "refused", "filtered", "crashed", "timeout")
+# A cell with one of these words gets the word as its CSS class, by which looks.css can show it in red.
+_WARNING_WORDS = ("violated", "failed", "invalid", "refused", "filtered", "crashed", "timeout")
 
 
 @dataclass(frozen=True)
@@ -48,25 +48,30 @@ def listed(
     result: Result, runs: pd.DataFrame, page: int, models: Mapping[str, type[AgreementModel]]
 ) -> list[Listed]:
     """Return one page of the list of the given runs. Pages are counted from 0."""
-    shown = runs.iloc[page * MOST : (page + 1) * MOST]
-    settings = [name for name in ("run", *result.factors, "replicate", "status") if _varies(result, name)]
-    names = [*find_headlines(result).names, *list_properties(result), "steps"]
+    page_runs = runs.iloc[page * MOST : (page + 1) * MOST]
+    setting_columns = [
+        name for name in ("run", *result.factors, "replicate", "status") if _can_vary(result, name)
+    ]
+    result_columns = [*find_headlines(result).names, *list_properties(result), "steps"]
     if "value" in runs.columns:
-        names.append("value")
-    texts = {
-        find_result_title(name, runs): _texts(result, shown, name) for name in names if name not in settings
+        result_columns.append("value")
+    texts_by_title = {
+        find_result_title(name, runs): _format_results(result, page_runs, name)
+        for name in result_columns
+        if name not in setting_columns
     }
-    levels = {name: name_levels(result, name, shown[name]) for name in settings}
+    level_names = {name: name_levels(result, name, page_runs[name]) for name in setting_columns}
 
     rows = []
-    for place, row in enumerate(shown.assign(**levels).to_dict("records")):
-        cells = {heading(name): number(row[name]) for name in settings}
-        cells |= {title: column[place] for title, column in texts.items()}
+    for index, row in enumerate(page_runs.assign(**level_names).to_dict("records")):
+        cells = {heading(name): number(row[name]) for name in setting_columns}
+        cells |= {title: column[index] for title, column in texts_by_title.items()}
         error = row["error"] if isinstance(row["error"], str) else ""
         try:
-            rows.append(Listed(cells, reopened(result, row["run"], models), "", error))
+            address = reopened(result, row["run"], models)
+            rows.append(Listed(cells, address, wrong="", error=error))
         except InputError as reason:
-            rows.append(Listed(cells, None, str(reason), error))
+            rows.append(Listed(cells, address=None, wrong=str(reason), error=error))
     return rows
 
 
@@ -78,10 +83,10 @@ def table(rows: Sequence[Listed]) -> str:
     head = "".join(f"<th>{escape(title)}</th>" for title in rows[0].cells)
     body = []
     for row in rows:
-        number, *cells = map(escape, row.cells.values())
-        opening = f'<a href="{escape(row.address.link)}">{number}</a>' if row.address else number
+        run_number, *cells = map(escape, row.cells.values())
+        first_cell = f'<a href="{escape(row.address.link)}">{run_number}</a>' if row.address else run_number
         entries = "".join(map(_format_cell, cells))
-        body.append(f"<tr><td>{opening}</td>{entries}</tr>")
+        body.append(f"<tr><td>{first_cell}</td>{entries}</tr>")
         body += [
             f'<tr><td></td><td class="note" colspan="{len(cells)}">{escape(note)}</td></tr>'
             for note in (row.error, row.wrong)
@@ -91,10 +96,10 @@ def table(rows: Sequence[Listed]) -> str:
 
 
 def _format_cell(text: str) -> str:
-    return f'<td class="{text}">{text}</td>' if text in _WORDS else f"<td>{text}</td>"
+    return f'<td class="{text}">{text}</td>' if text in _WARNING_WORDS else f"<td>{text}</td>"
 
 
-def _texts(result: Result, runs: pd.DataFrame, name: str) -> list[str]:
+def _format_results(result: Result, runs: pd.DataFrame, name: str) -> list[str]:
     """Return a result of some runs as texts."""
     try:
         return run_texts(result.runs, name, runs.index)
@@ -102,5 +107,6 @@ def _texts(result: Result, runs: pd.DataFrame, name: str) -> list[str]:
         return [number(value) for value in runs[name]]
 
 
-def _varies(result: Result, column: str) -> bool:
+def _can_vary(result: Result, column: str) -> bool:
+    """Return False only for a factor with a single level, which the list leaves out."""
     return column not in result.factors or len(result.factors[column]) > 1

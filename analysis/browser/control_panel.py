@@ -23,10 +23,11 @@ from .state import use_state_of
 
 __all__ = ["ControlPanel"]
 
-# the fields that decide most; the others are under "More"
-_FIRST = ("traitors", "conduct", "network", "escrow", "reputation")
+# The controls of these fields come first, unless a scene chooses others. The remaining ones are under "More".
+_FIRST_FIELDS = ("traitors", "conduct", "network", "escrow", "reputation")
 _UNSET = "not set"
-_NEEDED: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()  # the settings that a change has added
+# For a run that a change has opened, a text with the further settings that this change needed.
+_NEEDED_SETTINGS: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()
 
 
 @solara.component
@@ -44,41 +45,52 @@ def ControlPanel(
     parameters of the user's classes come first, and then the `telling` controls of a scene. `Opening` explains
     `get_latest`.
     """
+    # `edits` has the typed texts that have not given a valid scenario yet, by the path of their control.
+    # `path_and_error` has the path of the control that shows the error, and the message.
     edits, set_edits = use_state_of(playback, dict[str, str]())
-    wrong, set_wrong = use_state_of(playback, ("", ""))
+    path_and_error, set_error = use_state_of(playback, ("", ""))
+    error_path, _ = path_and_error
     address = playback.address
     offered = _list_offered_controls(playback) if is_open else []
-    before = {} if other is None else {control.path: control.value for control in controls(other.scenario)}
+    other_controls = [] if other is None else controls(other.scenario)
+    other_values = {control.path: control.value for control in other_controls}
     first = _choose_first_controls(playback, offered, telling)
-    rest = [control for control in offered if control not in first]
+    more = [control for control in offered if control not in first]
 
     def edit(path: str, text: str) -> None:
+        # A change applies to the run that the user has asked for last, even if the page does not show it yet.
         latest = get_latest() if get_latest else playback
         pending = {**edits, path: text}
         try:
-            seed = Address.read(f"?seed={pending['seed']}").seed if "seed" in pending else latest.address.seed
+            seed = latest.address.seed
+            if "seed" in pending:
+                seed = Address.read(f"?seed={pending['seed']}").seed  # checked like the seed in an address
             settings = {key: value for key, value in pending.items() if key != "seed"}
             scenario, needed = with_needs(latest.scenario, settings)
-            new = Address.of(address.model, scenario, seed, latest.address.replicate)
-            changed = Playback(playback.kind, new)  # some errors appear only when the network is built
+            new_address = Address.of(address.model, scenario, seed, latest.address.replicate)
+            # Some errors appear only now, when the network is built.
+            new_run = Playback(playback.kind, new_address)
         except Exception as error:  # invalid input, or a bug in the model
             message = message_of(error)
             set_edits(pending)
-            set_wrong((_find_control_in_error(message, offered) or path, message))
+            set_error((_find_control_in_error(message, offered) or path, message))
         else:
-            notes = (f"{name}={_readable(text) or 'none'}" for name, text in needed.items())
-            _NEEDED[changed] = " and ".join(notes)
-            show(changed)
+            notes = (f"{name}={_format_value(text) or 'none'}" for name, text in needed.items())
+            _NEEDED_SETTINGS[new_run] = " and ".join(notes)
+            show(new_run)
             discard()  # no new run opens if the user has restored the present value
 
     def discard() -> None:
         set_edits({})
-        set_wrong(("", ""))
+        set_error(("", ""))
 
-    def typed(group: Sequence[Control]) -> None:
+    def differs_from_other_run(control: Control) -> bool:
+        return other_values.get(control.path, control.value) != control.value
+
+    def show_controls(group: Sequence[Control]) -> None:
         for control in group:
-            old = before.get(control.path, control.value)
-            Typed(control, edits, wrong, edit, "" if old == control.value else old).key(control.path)
+            before = other_values[control.path] if differs_from_other_run(control) else ""
+            Typed(control, edits, path_and_error, edit, before).key(control.path)
 
     with solara.Div():
         if edits and is_open:
@@ -86,14 +98,14 @@ def ControlPanel(
                 "These settings are not valid. The page still shows the last valid run.", dense=True
             )
             solara.Button("Discard changes", on_click=discard, text=True, small=True)
-        elif is_open and _NEEDED.get(playback):
-            note = f"Your change needs {_NEEDED[playback]}, so the page has set this too."
+        elif is_open and _NEEDED_SETTINGS.get(playback):
+            note = f"Your change needs {_NEEDED_SETTINGS[playback]}, so the page has set this too."
             rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
-        typed(first or rest)
+        show_controls(first or more)
         with solara.Row(classes=["accord-seed"], gap="4px", style="align-items: center").key("seed row"):
             seed = Control("seed", "whole", str(address.seed), "seed of all random numbers (at least 0)")
-            old = str(other.address.seed) if other else seed.value
-            Typed(seed, edits, wrong, edit, "" if old == seed.value else old)
+            other_value = str(other.address.seed) if other else seed.value
+            Typed(seed, edits, path_and_error, edit, "" if other_value == seed.value else other_value)
             solara.Button(
                 "New",
                 on_click=lambda: edit("seed", str(randbelow(10**6))),
@@ -101,16 +113,19 @@ def ControlPanel(
                 small=True,
                 attributes={"title": "Run again with other random numbers"},
             )
-        if first and rest:
-            # most settings of a scene differ from their defaults, so only the latest change counts there
-            edited = {_field(new) for new in rest if before.get(new.path, new.value) != new.value}
-            used = edited if telling else playback.canonical.settings
-            is_used = any(_field(control) in used or control.path == wrong[0] for control in rest)
+        if first and more:
+            # "More" is open if it contains the error, or a setting that differs from its default. Most settings of a
+            # scene differ from their defaults, so there only a difference from the other run counts.
+            edited_fields = {_get_field(control) for control in more if differs_from_other_run(control)}
+            changed_fields = edited_fields if telling else playback.canonical.settings
+            is_more_open = any(
+                _get_field(control) in changed_fields or control.path == error_path for control in more
+            )
             with rv.Html(
-                tag="details", class_="accord-more", attributes={"open": True} if is_used else {}
+                tag="details", class_="accord-more", attributes={"open": True} if is_more_open else {}
             ).key("more settings"):
                 solara.HTML(tag="summary", unsafe_innerHTML="More")
-                typed(rest)
+                show_controls(more)
 
 
 def _list_offered_controls(playback: Playback) -> list[Control]:
@@ -129,7 +144,7 @@ def _choose_first_controls(
     for path in telling:
         first += [control for control in offered if control.path == path]
     if not first:
-        first = _select_controls(offered, _FIRST)
+        first = _select_controls(offered, _FIRST_FIELDS)
 
     of_user = _select_controls(offered, _list_own_fields(playback))
     return of_user + [control for control in first if control not in of_user]
@@ -139,7 +154,7 @@ def _select_controls(offered: Sequence[Control], fields: Sequence[str]) -> list[
     """Return the controls of some fields and of their parts, in the order of the fields."""
     selected: list[Control] = []
     for field in fields:
-        selected += [control for control in offered if _field(control) == field]
+        selected += [control for control in offered if _get_field(control) == field]
     return selected
 
 
@@ -153,21 +168,23 @@ def _list_own_fields(playback: Playback) -> list[str]:
         bases = filter(is_of_accord, type(scenario).__mro__)
         inherited = {field for base in bases for field in getattr(base, "model_fields", ())}
 
-    parts = [field for field in fields if has_own_code(vars(scenario)[field])]
+    with_own_class = [field for field in fields if has_own_code(vars(scenario)[field])]
     declared = [field for field in fields if field not in inherited]
-    return parts + [field for field in declared if field not in parts]
+    return with_own_class + [field for field in declared if field not in with_own_class]
 
 
-def _field(control: Control) -> str:
+def _get_field(control: Control) -> str:
+    """Return the field of the scenario to which a control belongs, such as "network" for `network.n`."""
     return control.path.partition(".")[0]
 
 
-def _readable(text: str) -> str:
+def _format_value(text: str) -> str:
     """Return a value as a field shows it: empty if it is not set, and without the last digits of long decimals.
 
-    >>> _readable("None"), _readable("turn(by=6.283185307179586, until=None)")
+    >>> _format_value("None"), _format_value("turn(by=6.283185307179586, until=None)")
     ('', 'turn(by=6.28319, until=none)')
     """
+    # The pattern finds numbers with at least ten decimals that are no part of a name or a path.
     short = re.sub(r"(?<![\w./])\d+\.\d{10,}(?![\w.])", lambda match: f"{float(match[0]):.6g}", text)
     return "" if text == "None" else re.sub(r"(?<==)None\b", "none", short)
 
@@ -188,8 +205,9 @@ def Typed(
     before: str = "",
 ) -> None:
     """Show one control. `before` is its value in the other run, if that is different."""
-    value = _readable(edits.get(control.path, control.value))
-    errors = [wrong[1]] if wrong[0] == control.path else []
+    value = _format_value(edits.get(control.path, control.value))
+    error_path, message = wrong
+    errors = [message] if error_path == control.path else []
 
     def on_value(new: Any) -> None:
         text = "" if new is None or new == _UNSET else str(new)
@@ -202,10 +220,10 @@ def Typed(
     if before:
         classes.append("accord-changed")
 
-    other = f"Other run: {_readable(before) or _UNSET}" if before else ""
-    look: dict[str, Any] = {
+    other_hint = f"Other run: {_format_value(before) or _UNSET}" if before else ""
+    field_options: dict[str, Any] = {
         "label": control.label,
-        "hint": ". ".join(filter(None, [control.help, control.about, other])),
+        "hint": ". ".join(filter(None, [control.help, control.about, other_hint])),
         "persistent_hint": True,
         "error_messages": errors,
         "dense": True,
@@ -213,19 +231,23 @@ def Typed(
         "attributes": {"data-control": control.path},
     }
     if control.kind == "switch":
-        rv.Switch(v_model=value == "True", on_v_model=on_value, **look)
+        rv.Switch(v_model=value == "True", on_v_model=on_value, **field_options)
     elif control.kind == "part":
         rv.Combobox(
-            v_model=value, on_v_model=on_value, items=list(control.choices), placeholder=_UNSET, **look
+            v_model=value,
+            on_v_model=on_value,
+            items=list(control.choices),
+            placeholder=_UNSET,
+            **field_options,
         )
     elif control.kind == "choice":
         error_classes = ["error--text"] if errors else []
         with solara.Div(classes=["v-input", "accord-chosen", *error_classes, *classes]):
             choices = [*control.choices] if value else [*control.choices, _UNSET]
-            Choice(control.label, value or _UNSET, choices, on_value, look["hint"], control.path)
-            solara.HTML(tag="small", unsafe_innerHTML=escape(" ".join([*errors, look["hint"]])))
+            Choice(control.label, value or _UNSET, choices, on_value, field_options["hint"], control.path)
+            solara.HTML(tag="small", unsafe_innerHTML=escape(" ".join([*errors, field_options["hint"]])))
     else:
-        use_input(rv.TextField(placeholder=_UNSET, **look), value, on_value)
+        use_input(rv.TextField(placeholder=_UNSET, **field_options), value, on_value)
         if control.ends is not None:
             _Slider(control, value, on_value)
 
@@ -236,9 +258,9 @@ def _Slider(control: Control, value: str, on_value: Callable[[Any], None]) -> No
     low, high = control.ends or (0.0, 1.0)
     is_whole = control.kind == "whole"
     try:
-        now = float(value)
+        number = float(value)
     except ValueError:  # the user has typed something else, or nothing
-        now = low
+        number = low
     slider = rv.Slider(
         min=low,
         max=high,
@@ -252,4 +274,4 @@ def _Slider(control: Control, value: str, on_value: Callable[[Any], None]) -> No
     def on_slide(new: float) -> None:
         on_value(int(new) if is_whole else round(new, 6))
 
-    use_input(slider, int(now) if is_whole else now, on_slide)
+    use_input(slider, int(number) if is_whole else number, on_slide)

@@ -29,9 +29,13 @@ from .traitor_settings import choose_acting_conduct, drop_named_nodes
 
 __all__ = ["Control", "changed", "controls", "find_implied_edits", "with_needs"]
 
-_LONGEST = 200  # longest range of a slider; on longer ones, a value would be hard to reach
-_TRIES = 30  # largest number of scenarios that a change tries
-_FIX = re.compile(r"""(?<![\w.(])(\w+)(?:=| >= )(?:'([^']+)'|"([^"]+)"|(\w[\w.-]*\w|\w)(\([^()]*\))?)""")
+_MAX_SLIDER_RANGE = 200  # longest range of a slider; on longer ones, a value would be hard to reach
+_MAX_TRIES = 30  # largest number of scenarios that a change tries
+# A setting in the advice of an error message, such as n >= 4, rule='median' or network=ring(n=9). The groups are the
+# name; the value in single quotes, in double quotes or bare; and the parentheses after a bare value.
+_ADVISED_SETTING = re.compile(
+    r"""(?<![\w.(])(\w+)(?:=| >= )(?:'([^']+)'|"([^"]+)"|(\w[\w.-]*\w|\w)(\([^()]*\))?)"""
+)
 
 
 @dataclass(frozen=True)
@@ -85,7 +89,8 @@ def controls(scenario: Scenario) -> list[Control]:
     ['network', 'network.n', 'rule']
     """
     refused = {f"conduct.{name}" for name in _list_refused_parameters(scenario)}
-    offered = (control for control in _controls(scenario, "") if control.path not in refused)
+    offered = (control for control in _build_controls(scenario, "") if control.path not in refused)
+    # The fields that all scenarios have move to the end. The sort is stable.
     return sorted(offered, key=lambda control: control.path in Scenario.model_fields)
 
 
@@ -98,6 +103,7 @@ def _list_refused_parameters(scenario: Scenario) -> list[str]:
     if isinstance(scenario, PriceLedger.Scenario):
         for name in type(conduct).model_fields:
             try:
+                # The check refuses a parameter that differs from its default, so any other value serves as a test.
                 check_lie_parameters(conduct.model_copy(update={name: "another value"}))
             except InputError:
                 refused.append(name)
@@ -115,7 +121,8 @@ def changed(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
 def find_implied_edits(scenario: Scenario, edits: Mapping[str, str]) -> dict[str, str]:
     """Return the settings that follow from edits: named nodes are dropped, and new traitors get a conduct that acts."""
     implied = drop_named_nodes(scenario, edits)
-    if not RIVALS.keys().isdisjoint(edits):
+    changes_traitors = not RIVALS.keys().isdisjoint(edits)  # the keys are "traitors" and "traitor_share"
+    if changes_traitors:
         implied |= choose_acting_conduct(_apply_edits(scenario, {**implied, **edits}))
     return implied
 
@@ -128,56 +135,67 @@ def _apply_edits(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
 
     arguments = scenario.as_given_for(edits)
     for path, text in edits.items():
-        part, _, parameter = path.partition(".")
-        value = arguments.get(part, getattr(scenario, part))
-        if parameter and part not in edits and isinstance(value, Parameters):
-            arguments[part] = value.but(**{parameter: text_to_value(text)})
-        elif path in fields and _kind(fields[path])[0] == "choice" and text in _kind(fields[path])[1]:
+        field, _, parameter = path.partition(".")
+        value = arguments.get(field, getattr(scenario, field))
+        if parameter and field not in edits and isinstance(value, Parameters):
+            arguments[field] = value.but(**{parameter: text_to_value(text)})
+        elif path in fields and _is_choice(fields[path], text):
             arguments[path] = text  # the word "none" can be a choice, and then does not mean None
         else:
             arguments[path] = text_to_value(text)
     return type(scenario)(**arguments)
 
 
+def _is_choice(info: FieldInfo, text: str) -> bool:
+    """Return whether a field accepts only a few words, and the text is one of them."""
+    kind, choices = _choose_control_kind(info)
+    return kind == "choice" and text in choices
+
+
 def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, dict[str, str]]:
     """Return the `changed` scenario, and the fewest other settings that the edits need. The edits themselves stay."""
+    # Each try is a dict of further settings. If it fails, each fix for its error gives a new try.
     tries: list[dict[str, str]] = [{}]
     errors = []
-    for needed in islice(tries, _TRIES):  # the list grows, so that this is a breadth-first search
+    for needed in islice(tries, _MAX_TRIES):  # the list grows, so that this is a breadth-first search
         try:
             others = needed | find_implied_edits(scenario, {**needed, **edits})
             return _apply_edits(scenario, {**others, **edits}), others
         except InputError as error:
             errors.append(error)
 
-        for path, text in _fixes(scenario, str(errors[-1]), edits):
-            is_free = not any(
-                path in edits or edit in path.split(".") or path in edit.split(".") for edit in edits
+        for path, text in _suggest_fixes(scenario, str(errors[-1]), edits):
+            overlaps_edit = any(
+                path == edit or edit in path.split(".") or path in edit.split(".") for edit in edits
             )
-            if is_free and {**needed, path: text} not in tries:
+            if not overlaps_edit and {**needed, path: text} not in tries:
                 tries.append({**needed, path: text})
     raise errors[0]
 
 
-def _fixes(scenario: Scenario, message: str, edits: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+def _suggest_fixes(scenario: Scenario, message: str, edits: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     """Yield the settings that a refusal advises, as in "...; use n >= 4". Then yield values for the parts in it."""
     fields = type(scenario).model_fields
-    advice = message.partition("; ")[2]
-    for name, *value in _FIX.findall(advice):
-        part = "network" if name == "n" else [*edits][-1].partition(".")[0]
-        yield name if name in fields else f"{part}.{name}", "".join(value)
+    _, _, advice = message.partition("; ")
+    for name, *value_groups in _ADVISED_SETTING.findall(advice):
+        # A name that is no field is a parameter: n belongs to the network, and any other to the part edited last.
+        owner = "network" if name == "n" else [*edits][-1].partition(".")[0]
+        path = name if name in fields else f"{owner}.{name}"
+        yield path, "".join(value_groups)
 
     for field in fields:
+        # For each part that the message mentions, try the word in "use WORD, ...", and then the default.
         is_named = re.search(rf"\b{field}\b", message) or (field == "placement" and "node" in message)
         if is_named and isinstance(getattr(scenario, field), Parameters):
             yield from ((field, word) for word in re.findall(r"^use ([\w-]+),", advice))
             yield field, str(scenario.default_of(field))
 
 
-def _controls(owner: Parameters, prefix: str) -> Iterator[Control]:
+def _build_controls(owner: Parameters, prefix: str) -> Iterator[Control]:
+    """Yield the controls of a scenario, or of a part whose paths begin with a prefix such as "network."."""
     for field, info in type(owner).model_fields.items():
         value = vars(owner)[field]
-        kind, choices = _kind(info)
+        kind, choices = _choose_control_kind(info)
         if isinstance(owner, Scenario):
             choices = owner.choices(field) or choices
             if info.annotation == bool | None and value is not None:  # the scenario has chosen a value
@@ -185,36 +203,45 @@ def _controls(owner: Parameters, prefix: str) -> Iterator[Control]:
         if isinstance(value, PerParty):  # a list of choices or a field for numbers cannot show it
             kind, choices = "text", ()
 
-        is_open = kind == "part" and isinstance(value, Parameters) and value.joined == (value,) and not prefix
-        text = get_public_name(type(value)) if is_open else written(value)
-        about = " ".join((type(value).__doc__ or "").partition("\n\n")[0].split()) if is_open else ""
-        ends = None if kind == "text" else _ends(owner, field, info)
-        yield Control(prefix + field, kind, text, _help(info), choices, ends, about.rstrip("."))
-        if is_open:
-            yield from _controls(value, f"{field}.")
+        # The parameters of a part get their own controls, unless it is joined with + or lies inside another part.
+        is_single_part = kind == "part" and isinstance(value, Parameters) and value.joined == (value,)
+        has_own_controls = is_single_part and not prefix
+        if has_own_controls:
+            text = get_public_name(type(value))
+            first_paragraph, _, _ = (type(value).__doc__ or "").partition("\n\n")
+            about = " ".join(first_paragraph.split())
+        else:
+            text = written(value)
+            about = ""
+        ends = None if kind == "text" else _find_slider_ends(owner, field, info)
+        yield Control(prefix + field, kind, text, _write_help(info), choices, ends, about.rstrip("."))
+        if has_own_controls:
+            yield from _build_controls(value, f"{field}.")
 
 
-def _ends(owner: Parameters, field: str, info: FieldInfo) -> tuple[float, float] | None:
+def _find_slider_ends(owner: Parameters, field: str, info: FieldInfo) -> tuple[float, float] | None:
     """Return the ends of a slider for a number, or None. If the nodes are known, at least two of them are honest."""
     limits: dict[str, Any] = {}
-    for rule in info.metadata:
-        limits |= {name: getattr(rule, name) for name in BOUNDS if hasattr(rule, name)}
+    for constraint in info.metadata:
+        limits |= {name: getattr(constraint, name) for name in BOUNDS if hasattr(constraint, name)}
     least = limits.get("ge", limits.get("gt"))
     most = limits.get("le", limits.get("lt"))
 
     size = getattr(getattr(owner, "network", None), "size", None)
     if field == "traitors" and size:
-        most = size[0] - 2
-    if least is None or most is None or not 0 < most - least <= _LONGEST:
+        nodes, _ = size
+        most = nodes - 2
+    if least is None or most is None or not 0 < most - least <= _MAX_SLIDER_RANGE:
         return None
     return float(least), float(most)
 
 
-def _kind(info: FieldInfo) -> tuple[str, tuple[str, ...]]:
+def _choose_control_kind(info: FieldInfo) -> tuple[str, tuple[str, ...]]:
     """Return the kind of control for a field, and its choices."""
     if list_entry_names(info):
         return "part", list_entry_names(info)
     annotation: Any = info.annotation
+    # A choice is a Literal, or a union of Literals and perhaps None. `form` joins its words with " | ".
     members = {annotation} if get_origin(annotation) is Literal else {*get_args(annotation)} - {NoneType}
     if members and all(get_origin(member) is Literal for member in members):
         return "choice", tuple(form(annotation).split(" | "))
@@ -224,7 +251,7 @@ def _kind(info: FieldInfo) -> tuple[str, tuple[str, ...]]:
 _KINDS = {bool: "switch", int: "whole", float: "number", int | float: "number", float | None: "number"}
 
 
-def _help(info: FieldInfo) -> str:
+def _write_help(info: FieldInfo) -> str:
     """Return the meaning of a field and its bounds. A field without a description has only its bounds."""
     if not info.description:
         return ", ".join(bounds(info))

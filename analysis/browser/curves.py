@@ -30,13 +30,15 @@ __all__ = [
     "upto",
 ]
 
-_MOST = 500  # largest number of points in a curve; more points would look the same
-_FEW = 60  # largest number of points in a curve that shows a dot at each point
+_MAX_POINTS = 500  # largest number of points in a curve; more points would look the same
+_MAX_DOTS = 60  # largest number of points in a curve that shows a dot at each point
 _DIGITS = 6  # significant digits of the values
-_LEGEND, _NAME, _FOOT = 28, 42, 20  # pixels above all panels, above each panel, and below each panel
-# pixels for the numbers at the axis; space between columns of panels, in percent of the width
-_LEFT, _ROOM = 64, 16
-_LINE = 66  # letters in one line of an axis name
+_LEGEND_HEIGHT = 28  # pixels above all panels
+_NAME_HEIGHT = 42  # pixels above each panel, for the name of its vertical axis
+_FOOT_HEIGHT = 20  # pixels below each panel
+_LEFT_MARGIN = 64  # pixels for the numbers at the vertical axis
+_COLUMN_GAP = 16  # space between columns of panels, in percent of the width
+_LETTERS_PER_LINE = 66  # letters in one line of an axis name
 
 
 def meaning(column: Column) -> str:
@@ -57,10 +59,15 @@ def named_axis(name: str, gap: int) -> dict[str, Any]:
 def upright(name: str, columns: int = 1) -> dict[str, Any]:
     """Return the settings that place the name of a vertical axis above it, in at most two lines."""
     return {
-        "name": "\n".join(wrap(name, _LINE // columns, max_lines=2, placeholder=" …")),
+        "name": "\n".join(wrap(name, _LETTERS_PER_LINE // columns, max_lines=2, placeholder=" …")),
         "nameLocation": "end",
         "nameGap": 8,
-        "nameTextStyle": {"align": "left", "padding": [0, 0, 0, 8 - _LEFT], "fontSize": 11, "lineHeight": 13},
+        "nameTextStyle": {
+            "align": "left",
+            "padding": [0, 0, 0, 8 - _LEFT_MARGIN],
+            "fontSize": 11,
+            "lineHeight": 13,
+        },
     }
 
 
@@ -103,7 +110,7 @@ def upto(least: float) -> int:
     return size
 
 
-def thinned(points: int, most: int = _MOST) -> list[int]:
+def thinned(points: int, most: int = _MAX_POINTS) -> list[int]:
     """Return the indices of the points to show: at most `most` evenly spaced points, and the last point.
 
     When a curve grows, most of the points that it shows stay the same.
@@ -115,7 +122,9 @@ def thinned(points: int, most: int = _MOST) -> list[int]:
     while points > stride * most:
         stride *= 2
     shown = list(range(0, points, stride))
-    return shown if not points or shown[-1] == points - 1 else [*shown, points - 1]
+    if points and shown[-1] != points - 1:
+        shown.append(points - 1)
+    return shown
 
 
 def rounded(value: Any) -> float | None:
@@ -139,34 +148,39 @@ def span(values: Sequence[float], *, whole: bool = False) -> dict[str, Any]:
     >>> [(each["min"], each["max"]) for each in (span([3, 12]), span([8.9, 9.2]), span([-80, 55]))]
     [(0.0, 20.0), (8.9, 9.2), (-80.0, 80.0)]
     """
-    known = [float(value) for value in values if isfinite(value)]
-    low, high = min(known, default=0.0), max(known, default=0.0)
-    # the axis contains zero, unless the values are far from zero and differ from each other
-    near = max(low, -high)
-    if near > 0 and (near < max(high, -low) / 2 or high - low < 1e-6 * near):
+    finite = [float(value) for value in values if isfinite(value)]
+    low, high = min(finite, default=0.0), max(finite, default=0.0)
+    # The axis contains zero, unless the values are far from zero and differ from each other.
+    gap_to_zero = max(low, -high)  # positive only if all values are on one side of zero
+    is_near_zero = gap_to_zero < max(high, -low) / 2
+    is_nearly_constant = high - low < 1e-6 * gap_to_zero
+    if gap_to_zero > 0 and (is_near_zero or is_nearly_constant):
         low, high = min(low, 0.0), max(high, 0.0)
 
-    ends = _nice(max(high - low, 5.0 if whole else 0.0) or abs(high) or 1.0)
-    tick = ends / 5
-    first, last = floor(low / tick + 1e-9), ceil(high / tick - 1e-9)
-    if low >= 0 and not first:
-        last = 5
-    last = max(last, first + 1)
+    # Five ticks cover the range of the values, which is rounded up first.
+    extent = max(high - low, 5.0 if whole else 0.0) or abs(high) or 1.0
+    tick = _round_up_size(extent) / 5
+    # The ends of the axis are counted in ticks. The 1e-9 keeps a rounding error from adding a tick.
+    first_tick, last_tick = floor(low / tick + 1e-9), ceil(high / tick - 1e-9)
+    if low >= 0 and first_tick == 0:
+        last_tick = 5
+    last_tick = max(last_tick, first_tick + 1)
     return {
         "type": "value",
-        "min": _clean(first * tick),
-        "max": _clean(last * tick),
-        "interval": _clean(tick),
+        "min": _drop_rounding_error(first_tick * tick),
+        "max": _drop_rounding_error(last_tick * tick),
+        "interval": _drop_rounding_error(tick),
     }
 
 
-def _nice(size: float) -> float:
+def _round_up_size(size: float) -> float:
     """Return the smallest of 1, 2 or 5 times a power of ten that is at least this size."""
     power = 10.0 ** floor(log10(size) + 1e-9)
     return next(factor * power for factor in (1, 2, 5, 10) if factor * power >= size * (1 - 1e-9))
 
 
-def _clean(value: float) -> float:
+def _drop_rounding_error(value: float) -> float:
+    """Return a number with 12 significant digits, such as 0.3 for 0.30000000000000004."""
     return float(f"{value:.12g}")
 
 
@@ -177,27 +191,27 @@ def curve(
     *,
     first: int = 0,
     dashed: bool = False,
-    most: int = _MOST,
+    most: int = _MAX_POINTS,
 ) -> dict[str, Any]:
     """Return the curve of a quantity with one value for each step, or for the steps that are the keys of a mapping.
 
     The values start at step `first`. The curve has up to `most` evenly spaced points; see `thinned`. The legend and
     tooltips show the `name`. A `dashed` line is for a theoretical prediction or a bound, and cannot be clicked.
     """
-    places = values if isinstance(values, Mapping) else thinned(len(values), most)
-    shown = [(first + at, rounded(values[at])) for at in places]
+    indices = values if isinstance(values, Mapping) else thinned(len(values), most)
+    shown = [(first + index, rounded(values[index])) for index in indices]
     data: list[Any] = [
         [step, value] if dashed else {"value": [step, value], "step": step} for step, value in shown
     ]
     line = {"type": "line", "name": name, "color": colour, "data": data}
     if dashed:
         return {**line, "symbol": "none", "silent": True, "lineStyle": {"width": 1.5, "type": "dashed"}}
-    few = len(data) <= _FEW  # longer curves show only the dot under the mouse pointer
+    has_few_points = len(data) <= _MAX_DOTS  # longer curves show only the dot under the mouse pointer
     return {
         **line,
-        "showSymbol": few,
+        "showSymbol": has_few_points,
         "symbol": "circle",
-        "symbolSize": 5 if few else 8,
+        "symbolSize": 5 if has_few_points else 8,
         "lineStyle": {"width": 2},
         "emphasis": {"scale": 2},
     }
@@ -233,27 +247,28 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
 
     legend = []
     series = []
-    for place, panel in enumerate(panels):
+    for index, panel in enumerate(panels):
         if len(panel.series) > 1:
             legend += [line["name"] for line in panel.series]
-        lines = (*panel.series, *_footing(panel.vertical))
-        series += [{**line, "xAxisIndex": place, "yAxisIndex": place} for line in lines]
+        lines = (*panel.series, *_build_log_anchor(panel.vertical))
+        series += [{**line, "xAxisIndex": index, "yAxisIndex": index} for line in lines]
 
     horizontal = [
         {
             "type": "value",
-            "gridIndex": place,
+            "gridIndex": index,
             "min": 0,
             "max": upto(last),
-            **named_axis("" if place + columns < len(panels) else along, 22),
+            # Only the lowest panel of each column names the axis.
+            **named_axis("" if index + columns < len(panels) else along, gap=22),
             "minInterval": 1,
             "axisPointer": {"label": {"formatter": f"{along} {{value}}", "precision": 0}},
         }
-        for place in range(len(panels))
+        for index in range(len(panels))
     ]
     vertical = [
-        {**upright(panel.name, columns), **panel.vertical, "gridIndex": place}
-        for place, panel in enumerate(panels)
+        {**upright(panel.name, columns), **panel.vertical, "gridIndex": index}
+        for index, panel in enumerate(panels)
     ]
     return {
         "animation": False,
@@ -269,22 +284,22 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
 
 def _place_panels(count: int, columns: int, height: int) -> list[dict[str, Any]]:
     """Return the margins and the height of each panel. The panels fill a chart of this height row by row."""
-    tall = (height - _LEGEND - _FOOT) / ceil(count / columns)
-    wide = 100 / columns
+    row_height = (height - _LEGEND_HEIGHT - _FOOT_HEIGHT) / ceil(count / columns)
+    column_percent = 100 / columns
     grids = []
-    for place in range(count):
-        row, column = divmod(place, columns)
+    for index in range(count):
+        row, column = divmod(index, columns)
         grid = {
-            "left": f"{column * wide + _ROOM:g}%" if column else _LEFT,
-            "right": f"{100 - (column + 1) * wide:g}%" if column < columns - 1 else 16,
-            "top": round(_LEGEND + row * tall + _NAME),
-            "height": round(tall - _NAME - _FOOT),
+            "left": f"{column * column_percent + _COLUMN_GAP:g}%" if column else _LEFT_MARGIN,
+            "right": f"{100 - (column + 1) * column_percent:g}%" if column < columns - 1 else 16,
+            "top": round(_LEGEND_HEIGHT + row * row_height + _NAME_HEIGHT),
+            "height": round(row_height - _NAME_HEIGHT - _FOOT_HEIGHT),
         }
         grids.append(grid)
     return grids
 
 
-def _footing(vertical: dict[str, Any]) -> list[dict[str, Any]]:
+def _build_log_anchor(vertical: dict[str, Any]) -> list[dict[str, Any]]:
     """Return an invisible point at the lower end of a logarithmic axis, so that its tick labels are correct.
 
     On a logarithmic axis, ECharts rounds the tick labels to the precision of the smallest value in the data.

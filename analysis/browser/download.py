@@ -47,32 +47,38 @@ def frames_of(playback: Playback) -> bytes:
             "steps": record.steps,
             "parties": record.parties,
         }
-        if not model.frame_outcomes.keys() <= model.record:  # a page records only what its charts need
+        # A page records only what its charts need. If frames are missing, the run is repeated with all of them.
+        # `guard_repeat` raises SideEffectError if the user's code has side effects in this repetition.
+        if not model.frame_outcomes.keys() <= model.record:
             try:
                 with guard_repeat(type(model), model.scenario):
-                    again = Playback(
+                    repetition = Playback(
                         playback.kind,
                         playback.address.at(0),
                         [*model.frame_outcomes],
                         scenario=playback.scenario,
                     )
-                    again.go(playback.step)
-                record = again.model.recorded()
+                    repetition.go(playback.step)
+                record = repetition.model.recorded()
             except SideEffectError as error:
                 omission = f"Some frames are missing: {error}.\n"
         frames |= record.frames
         if has_deals(model) and not is_society(model):
-            frames["deals"] = _deals(model, frames.get("deals", {}))
+            frames["deals"] = _complete_deal_frame(model, frames.get("deals", {}))
 
+    # This frame has one row for each table of the model: its name, and its columns as JSON.
     tables = frames.pop(Detail.TABLES, {"table": (), "columns": ()})
-    named = [*frames.items(), *zip(tables["table"], map(json.loads, tables["columns"]), strict=True)]
+    frames_and_tables = [
+        *frames.items(),
+        *zip(tables["table"], map(json.loads, tables["columns"]), strict=True),
+    ]
 
-    whole = BytesIO()
-    with ZipFile(whole, "w", ZIP_DEFLATED) as archive:
-        for name, columns in named:
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
+        for name, columns in frames_and_tables:
             if columns:
-                archive.writestr(_new_file(archive, name), format_csv(pd.DataFrame(columns)))
-        for name, values_of in _tables(model).items():
+                archive.writestr(_choose_file_name(archive, name), format_csv(pd.DataFrame(columns)))
+        for name, values_of in _choose_readers(model).items():
             try:
                 with guard_repeat(type(model), model.scenario):
                     _write_values(archive, name, values_of, playback)
@@ -81,43 +87,49 @@ def frames_of(playback: Playback) -> bytes:
         if omission:
             archive.writestr("missing.txt", omission)
         archive.writestr("address.txt", f"{playback.here}\n")
-    return whole.getvalue()
+    return buffer.getvalue()
 
 
-def _new_file(archive: ZipFile, name: str) -> str:
+def _choose_file_name(archive: ZipFile, name: str) -> str:
     """Return the name for a further table. A user's model chooses the names of its frames."""
-    return f"{file_name(name, [file.removesuffix('.csv') for file in archive.namelist()])}.csv"
+    taken_names = [file.removesuffix(".csv") for file in archive.namelist()]
+    return f"{file_name(name, taken_names)}.csv"
 
 
-def _deals(model: "DealingModel", frame: Any) -> Any:
+def _complete_deal_frame(model: "DealingModel", frame: Any) -> Any:
     """Return the frame of the deals. If it has the rows of `model.deals`, it also gets their numbers and rounds."""
     deals = model.deals
-    listed: dict[str, list[Any]] = {"deal": list(range(1, len(deals) + 1))}
-    listed["parties"] = [model.format_party_names(deal.parties) for deal in deals]
-    listed["outcome"] = [str(deal.outcome) for deal in deals]
-    listed["round"] = [deal.round for deal in deals]
-    listed["ending"] = [deal.ending.value for deal in deals]
-    return frame if frame and list(frame["parties"]) != listed["parties"] else {**listed, **frame}
+    columns: dict[str, list[Any]] = {"deal": list(range(1, len(deals) + 1))}
+    columns["parties"] = [model.format_party_names(deal.parties) for deal in deals]
+    columns["outcome"] = [str(deal.outcome) for deal in deals]
+    columns["round"] = [deal.round for deal in deals]
+    columns["ending"] = [deal.ending.value for deal in deals]
+    has_other_rows = frame and list(frame["parties"]) != columns["parties"]
+    return frame if has_other_rows else {**columns, **frame}
 
 
-def _tables(model: "AgreementModel") -> dict[str, _Reader]:
+def _choose_readers(model: "AgreementModel") -> dict[str, _Reader]:
     """Return a function that reads the present values of the parties, for each quantity that the charts show."""
-    tables: dict[str, _Reader] = {}
+    readers: dict[str, _Reader] = {}
     if isinstance(model, Generals):
-        tables["decisions"] = _read_decisions
-    elif held(model) is not None and quantity(model)[0]:
-        tables[quantity(model)[0].replace(" ", "-")] = _read_shown_values
-    if model.has:  # the attributes of other Mesa models can mean anything
+        readers["decisions"] = _read_decisions
+    elif held(model) is not None:  # each party holds a number
+        noun, _ = quantity(model)  # such as "prices"
+        if noun:
+            readers[noun.replace(" ", "-")] = _read_shown_values
+
+    # `has` lists the features that a model declares. Without any, these attributes could mean anything.
+    if model.has:
         if np.ndim(getattr(model, "opinions", 0)) == 2:
-            tables["opinions"] = lambda run: shown_opinions(run, run.opinions)
+            readers["opinions"] = lambda run: shown_opinions(run, run.opinions)
         if np.ndim(getattr(model, "positions", 0)) == 2:
-            tables["positions"] = attrgetter("positions")
-    return tables
+            readers["positions"] = attrgetter("positions")
+    return readers
 
 
 def _read_decisions(model: Generals) -> Any:
     """Return the decision of each general, or NaN for an undecided one, whose opinion is only its input."""
-    has_decided = [bool(of_general) for of_general in model.simulation.decisions]
+    has_decided = [bool(decisions) for decisions in model.simulation.decisions]
     return np.where(has_decided, model.opinions, np.nan)
 
 
@@ -132,21 +144,22 @@ def _write_values(archive: ZipFile, name: str, values_of: _Reader, playback: Pla
     The run is repeated, because a playback keeps only some steps.
     """
     run = Playback(playback.kind, playback.address.at(0), scenario=playback.scenario)
-    last = playback.step
+    last_step = playback.step
     with (
-        archive.open(_new_file(archive, name), "w", force_zip64=True) as file,
-        TextIOWrapper(file, "utf-8", newline="") as text,
+        archive.open(_choose_file_name(archive, name), "w", force_zip64=True) as file,
+        TextIOWrapper(file, "utf-8", newline="") as text_file,
     ):
-        write = csv.writer(text, lineterminator="\n").writerow
+        write_row = csv.writer(text_file, lineterminator="\n").writerow
         values = values_of(run.model)
         parties = range(0 if values is None else len(values))
-        keys = ["step", "coordinate"] if np.ndim(values) == 2 else ["step"]
-        text.write(format_csv(pd.DataFrame(columns=[*keys, *map(run.model.label, parties)])))
+        has_vectors = np.ndim(values) == 2
+        key_columns = ["step", "coordinate"] if has_vectors else ["step"]
+        text_file.write(format_csv(pd.DataFrame(columns=[*key_columns, *map(run.model.label, parties)])))
         while values is not None:
             for coordinate, row in enumerate(np.atleast_2d(values.T).tolist()):
                 cells = ["" if value != value else value for value in row]  # only NaN differs from itself
-                write([*(run.step, coordinate)[: len(keys)], *cells])
-            if run.step >= last:
+                write_row([run.step, coordinate, *cells] if has_vectors else [run.step, *cells])
+            if run.step >= last_step:
                 break
             run.go(run.step + 1)
             values = values_of(run.model)

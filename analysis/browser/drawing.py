@@ -42,11 +42,12 @@ def Drawing(
     # The page gets texts, because Solara and Vue would visit each number of a chart several times in each step.
     links = ""
     if any("crowd" in series for series in option.get("series", ())):
-        first, *others = option["series"]  # Solara sends the links only if they have changed
-        links = _text(first)
-        option = {**option, "series": others}
+        # The links are a separate argument, so that Solara sends them only if they have changed.
+        link_series, *other_series = option["series"]
+        links = _format_json(link_series)
+        option = {**option, "series": other_series}
     return _Chart(
-        option=_text(option),
+        option=_format_json(option),
         links=links,
         name=name,
         height=height,
@@ -57,8 +58,9 @@ def Drawing(
     )
 
 
-def _text(data: Mapping[str, Any]) -> str:
+def _format_json(data: Mapping[str, Any]) -> str:
     """Return data as JSON. JSON has no infinite numbers and no NaN, so they become missing values."""
+    # `default` converts the numbers and arrays of NumPy.
     text = json.dumps(data, separators=(",", ":"), default=lambda number: number.tolist())
     if "NaN" in text or "Infinity" in text:
         return json.dumps(json.loads(text, parse_constant=lambda _: None))

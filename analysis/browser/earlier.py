@@ -11,7 +11,7 @@ from .curves import span
 
 __all__ = ["with_earlier"]
 
-_NAME = "Earlier run"
+_LEGEND_NAME = "Earlier run"
 
 
 def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -20,25 +20,28 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     If the axes of the two charts do not fit together, for example because only one of them is logarithmic, return the
     chart without a change.
     """
+    # Both charts are in the format of Apache ECharts, in which "xAxis" and "yAxis" have one axis or a list of axes.
     axes: dict[str, Any] = {}
     for name in ("xAxis", "yAxis"):
-        mine, theirs = _list_axes(now[name]), _list_axes(earlier[name])
-        types = [axis["type"] for axis in mine]
-        if types != [axis["type"] for axis in theirs] or types[0] == "category":
+        present_axes, earlier_axes = _list_axes(now[name]), _list_axes(earlier[name])
+        types = [axis["type"] for axis in present_axes]
+        if types != [axis["type"] for axis in earlier_axes] or types[0] == "category":
             return now
-        joined = [_join_axes(*pair) for pair in zip(mine, theirs, strict=True)]
+        joined = [_join_axes(*pair) for pair in zip(present_axes, earlier_axes, strict=True)]
         axes[name] = joined if isinstance(now[name], list) else joined[0]
 
-    sources = {}
+    # Lines with the entry "encode" read their points from a dataset. That of the earlier run gets the index 1.
+    datasets = {}
     if "dataset" in earlier:
-        sources = {"dataset": [now["dataset"], earlier["dataset"]]}
+        datasets = {"dataset": [now["dataset"], earlier["dataset"]]}
     legend = now.get("legend", {})
+    legend_names = [*legend.get("data", ()), _LEGEND_NAME]
     return {
         **now,
         **axes,
-        **sources,
-        "legend": {**legend, "type": "scroll", "data": [*legend.get("data", ()), _NAME]},  # stays in one line
-        "series": [*now["series"], *_grey(earlier["series"], has_source=bool(sources))],
+        **datasets,
+        "legend": {**legend, "type": "scroll", "data": legend_names},  # "scroll" keeps it in one line
+        "series": [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=bool(datasets))],
     }
 
 
@@ -46,25 +49,30 @@ def _list_axes(axis: Any) -> list[Any]:
     return axis if isinstance(axis, list) else [axis]
 
 
-def _join_axes(mine: dict[str, Any], theirs: dict[str, Any]) -> dict[str, Any]:
+def _join_axes(present: dict[str, Any], earlier: dict[str, Any]) -> dict[str, Any]:
     """Return an axis that contains the values of both axes."""
-    if "min" not in mine or "max" not in mine:
-        return mine
-    low, high = min(mine["min"], theirs["min"]), max(mine["max"], theirs["max"])
-    if (low, high) == (mine["min"], mine["max"]):
-        return mine
-    return {**mine, **(span([low, high]) if "interval" in mine else {"min": low, "max": high})}
+    if "min" not in present or "max" not in present:
+        return present
+    low, high = min(present["min"], earlier["min"]), max(present["max"], earlier["max"])
+    if (low, high) == (present["min"], present["max"]):
+        return present
+    if "interval" in present:  # the distance between ticks must fit the new ends
+        return {**present, **span([low, high])}
+    return {**present, "min": low, "max": high}
 
 
-def _grey(series: list[dict[str, Any]], *, has_source: bool) -> Iterator[dict[str, Any]]:
-    """Yield the measured lines of an earlier run in grey. Theoretical lines are silent, and are left out."""
+def _draw_in_grey(series: list[dict[str, Any]], *, has_dataset: bool) -> Iterator[dict[str, Any]]:
+    """Yield the measured lines of an earlier run in grey. Theoretical lines are left out.
+
+    They have the entry "silent", with which ECharts ignores the mouse.
+    """
     for line in series:
         is_measured = line["type"] in ("line", "scatter") and not line.get("silent")
         if is_measured and ("encode" in line or line["data"]):
             yield {
                 **line,
-                **({"datasetIndex": 1} if has_source else {}),
-                "name": _NAME,
+                **({"datasetIndex": 1} if has_dataset else {}),
+                "name": _LEGEND_NAME,
                 "color": GREY,
                 "lineStyle": {"width": 1.2, "opacity": 0.45, "color": GREY},
                 "itemStyle": {"color": GREY, "opacity": 0.45},

@@ -23,8 +23,9 @@ if TYPE_CHECKING:
 
 __all__ = ["Script", "Waiting", "best_reply", "has_person", "next_game", "recorded_moves"]
 
-_NEXT_BETA = {0.2: 3, 3: 0.05, 0.05: 1, 1: 0.5}  # the opponents of successive games concede at other times
-_LONGEST = 100  # largest number of rounds that the search for the best reply plays
+# The parameter beta of the next opponent, by that of the present one. It decides how early a tactic concedes.
+_NEXT_BETA = {0.2: 3, 3: 0.05, 0.05: 1, 1: 0.5}
+_MAX_ROUNDS = 100  # largest number of rounds that the search for the best reply plays
 
 
 class Waiting(Exception):  # noqa: N818  # it is no fault
@@ -59,12 +60,13 @@ def recorded_moves(replay: Callable[[], object]) -> tuple[str, ...]:
     """Call a function that repeats a recorded run. Return the moves of the persons in it, in their short forms."""
     moves: list[str] = []
 
-    def noted(turn: Turn) -> str:
+    def note_move(turn: Turn) -> str:
         answer = recorded(turn)
-        moves.append(str(Reply(*turn.question.check(json.loads(answer)))))
+        reply = Reply(*turn.question.check(json.loads(answer)))
+        moves.append(str(reply))
         return answer
 
-    with played_by(noted):
+    with played_by(note_move):
         replay()
     return tuple(moves)
 
@@ -76,12 +78,16 @@ def _has_rivals(scenario: "Scenario") -> "TypeGuard[NegotiationScenario]":
 def next_game(address: Address, scenario: "Scenario") -> Address:
     """Return the address of a new game: with the next opponent, or else with other random numbers."""
     assert _has_rivals(scenario)
+    # The tactic of a person `speaks`, so the opponent's tactic is in the other field.
     fields = [field for field in ("rivals", "tactic") if not getattr(scenario, field).speaks]
     lacks_roles = scenario.capacity is not None and not scenario.roles
     if len(fields) != 1 or lacks_roles:  # no field has the opponent's tactic
         return Address(address.model, address.settings, address.seed + 1)
-    beta = _NEXT_BETA.get(getattr(getattr(scenario, fields[0]), "beta", 0), 0.2)
-    return Address(address.model, {**address.settings, fields[0]: f"time-dependent(beta={beta})"})
+
+    (opponent_field,) = fields
+    opponent = getattr(scenario, opponent_field)
+    beta = _NEXT_BETA.get(getattr(opponent, "beta", 0), 0.2)
+    return Address(address.model, {**address.settings, opponent_field: f"time-dependent(beta={beta})"})
 
 
 def best_reply(model: "Negotiation", address: Address) -> list[str]:
@@ -90,34 +96,38 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
     The search demands everything until some turn, and then accepts or makes the best offer that the opponent takes.
     No play is better if the opponent's offers depend only on time. An opponent that reacts may give more.
     """
+    # A table is one session of the negotiation. In a duel, a person meets one program that does not speak.
     table = model.tables[0]
     is_duel = len(model.tables) == 1 and sorted(table.speaks) == [False, True] and find_persons(table)
     if not is_duel or type(model.scenario.procedure) is not AlternatingOffers:
         return []
 
     seat = find_persons(table)[0]
-    rounds = min(table.deadline or _LONGEST, _LONGEST)
+    rounds = min(table.deadline or _MAX_ROUNDS, _MAX_ROUNDS)
+    # The Pareto-optimal offers, from the best for the person to the best for the opponent.
     offers = frontier(table.bargain.profiles[seat], table.profiles[1 - seat]).tolist()
-    plays = [table]
+    plays = [table]  # the person's own play, and then all tried plays that end with a deal
 
-    def closes(turns: int, act: Act) -> bool:
-        again = type(model)(model.scenario, rng=address.seed, replicate=address.replicate)
-        turn = again.wait_for([table.nodes[seat]])
+    def try_play(turns: int, act: Act) -> bool:
+        """Demand everything for some turns, and then act. If this gives a deal, add the play and return True."""
+        replay = type(model)(model.scenario, rng=address.seed, replicate=address.replicate)
+        turn = replay.wait_for([table.nodes[seat]])
         for move in [offers[0]] * turns + [act]:
             if not turn or (move is Answer.ACCEPT and turn.offer is None):
                 break
-            turn = again.move(move)
-        if again.tables[0].agreed is None:
+            turn = replay.move(move)
+        if replay.tables[0].agreed is None:
             return False
-        plays.append(again.tables[0])
+        plays.append(replay.tables[0])
         return True
 
     try:
         with guard_repeat(type(model), model.scenario):
             for turns in range(rounds // 2 + 1):
-                closes(turns, Answer.ACCEPT)
-                # later offers are better for the opponent
-                bisect_left(offers, True, key=partial(closes, turns))
+                try_play(turns, Answer.ACCEPT)
+                # Later offers are better for the opponent, so a binary search finds the first one that it takes.
+                # The index is not needed, because `try_play` collects the plays.
+                bisect_left(offers, True, key=partial(try_play, turns))
     except SideEffectError:
         return []
 

@@ -19,7 +19,7 @@ from .site import SITE, purpose
 
 __all__ = ["GAME", "TOPICS", "Home", "picture_of"]
 
-_HEIGHT = 170  # of a picture, in pixels
+_PICTURE_HEIGHT = 170  # pixels
 
 TOPICS = {
     "Averaging, quorum voting and Merkle proofs": ("price-ledger",),
@@ -58,10 +58,10 @@ def Home() -> None:
 
         listed = [name for names in TOPICS.values() for name in names]
         # a user's model can have the name of a built-in one
-        known = {name for name in listed if SITE.models[name] is models[name]}
-        own = tuple(name for name in SITE.models if name not in known)
-        topics = {topic: tuple(filter(known.__contains__, names)) for topic, names in TOPICS.items()}
-        for topic, names in {"Your model": own, **topics}.items():
+        built_in = {name for name in listed if SITE.models[name] is models[name]}
+        of_user = tuple(name for name in SITE.models if name not in built_in)
+        topics = {topic: tuple(name for name in names if name in built_in) for topic, names in TOPICS.items()}
+        for topic, names in {"Your model": of_user, **topics}.items():
             if names:
                 Topic(topic, names).key(topic)
 
@@ -100,49 +100,53 @@ def Card(scene: Scene) -> None:
         except Exception as error:  # a missing package or a bug must not hide the other cards
             solara.HTML(tag="span", unsafe_innerHTML=escape(f"This scene cannot run: {message_of(error)}"))
         else:
-            Drawing(option=option, name=scene.title, height=_HEIGHT, is_small=True)
+            Drawing(option=option, name=scene.title, height=_PICTURE_HEIGHT, is_small=True)
         solara.HTML(tag="b", unsafe_innerHTML=escape(scene.title))
 
 
 @cache
 def picture_of(scene: str) -> Mapping[str, Any]:
     """Return the picture of a scene: a chart of its most telling step, without texts and axes."""
-    shown = named(scene)
-    address = shown.side.address
-    playback = Playback(SITE.model(address.model), address.at(shown.step))
-    chart = views_in(shown, playback.model)[0](playback)
+    shown_scene = named(scene)
+    address = shown_scene.side.address
+    playback = Playback(SITE.model(address.model), address.at(shown_scene.step))
+    first_view = views_in(shown_scene, playback.model)[0]
+    chart = first_view(playback)  # in the format of Apache ECharts
 
+    # The panels stand side by side, each with a margin of 4 % of the width on both sides.
     grids = chart["grid"] if isinstance(chart.get("grid"), list) else [{}]
-    share = 100 // len(grids)
+    panel_percent = 100 // len(grids)
     panels = [
-        {"left": f"{at * share + 4}%", "width": f"{share - 8}%", "top": 10, "bottom": 10}
-        for at in range(len(grids))
+        {"left": f"{index * panel_percent + 4}%", "width": f"{panel_percent - 8}%", "top": 10, "bottom": 10}
+        for index in range(len(grids))
     ]
 
     hidden = {"show": False}
     picture = {**chart, "legend": hidden, "title": hidden, "tooltip": hidden, "grid": panels}
-    picture.pop("media", None)
+    picture.pop("media", None)  # the layouts for screens of other widths
     for key in ("xAxis", "yAxis", "visualMap"):
         if key in chart:
-            picture[key] = _hidden(chart[key])
+            picture[key] = _hide_component(chart[key])
     picture["series"] = [
-        {**series, "label": hidden, "endLabel": hidden, "silent": True, **_data(series)}
+        {**series, "label": hidden, "endLabel": hidden, "silent": True, **_strip_labels(series)}
         for series in chart["series"]
     ]
     return picture
 
 
-def _hidden(part: Any) -> Any:
+def _hide_component(component: Any) -> Any:
     """Return an axis, a scale or a list of them, which the chart uses but does not draw."""
-    return list(map(_hidden, part)) if isinstance(part, list) else {**part, "show": False}
+    if isinstance(component, list):
+        return list(map(_hide_component, component))
+    return {**component, "show": False}
 
 
-def _data(series: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the data of a series without labels."""
-    return {"data": list(map(_bare, series["data"]))} if "data" in series else {}
+def _strip_labels(series: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the entry "data" of a series without labels, as a dict; empty if the series has no such entry."""
+    return {"data": list(map(_strip_label, series["data"]))} if "data" in series else {}
 
 
-def _bare(item: Any) -> Any:
+def _strip_label(item: Any) -> Any:
     """Return a data item without its label."""
     if not isinstance(item, dict):
         return item

@@ -27,7 +27,7 @@ from .traitor_settings import explain_idle_comparison
 __all__ = ["ManyRuns"]
 
 _PAUSE = 0.3  # seconds between two pictures of the map
-_NONE = "nothing"
+_NONE = "nothing"  # the choice for the rows if only one setting varies
 _INTERVALS = (
     "Bars are 95 % confidence intervals. Those of a share can be padded to allow for a rare collapse."
 )
@@ -41,102 +41,109 @@ def ManyRuns(
 
     The chart of the `sweep` is shown only beside a run that it fits. The form stays as the user has left it.
     """
+    # The levels of a setting are a text. The form proposes them until the user types others. The proposals are by the
+    # path of the setting, and by whether the levels are only the names of parts, without parameters.
     proposed = solara.use_memo(lambda: _recall_levels(sweep, playback), [sweep, playback])
     if not solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback]):
         sweep = None
     offered = {control.path: control for control in controls(playback.scenario)}
     offered.pop("max_steps", None)
-    first = solara.use_memo(lambda: _first(offered, playback.scenario), [[*offered]])
-    columns, set_columns = solara.use_state(first)
+
+    # `columns` and `rows` are the paths of the varied settings.
+    default_columns = solara.use_memo(
+        lambda: _choose_default_columns(offered, playback.scenario), [[*offered]]
+    )
+    columns, set_columns = solara.use_state(default_columns)
     rows, set_rows = solara.use_state(_NONE)
-    # another mechanism or network has other parameters
-    columns = columns if columns in offered else first
+    # A chosen setting can disappear, because another mechanism or network has other parameters.
+    columns = columns if columns in offered else default_columns
     rows = rows if rows in offered and rows != columns else _NONE
-    levels, set_levels = solara.use_state({})
-    number, set_number = solara.use_state("10")
-    judged, set_judged = solara.use_state("")  # empty for the first result
-    wrong, set_wrong = use_state_of(playback, "")
-    failure, set_failure = use_state_of(sweep, "")
+
+    typed_levels, set_typed_levels = solara.use_state({})
+    runs_text, set_runs_text = solara.use_state("10")
+    shown_result, set_shown_result = solara.use_state("")  # empty until the user chooses one
+    input_error, set_input_error = use_state_of(playback, "")
+    run_error, set_run_error = use_state_of(sweep, "")
     finished, set_finished = use_state_of(sweep, 0)
     has_started, set_has_started = solara.use_state(False)
     cell, set_cell = solara.use_state(None)
 
-    def text_of(path: str) -> str:
+    def get_levels(path: str) -> str:
         only_names = varies_parameter_of(path, (columns, rows))
         if (path, only_names) not in proposed:
             control = offered[path]
             proposed[path, only_names] = suggest_levels(control, playback.scenario, only_names=only_names)
-        return str(levels.get(path, proposed[path, only_names]))
+        return str(typed_levels.get(path, proposed[path, only_names]))
 
-    def typed(path: str, text: str) -> None:
-        set_levels({**levels, path: text})
+    def edit_levels(path: str, text: str) -> None:
+        set_typed_levels({**typed_levels, path: text})
 
     def start() -> None:
-        varied = {path: text_of(path) for path in (columns, rows) if path != _NONE}
+        varied = {path: get_levels(path) for path in (columns, rows) if path != _NONE}
         set_has_started(True)
-        set_wrong("")
+        set_input_error("")
         set_cell(None)
         try:
-            if not number.isdigit():
-                raise InputError(f"runs={number!r} must be a whole number, such as 10")
-            set_sweep(SmallSweep(playback, varied, int(number)))
+            if not runs_text.isdigit():
+                raise InputError(f"runs={runs_text!r} must be a whole number, such as 10")
+            set_sweep(SmallSweep(playback, varied, int(runs_text)))
         except Exception as error:  # invalid input, or a bug in the model
             set_sweep(None)
-            set_wrong(message_of(error))
+            set_input_error(message_of(error))
 
-    def fill(cancelled: Event) -> None:
-        shown = monotonic()
+    def compute_runs(cancelled: Event) -> None:
+        last_update = monotonic()
         try:
             if sweep:
                 for count in sweep.compute():
                     if cancelled.is_set():
                         return
-                    if monotonic() - shown > _PAUSE:
+                    if monotonic() - last_update > _PAUSE:
                         set_finished(count)
-                        shown = monotonic()
+                        last_update = monotonic()
                 set_finished(sweep.total)
         except Exception as error:  # a bug in the model
-            set_failure(message_of(error))
+            set_run_error(message_of(error))
 
     results = solara.use_memo(lambda: sweep.results if sweep else [], [sweep, finished])
-    warnings = solara.use_memo(lambda: sweep.warnings if sweep else [], [sweep, finished, failure])
-    solara.use_thread(fill, dependencies=[sweep], intrusive_cancel=False)
+    warnings = solara.use_memo(lambda: sweep.warnings if sweep else [], [sweep, finished, run_error])
+    solara.use_thread(compute_runs, dependencies=[sweep], intrusive_cancel=False)
     if not (offered and results_of(playback.kind)):
         return
 
-    # a typed conduct can name its own traitors
-    refusal = "" if "conduct" in levels else explain_idle_comparison(playback.scenario, (columns, rows))
-    is_open = {"open": True} if has_started or sweep else {}
-    with rv.Html(tag="details", class_="accord-many accord-view", attributes=is_open):
+    # If the user has typed conducts, they can name their own traitors, so the comparison is not refused.
+    refusal = "" if "conduct" in typed_levels else explain_idle_comparison(playback.scenario, (columns, rows))
+    open_attribute = {"open": True} if has_started or sweep else {}
+    with rv.Html(tag="details", class_="accord-many accord-view", attributes=open_attribute):
         solara.HTML(tag="summary", unsafe_innerHTML="Compare many runs")
         with solara.Div(classes=["accord-choices"]):
-            for name, path, choose in (("columns", columns, set_columns), ("rows", rows, set_rows)):
-                taken = columns if name == "rows" else rows
-                others = [setting for setting in offered if setting != taken]
-                if name == "rows":
+            for axis, path, choose in (("columns", columns, set_columns), ("rows", rows, set_rows)):
+                other_axis_path = columns if axis == "rows" else rows
+                others = [setting for setting in offered if setting != other_axis_path]
+                if axis == "rows":
                     others.insert(0, _NONE)
-                Choice(name, path, others, choose)
+                Choice(axis, path, others, choose)
                 if path != _NONE:
                     _Text(
                         f"levels of {path}",
-                        text_of(path),
-                        lambda text, path=path: typed(path, text),
+                        get_levels(path),
+                        lambda text, path=path: edit_levels(path, text),
                     )
-            _Text("runs for each cell", number, set_number)
+            _Text("runs for each cell", runs_text, set_runs_text)
             solara.Button(
                 "Run", icon_name="mdi-play", on_click=start, color="primary", disabled=bool(refusal)
             )
         if refusal:
             solara.Info(refusal, dense=True)
-        if wrong or failure:
-            solara.Error(wrong or failure, dense=True)
+        if input_error or run_error:
+            solara.Error(input_error or run_error, dense=True)
         for sentence in warnings:
             solara.Warning(f"{sentence}.", dense=True)
         if sweep is not None:
-            judged = judged if judged in results else results[0]
-            _Map(sweep, results, judged, set_judged, finished, set_cell).key("map")
+            shown_result = shown_result if shown_result in results else results[0]
+            _Map(sweep, results, shown_result, set_shown_result, finished, set_cell).key("map")
             if cell is not None:
-                _Runs(sweep, cell, judged)
+                _Runs(sweep, cell, shown_result)
 
 
 def _recall_levels(sweep: SmallSweep | None, playback: Playback) -> dict[tuple[str, bool], str]:
@@ -145,8 +152,9 @@ def _recall_levels(sweep: SmallSweep | None, playback: Playback) -> dict[tuple[s
     return {(path, varies_parameter_of(path, levels)): text for path, text in levels.items()}
 
 
-def _first(offered: Mapping[str, Control], scenario: Scenario) -> str:
+def _choose_default_columns(offered: Mapping[str, Control], scenario: Scenario) -> str:
     """Return the setting of the columns at the start: the traitors, or else the first number with several levels."""
+    # False sorts first: the traitors, then the controls without choices, and then all others.
     for path in sorted(offered, key=lambda path: (path != "traitors", bool(offered[path].choices))):
         if suggest_levels(offered[path], scenario) != offered[path].value:
             return path
@@ -162,28 +170,33 @@ def _Text(label: str, value: str, on_value: Callable[[str], None]) -> None:
 def _Map(
     sweep: SmallSweep,
     results: list[str],
-    judged: str,
-    set_judged: Callable[[str], None],
+    shown_result: str,
+    set_shown_result: Callable[[str], None],
     finished: int,
-    choose: Callable[[tuple[int, ...]], None],
+    choose_cell: Callable[[tuple[int, ...]], None],
 ) -> None:
     """Show the curve or the map, the result that it shows, and the command for the same runs."""
-    # the page is drawn again at every step of its run
+    # The chart is cached, because the page is drawn again at every step of its run.
     option, endings = solara.use_memo(
-        lambda: (sweep.option(judged), sweep.endings(judged)), [sweep, judged, finished]
+        lambda: (sweep.option(shown_result), sweep.endings(shown_result)), [sweep, shown_result, finished]
     )
     with solara.Row(gap="12px", style="align-items: center"):
-        Choice("result", judged, results, set_judged)
+        Choice("result", shown_result, results, set_shown_result)
         progress = f"{finished:,} of {plural(sweep.total, 'run')}"
         solara.Text("All runs are finished." if finished == sweep.total else progress)
-    name = sweep.title(judged)
-    solara.HTML(tag="h3", unsafe_innerHTML=escape(name))
+    title = sweep.title(shown_result)
+    solara.HTML(tag="h3", unsafe_innerHTML=escape(title))
     if endings:
         solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
+    # The first varied setting has the columns. `rows` has the list of levels of the second one, if there is one.
     _, *rows = sweep.levels.values()
-    height = 128 + 34 * len(rows[0]) if rows else 300
+    height = 128 + 34 * len(rows[0]) if rows else 300  # pixels; a map needs 34 for each row
     Drawing(
-        option=option, name=name, height=height, event_go=lambda cell: choose(tuple(cell)), run=sweep.command
+        option=option,
+        name=title,
+        height=height,
+        event_go=lambda cell: choose_cell(tuple(cell)),
+        run=sweep.command,
     )
     hint = "Click a cell to list its runs." if rows else f"{_INTERVALS} Click a point to list its runs."
     solara.HTML(tag="p", unsafe_innerHTML=f"{hint} This command computes the same runs:")
@@ -191,12 +204,12 @@ def _Map(
 
 
 @solara.component
-def _Runs(sweep: SmallSweep, cell: tuple[int, ...], judged: str) -> None:
+def _Runs(sweep: SmallSweep, cell: tuple[int, ...], shown_result: str) -> None:
     """List the runs of a cell. A click opens a run."""
     solara.HTML(tag="h3", unsafe_innerHTML=escape(f"Runs with {sweep.where(cell)}"))
     with rv.Html(tag="ul", class_="accord-links"):
-        texts = sweep.texts(cell, judged)
+        texts = sweep.texts(cell, shown_result)
         for number, (result, run) in enumerate(zip(texts, sweep.runs(cell), strict=False), start=1):
             with rv.Html(tag="li"), solara.Link(str(run.address)):
-                text = f"run {number}: {judged} {result}"
+                text = f"run {number}: {shown_result} {result}"
                 solara.HTML(tag="span", unsafe_innerHTML=escape(text))

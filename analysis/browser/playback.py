@@ -104,16 +104,19 @@ class Playback:
         self.kind = kind
         self.address = address
         self.code_version = SITE.code.version
-        self._call_id = identify_call()  # going back must give the same network
+        # Every repetition of the run enters the same call, so that going back gives the same network.
+        self._call_id = identify_call()
         with enter_call(self._call_id):
             self.scenario = address.scenario(kind) if scenario is None else scenario
-        self._generators = reserve_generators(kind, self.scenario)
+        # Inside this block, no other tab uses the global random generators.
+        self._generator_lock = reserve_generators(kind, self.scenario)
         self.is_secret = has_person(self.scenario)
         if address.moves and not self.is_secret:
             raise InputError(
                 "the address has moves, but no party is a person; remove them, or set tactic=person"
             )
-        self._records = SITE.allowance.records(self.scenario, address)
+        # The block of this function supplies the answers of language models.
+        self._use_records = SITE.allowance.records(self.scenario, address)
 
         self.lock = RLock()
         self.seen = 0
@@ -121,7 +124,7 @@ class Playback:
         self.is_between = False
         self.trail = Trail()
 
-        self._open()
+        self._restart()
         if self.is_secret:
             self._check_moves()
         if address.step is None and has_person(self.scenario):
@@ -186,11 +189,12 @@ class Playback:
         """
         end = monotonic() + within
         with self.lock:
-            if step < self.step or (step == self.step and self.is_between) or self._is_cut_off:
-                self._open()
+            is_past_step = step < self.step or (step == self.step and self.is_between)
+            if is_past_step or self._has_failed_step:
+                self._restart()
             while self.running and self.model.clock < step:
                 self._require_room()
-                with self._answers():
+                with self._supply_answers():
                     self.model.step()
                 self.is_between = False
                 self.trail.note(self.model)
@@ -215,7 +219,7 @@ class Playback:
                 raise InputError("it is not your turn; go to the end of the run")
             self.turn.answer(move)
             self.address = self.address.after(str(move))
-            self._open()
+            self._restart()
             self.go(maxsize, _OPENING)
 
     def deliver(self) -> bool:
@@ -229,13 +233,13 @@ class Playback:
             False if the step has no message left, or if the model sends no messages or too many of them.
         """
         model = self.model
-        if not (isinstance(model, MessageModel) and self.running) or Feature.STORE in features(model):
+        if not isinstance(model, MessageModel) or not self.running:
             return False
-        if self._is_cut_off:
+        if Feature.STORE in features(model) or self._has_failed_step:
             return False
         if not model.can_skip_steps:  # its own step may change the messages before they arrive
             return False
-        with self.lock, self._answers():
+        with self.lock, self._supply_answers():
             was_delivered: bool = model.simulation.deliver(self.step + 1)
             self.is_between = self.is_between or was_delivered
             self.trail.note_kinds(model)
@@ -249,20 +253,23 @@ class Playback:
             DEALING_STEPS.require((self.step + 1) * network.n)
 
     @contextmanager
-    def _answers(self) -> Iterator[None]:
+    def _supply_answers(self) -> Iterator[None]:
         """Supply the moves of the address and the answers of language models. Note a turn that has no move yet."""
         try:
-            with self._generators, self._records(), played_by(self._script):
+            with self._generator_lock, self._use_records(), played_by(self._script):
                 yield
         except Waiting as waiting:
             self.turn = waiting.turn
         except Exception:
-            self._is_cut_off = True
+            self._has_failed_step = True
             raise
 
     def _check_moves(self) -> None:
         """Raise an InputError unless all moves of the address are possible."""
-        if self.address.moves and self.go(maxsize, _OPENING) and self._script.made < len(self.address.moves):
+        if not self.address.moves:
+            return
+        has_finished_in_time = self.go(maxsize, _OPENING)
+        if has_finished_in_time and self._script.made < len(self.address.moves):
             raise InputError(
                 f"the game ends after move {self._script.made}; remove the later moves from the address"
             )
@@ -279,30 +286,32 @@ class Playback:
             return list(self.scenario.list_all_cautions())
 
     def _get_schedule(self) -> Schedule | None:
+        """Return the recorded schedule of messages if the run comes from a run file, and else None."""
         return SITE.schedules.get(str(self.address.at(None)))
 
-    def _open(self) -> None:
+    def _restart(self) -> None:
+        """Create the model anew, at step 0."""
         self.turn = None
-        self._is_cut_off = False  # whether a step has stopped halfway with an error
+        self._has_failed_step = False  # whether a step has stopped halfway with an error
         self._script = Script(self.address.moves)
         self.is_between = False  # whether messages of the next step were delivered
-        traced: dict[str, Any] = {}
+        trace_options: dict[str, Any] = {}
         if issubclass(self.kind, MessageModel):
-            traced = {"traced": True, "schedule": self._get_schedule()}
-        # no view shows the many bids and asks of a market
+            trace_options = {"traced": True, "schedule": self._get_schedule()}
+        # Only markets have accusations. Their many bids and asks are not recorded, because no view shows them.
         offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
-        more = (*offers, *self._frames)
+        further_frames = (*offers, *self._frames)
 
         seed: int | Seed = self.address.seed
         if self._get_schedule() is not None:
             seed = Seed.of(seed, self.address.replicate)  # a model with a `Seed` issues no warnings
-        with self._generators, self._records(), enter_call(self._call_id):
+        with self._generator_lock, self._use_records(), enter_call(self._call_id):
             self.model: AgreementModel = self.kind(
                 self.scenario,
                 rng=seed,
                 replicate=self.address.replicate,
-                record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *more),
-                **traced,
+                record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *further_frames),
+                **trace_options,
             )
 
         self._start_generals()
@@ -313,7 +322,7 @@ class Playback:
         """Let built-in generals send their first messages, which would otherwise leave and arrive within step 1."""
         model = self.model
         if isinstance(model, Generals) and not runs_user_code(self.kind, self.scenario):
-            with self._answers():
+            with self._supply_answers():
                 model.simulation.drain(0)
 
 

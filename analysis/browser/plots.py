@@ -15,7 +15,7 @@ __all__ = ["plots_to_chart"]
 
 _STAR = "path://M50,0 L62,36 L98,36 L68,58 L80,95 L50,72 L20,95 L32,58 L2,36 L38,36 Z"
 _CROSS = "path://M2 0L6 4L10 0L12 2L8 6L12 10L10 12L6 8L2 12L0 10L4 6L0 2z"
-_SYMBOLS = {
+_SYMBOLS = {  # for each kind of mark, the symbol of ECharts and its size in pixels
     "dot": ("circle", 10),
     "ring": ("circle", 16),
     "square": ("rect", 9),
@@ -26,53 +26,57 @@ _SYMBOLS = {
     "text": ("circle", 1),
     "label": ("circle", 0),
 }
-_KEYS = {  # the symbols of lines in the legend
+_LINE_ICONS = {  # the symbols of lines in the legend
     "line": "path://M0 0h20v3h-20z",
     "dashed": "path://M0 0h8v3h-8zM12 0h8v3h-8z",
     "dotted": "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
 }
-_LONG_KEY = 180  # letters
-_NARROW = 480  # pixels
-_ROWS = 8  # most named rows that fit a panel of the usual height on a phone
+_LONG_LEGEND = 180  # letters for which a legend gets room if its entries change during a run
+_NARROW_WIDTH = 480  # largest width of a narrow chart, in pixels
+_MAX_PHONE_ROWS = 8  # most named rows that fit a panel of the usual height on a phone
 
 
 def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     """Return the chart of one or two plots."""
-    marks = [(at, mark) for at, plot in enumerate(plots) for mark in plot.marks]
-    drawn = [(at, mark) for at, mark in marks if len(mark.xy)]
-    key = {mark.name: mark.kind for _, mark in drawn if mark.name}
-    letters = sum(len(name) + 6 for name in key)
-    if plots[0].fills_view:  # its key changes during a run, but the nodes must not move
-        letters = _LONG_KEY
+    marks = [(panel, mark) for panel, plot in enumerate(plots) for mark in plot.marks]
+    drawn = [(panel, mark) for panel, mark in marks if len(mark.xy)]
+    kind_by_name = {mark.name: mark.kind for _, mark in drawn if mark.name}
 
-    wide = _layout(plots, 1 + letters // 95, is_narrow=False)
-    narrow = _layout(plots, 1 + letters // 50, is_narrow=True)
-    series = [{**_series(mark), "xAxisIndex": at, "yAxisIndex": at} for at, mark in drawn]
+    # The length of the legend is estimated in letters. The symbol and the gap of an entry count as 6 letters.
+    # A line holds 95 letters in a wide chart, and 50 in a narrow one.
+    letters = sum(len(name) + 6 for name in kind_by_name)
+    if plots[0].fills_view:  # its legend changes during a run, but the nodes must not move
+        letters = _LONG_LEGEND
+
+    wide = _lay_out_panels(plots, 1 + letters // 95, is_narrow=False)
+    narrow = _lay_out_panels(plots, 1 + letters // 50, is_narrow=True)
+    series = [{**_build_series(mark), "xAxisIndex": panel, "yAxisIndex": panel} for panel, mark in drawn]
     chart = {
         "animation": False,
         "tooltip": {"formatter": "{b}", **TOOLTIP},
-        "legend": _build_legend(key),
+        "legend": _build_legend(kind_by_name),
         **wide,
-        "xAxis": [_axis(plot.x, at, is_upright=False) for at, plot in enumerate(plots)],
-        "yAxis": [_axis(plot.y, at, is_upright=True) for at, plot in enumerate(plots)],
+        "xAxis": [_build_axis(plot.x, panel, is_upright=False) for panel, plot in enumerate(plots)],
+        "yAxis": [_build_axis(plot.y, panel, is_upright=True) for panel, plot in enumerate(plots)],
         "series": series,
-        "media": [{"query": {"maxWidth": _NARROW}, "option": narrow}, {"option": wide}],
+        "media": [{"query": {"maxWidth": _NARROW_WIDTH}, "option": narrow}, {"option": wide}],
     }
 
+    # "phoneHeight" (in pixels) and "nodes" are entries for chart.vue, and not for ECharts.
     named_rows = max(sum(map(bool, plot.y.names)) for plot in plots)
-    if named_rows > _ROWS:
+    if named_rows > _MAX_PHONE_ROWS:
         chart["phoneHeight"] = len(plots) * (16 * named_rows + 100)
     if plots[0].nodes is not None:
         chart["nodes"] = [[rounded(x), rounded(y)] for x, y in plots[0].nodes.tolist()]
-    labels, links = plots[0].labels(7)
+    labels, links = plots[0].labels(radius=7)
     return add_labels(chart, labels, links) if labels else chart
 
 
-def _build_legend(key: Mapping[str, str]) -> dict[str, Any]:
+def _build_legend(kind_by_name: Mapping[str, str]) -> dict[str, Any]:
     """Return the legend, given the kind of mark for each name."""
     entries = []
-    for name, kind in key.items():
-        entries.append({"name": name, "icon": _KEYS[kind]} if kind in _KEYS else {"name": name})
+    for name, kind in kind_by_name.items():
+        entries.append({"name": name, "icon": _LINE_ICONS[kind]} if kind in _LINE_ICONS else {"name": name})
     return {
         "bottom": 0,
         "itemWidth": 16,
@@ -83,33 +87,34 @@ def _build_legend(key: Mapping[str, str]) -> dict[str, Any]:
     }
 
 
-def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, Any]:
+def _lay_out_panels(plots: Sequence[Plot], legend_lines: int, *, is_narrow: bool) -> dict[str, Any]:
     """Return the places of the titles and the panels, above a legend with some lines."""
     is_stacked = is_narrow and len(plots) > 1
-    share = 100 if is_narrow else 100 // len(plots)
-    middle = 50 - 2 * lines
-    foot = 18 * lines + 24
+    panel_width = 100 if is_narrow else 100 // len(plots)  # the width of a panel, in percent
+    middle = 50 - 2 * legend_lines  # where the lower of two stacked panels begins, in percent of the height
+    foot = 18 * legend_lines + 24  # pixels below the panels; each line of the legend takes 18
 
     titles = []
     grids = []
-    for at, plot in enumerate(plots):
-        left = 0 if is_narrow else at * share
-        is_upper = is_stacked and at == 0
-        is_lower = is_stacked and at > 0
+    for panel, plot in enumerate(plots):
+        left = 0 if is_narrow else panel * panel_width
+        is_upper = is_stacked and panel == 0
+        is_lower = is_stacked and panel > 0
 
         if is_narrow:
-            letters = 44
-        elif share < 100:
-            letters = 36
+            title_letters = 44
+        elif panel_width < 100:
+            title_letters = 36
         else:
-            letters = 76
+            title_letters = 76
         if "\n" in plot.title:
-            letters += 6
-        text = "\n".join(fill(line, letters) for line in plot.title.split("\n"))
+            title_letters += 6
+        text = "\n".join(fill(line, title_letters) for line in plot.title.split("\n"))
         style = {"fontSize": 12, "lineHeight": 14}
         title_top = middle if is_lower else 0
         titles.append({"text": text, "left": f"{left}%", "top": f"{title_top}%", "textStyle": style})
 
+        # A bare plot shows no axes. The margin is in percent of the width, and `top` and `bottom` are in pixels.
         is_bare = not (plot.x.name or plot.y.name or plot.y.names)
         if is_bare:
             margin = 1
@@ -122,7 +127,7 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
         grids.append(
             {
                 "left": f"{left + margin}%",
-                "right": f"{102 - left - share}%",
+                "right": f"{102 - left - panel_width}%",
                 "top": f"{middle + 9}%" if is_lower else top,
                 "bottom": f"{104 - middle}%" if is_upper else bottom,
                 "containLabel": not is_bare,
@@ -131,7 +136,9 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
     return {"title": titles, "grid": grids}
 
 
-def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
+def _build_axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
+    """Return an axis of a panel in the format of ECharts."""
+    # The name of a vertical axis must keep clear of the numbers at its ticks, whose width is estimated in letters.
     width = max(len(f"{end:,.0f}") for end in (axis.low, axis.high))
     width = max(width, 4 if abs(axis.high - axis.low) < 0.5 else 3)  # a short axis has more decimals
     if not is_upright:
@@ -145,13 +152,15 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
     if axis.names:
         labels = {"interval": 0, "fontSize": 11, "lineHeight": 13}
         ticks = {"axisTick": {"show": False}, "axisLine": {"show": False}, "axisLabel": labels}
-        place = {"inverse": True} if is_upright else {"position": "top"}
-        return {**shared, "type": "category", **place, "data": [*axis.names], **ticks}
+        placement = {"inverse": True} if is_upright else {"position": "top"}
+        return {**shared, "type": "category", **placement, "data": [*axis.names], **ticks}
 
-    # an axis of steps grows in large jumps, so that the picture stands still; a window of the latest ones does not grow
+    # An axis of steps grows in large jumps, so that the picture stands still. An axis that shows only the latest
+    # steps begins above 1, and does not grow.
     is_growing = axis.counts and not is_upright and axis.low <= 1 and axis.high > 100
     high = upto(axis.high) if is_growing else axis.high
-    # ECharts leaves room for all digits of the ends, although it hides them
+    # ECharts leaves room for all digits of the ends, although it hides them. They are therefore rounded to the third
+    # significant digit of the range.
     digits = 2 - floor(log10(abs(high - axis.low) or 1))
     labels = {
         "showMinLabel": bool(axis.low == 0),
@@ -172,47 +181,81 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
     }
 
 
-def _series(mark: Mark) -> dict[str, Any]:
-    kind = mark.kind
+def _build_series(mark: Mark) -> dict[str, Any]:
+    """Return a mark as a series of ECharts. A series that is "silent" ignores the mouse."""
     points = [[rounded(x), rounded(y)] for x, y in mark.xy.tolist()]
     series: dict[str, Any] = {"name": mark.name, "color": mark.colour or "transparent"}
-    if kind in _KEYS:
-        line = {"width": 2 * mark.size, "type": "solid" if kind == "line" else kind}
-        if mark.arrows_to is not None:
-            return {**series, **_arrows(points, 5 * mark.arrows_to, line | {"color": mark.colour})}
-        series["silent"] = kind != "line" or bool(np.isnan(mark.xy).any())
-        # tables list curves, but no guides or separate ways
-        series["isCurve"] = len(points) > 2 and bool((np.diff(mark.xy[:, 0]) > 0).all())
-        return {**series, "type": "line", "symbol": "none", "lineStyle": line, "data": points}
-    if kind in ("band", "box"):
-        pale = {"opacity": 0.18, "borderColor": mark.colour, "borderWidth": 2}
-        series["itemStyle"] = look = {"color": mark.colour, **(pale if kind == "band" else {"opacity": 1})}
-        corners = [[{"coord": points[at]}, {"coord": points[at + 1]}] for at in range(0, len(points), 2)]
-        area = {"silent": True, "z": 1, "itemStyle": look, "data": corners}
-        return {**series, "type": "scatter", "symbol": "rect", "markArea": area, "data": []}
+    if mark.kind in _LINE_ICONS:
+        return series | _draw_line(mark, points)
+    if mark.kind in ("band", "box"):
+        return series | _draw_areas(mark, points)
 
-    if mark.side == "tooltip" and not mark.texts:
-        series |= {"silent": True, "data": points}
-    else:
-        coordinate = 0 if kind in ("bar", "diamond") else 1
-        texts = mark.texts or [f"{mark.name}: {point[coordinate]}" for point in points]
-        series["data"] = [{"value": point, "name": text} for point, text in zip(points, texts, strict=True)]
-    for item, step in zip(series["data"], mark.steps, strict=False):
-        item["step"] = step
-    if kind == "bar":
+    series |= _list_data(mark, points)
+    if mark.kind == "bar":
         return {**series, "type": "bar", "barGap": "-100%", "barMaxWidth": 32, "encode": {"x": 0, "y": 1}}
+    return _add_symbols(series, mark)
+
+
+def _draw_line(mark: Mark, points: list[Any]) -> dict[str, Any]:
+    """Return the entries of a series for a line, or for arrows."""
+    line = {"width": 2 * mark.size, "type": "solid" if mark.kind == "line" else mark.kind}
+    if mark.arrows_to is not None:
+        radius = 5 * mark.arrows_to  # a dot of size 1 is 10 pixels wide
+        return _draw_arrows(points, radius, line | {"color": mark.colour})
+    return {
+        "silent": mark.kind != "line" or bool(np.isnan(mark.xy).any()),
+        # For chart.vue, whose tables list curves, but no guides or separate ways. Along a curve, x increases.
+        "isCurve": len(points) > 2 and bool((np.diff(mark.xy[:, 0]) > 0).all()),
+        "type": "line",
+        "symbol": "none",
+        "lineStyle": line,
+        "data": points,
+    }
+
+
+def _draw_areas(mark: Mark, points: list[Any]) -> dict[str, Any]:
+    """Return the entries of a series for pale bands or opaque boxes. Each two points are opposite corners."""
+    style: dict[str, Any] = {"color": mark.colour, "opacity": 1}
+    if mark.kind == "band":
+        style |= {"opacity": 0.18, "borderColor": mark.colour, "borderWidth": 2}
+    corners = [[{"coord": points[index]}, {"coord": points[index + 1]}] for index in range(0, len(points), 2)]
+    area = {"silent": True, "z": 1, "itemStyle": style, "data": corners}
+    return {"itemStyle": style, "type": "scatter", "symbol": "rect", "markArea": area, "data": []}
+
+
+def _list_data(mark: Mark, points: list[Any]) -> dict[str, Any]:
+    """Return the entries of a series with the points of bars or symbols, their tooltips and their steps."""
+    entries: dict[str, Any]
+    if mark.side == "tooltip" and not mark.texts:
+        entries = {"silent": True, "data": points}
+    else:
+        # Without texts, the tooltip shows x for bars and diamonds, and y for all other marks.
+        coordinate = 0 if mark.kind in ("bar", "diamond") else 1
+        texts = mark.texts or [f"{mark.name}: {point[coordinate]}" for point in points]
+        entries = {
+            "data": [{"value": point, "name": text} for point, text in zip(points, texts, strict=True)]
+        }
+    for item, step in zip(entries["data"], mark.steps, strict=False):
+        item["step"] = step
+    return entries
+
+
+def _add_symbols(series: dict[str, Any], mark: Mark) -> dict[str, Any]:
+    """Complete a series that has its data with the symbols and the texts of a mark, and return it."""
+    kind = mark.kind
     if mark.velocities is not None:
-        angles = np.degrees(np.arctan2(*mark.velocities.T[::-1])).round() - 90  # the symbol points up
-        for at in np.flatnonzero(mark.velocities.any(axis=1)).tolist():
-            series["data"][at] |= {"symbol": "arrow", "symbolRotate": int(angles[at])}
+        x_velocities, y_velocities = mark.velocities.T
+        angles = np.degrees(np.arctan2(y_velocities, x_velocities)).round() - 90  # the symbol points up
+        for index in np.flatnonzero(mark.velocities.any(axis=1)).tolist():
+            series["data"][index] |= {"symbol": "arrow", "symbolRotate": int(angles[index])}
 
     symbol, size = _SYMBOLS[kind]
-    edges = {
+    outline_by_kind = {
         "ring": {"color": "transparent", "borderColor": mark.colour, "borderWidth": 2.5 * min(mark.size, 1)},
         "star": {"borderColor": "#444", "borderWidth": 1},
         "diamond": {"borderColor": "#fff", "borderWidth": mark.size},
     }
-    edge = {"borderColor": mark.edge, "borderWidth": 2.5} if mark.edge else edges.get(kind, {})
+    outline = {"borderColor": mark.edge, "borderWidth": 2.5} if mark.edge else outline_by_kind.get(kind, {})
     label: dict[str, Any] = {"formatter": "{b}", "position": mark.side, "fontSize": 11, "lineHeight": 13}
     label |= {"distance": 6, "textBorderWidth": 4}
     if kind == "label":
@@ -229,22 +272,24 @@ def _series(mark: Mark) -> dict[str, Any]:
         series["symbolOffset"] = [0, -7]
     if mark.texts and mark.side not in ("around", "on", "tooltip"):
         series |= {"label": {"show": True, **label}, "z": 5, "silent": kind == "label"}
-    return {**series, "itemStyle": {"opacity": 1, **edge}}
+    return {**series, "itemStyle": {"opacity": 1, **outline}}
 
 
-def _arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict[str, Any]:
+def _draw_arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict[str, Any]:
     """Return arrows whose tips touch circles with a radius in pixels. A curve separates the two directions."""
-    # ECharts centres the head at the end of a line, so the head is drawn off the centre of a larger, empty square
-    long = 4 + 2 * line["width"] + (3 if radius else 0)
-    half = round(radius + long, 1)
-    wide = round(0.45 * long, 1)
-    head = f"path://M{-half},{-half}M{half},{half}M0,{radius:.1f}L{wide},{half}L{-wide},{half}Z"
+    # ECharts centres the head at the end of a line, so the head is drawn off the centre of a larger, empty square.
+    # The path first moves to two corners of this square, and then draws the triangle. All lengths are in pixels.
+    head_length = 4 + 2 * line["width"] + (3 if radius else 0)
+    half_side = round(radius + head_length, 1)
+    half_width = round(0.45 * head_length, 1)
+    head = f"path://M{-half_side},{-half_side}M{half_side},{half_side}M0,{radius:.1f}L{half_width},{half_side}L{-half_width},{half_side}Z"
     return {
         "type": "lines",
         "coordinateSystem": "cartesian2d",
         "silent": True,
         "symbol": ["none", head],
-        "symbolSize": 2 * half,
+        "symbolSize": 2 * half_side,
         "lineStyle": line | {"opacity": 1, "curveness": 0.08 if radius else 0},
-        "data": [{"coords": points[at : at + 2]} for at in range(0, len(points), 3)],
+        # Each arrow has three points: its start, its end, and a gap.
+        "data": [{"coords": points[index : index + 2]} for index in range(0, len(points), 3)],
     }

@@ -48,42 +48,48 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     model of the run is not among `models`, if an address cannot express the scenario, or if a new run would differ from
     the recorded run.
     """
-    name = kind_of(result, models)
-    kind = models[name]
+    model_name = kind_of(result, models)
+    model_class = models[model_name]
+    # A point is one combination of the factors' levels. Its replicates have consecutive run numbers.
     point, replicate = divmod(int(run), result.replicates)
     files = get_stored_files(result.folder, result.manifest)
     try:
         labels, contents = _read_point(result, point)
         settings = files.replace_changed_files_by_copies(labels)
-        for part in {factor.partition(".")[0] for factor in settings if "." in factor} & settings.keys():
-            field = kind.Scenario.model_fields.get(part)
-            if field is not None:  # a factor such as `protocol.k` cannot change a text with joined parts
+        # A factor such as `protocol.k` cannot change a text with joined parts, so such a part is built first.
+        refined_parts = {factor.partition(".")[0] for factor in settings if "." in factor}
+        for part in refined_parts & settings.keys():
+            field = model_class.Scenario.model_fields.get(part)
+            if field is not None:
                 settings[part] = build_part(field, settings[part])
-        scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
+        scenario = model_class.Scenario(**get_original_defaults(result.manifest), **settings)
 
         networks = StoredNetworks(result.folder, result.manifest, result._layout, lambda _: scenario)
         networks.require_same(int(run))
-        changed = _difference(result, contents, kind, scenario, files)
+        obstacle = _describe_difference(result, contents, model_class, scenario, files)
         warn_of_changed_builders(result.manifest, find_builders(scenario))
 
         seed = int(result._layout.design.derive_point_seeds(point, result._layout.seed))
+        # If the sweep has a list of seeds, each replicate is the first run of its own seed.
         listed_seeds = result.manifest["plan"].get("listed_seeds")
         if listed_seeds:
             seed = listed_seeds[replicate]
             replicate = 0
             scenario = scenario.but(model_seed=seed)
-        address = Address.of(name, scenario, seed, replicate)
+        address = Address.of(model_name, scenario, seed, replicate)
 
-        if not changed and str(Address.read(str(address)).scenario(kind)) != str(scenario):
-            changed = "an address cannot express all of its settings"
-        if not changed and has_person(scenario):
-            repeat, _ = result._prepare_repetition(run, kind)
-            with guard_repeat(kind, scenario):
+        if not obstacle:
+            scenario_of_address = Address.read(str(address)).scenario(model_class)
+            if str(scenario_of_address) != str(scenario):
+                obstacle = "an address cannot express all of its settings"
+        if not obstacle and has_person(scenario):
+            repeat, _ = result._prepare_repetition(run, model_class)
+            with guard_repeat(model_class, scenario):
                 address = replace(address, moves=recorded_moves(repeat))
     except InputError as error:
         raise InputError(f"run {run} cannot be opened from its results folder: {error}") from None
-    if changed:
-        raise InputError(f"run {run} cannot be opened, because it would differ from the sweep: {changed}")
+    if obstacle:
+        raise InputError(f"run {run} cannot be opened, because it would differ from the sweep: {obstacle}")
     return address
 
 
@@ -98,9 +104,9 @@ def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, A
     loader = ClassLoader(result.manifest, result.folder)
 
     labels = {}
-    for factor, (place,) in design.find_level_indices([point]).items():
-        label = loader.restore_level(factor, place)
-        for own_class in select_classes(loader.classes, factor, place):
+    for factor, (level_index,) in design.find_level_indices([point]).items():
+        label = loader.restore_level(factor, level_index)
+        for own_class in select_classes(loader.classes, factor, level_index):
             name = loader.import_by_address(own_class)
             text = level_to_label(label) if isinstance(label, Mapping) else label
             label = rename_label(text, contents[factor], own_class, name)
@@ -114,12 +120,14 @@ def _may_hide_own_class(manifest: Mapping[str, Any], contents: Mapping[str, Any]
     code = manifest["identity"]["code"]
     if "classes" in manifest or not code["model"]:
         return False
-    names = {key.removeprefix(LOADED).rpartition(".")[2] for key in code if key.startswith(LOADED)}
-    if not names:  # the earliest versions recorded no names
+    # A key that begins with LOADED names a definition in the user's code. Its last word can be the name of a class.
+    unlisted_names = {key.removeprefix(LOADED).rpartition(".")[2] for key in code if key.startswith(LOADED)}
+    if not unlisted_names:  # the earliest versions recorded no names
         return "parts" not in manifest
-    names -= {name.rpartition(":")[2] for name in manifest.get("parts", {})}
-    used = re.findall(r'"name": "(\w+)"', json.dumps(contents).replace("-", ""))
-    return any(name.lower() in used for name in names if name[0].isupper())
+    unlisted_names -= {name.rpartition(":")[2] for name in manifest.get("parts", {})}
+    # The levels name a class such as TrimmedMean as "trimmed-mean", so hyphens and capitals are ignored.
+    level_names = re.findall(r'"name": "(\w+)"', json.dumps(contents).replace("-", ""))
+    return any(name.lower() in level_names for name in unlisted_names if name[0].isupper())
 
 
 def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
@@ -129,20 +137,25 @@ def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
     `models`.
     """
     model = str(result.manifest["plan"]["model"])
+    # A built-in model has a plain name. A user's model has an address such as "mine.py:MyModel" or "module:MyModel".
     if ":" not in model and model in models:
         return model
     if ":" in model:
         for name in models:
             if get_model_address(models[name]) == model:
                 return name
-        # the sweep got the class itself, whose file the user has now named; `reopened` compares the code
-        for name, kind in models.items():
-            is_namesake = kind.__qualname__ == model.rpartition(":")[2] and not is_of_accord(kind)
-            if is_namesake and ".py:" not in model:
+        # If the sweep was given the class itself, the address names no file. A user's class with the same name then
+        # counts as this model, and `reopened` compares the code.
+        for name, model_class in models.items():
+            has_same_name = model_class.__qualname__ == model.rpartition(":")[2] and not is_of_accord(
+                model_class
+            )
+            if has_same_name and ".py:" not in model:
                 return name
 
     for own_class in read_given_classes(result.manifest, result.folder):
         if own_class.form == "model":
+            # With an obstacle, the class has no usable address, so the user must fill in the file.
             model = f"FILE.py:{own_class.name}" if own_class.obstacle else own_class.address
     message = f"the runs are of the model {model}, which this site does not have"
     if ":" in model:
@@ -153,16 +166,16 @@ def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
 
 def changed_since(result: Result) -> str:
     """Return a text with the versions that computed the runs and the versions in use now; empty if they are equal."""
-    here = {"versions": read_package_versions(), "code": {"accord": fingerprint_accord_code()}}
-    *recorded, now = describe_differing_versions([*result.sessions, here])
-    others = dict.fromkeys(versions for versions in recorded if versions != now)
-    return f"{'; '.join(others)}, but this page uses {now}" if others else ""
+    this_session = {"versions": read_package_versions(), "code": {"accord": fingerprint_accord_code()}}
+    *recorded, present = describe_differing_versions([*result.sessions, this_session])
+    differing = dict.fromkeys(versions for versions in recorded if versions != present)
+    return f"{'; '.join(differing)}, but this page uses {present}" if differing else ""
 
 
-def _difference(
+def _describe_difference(
     result: Result,
     contents: Mapping[str, Any],
-    kind: type[AgreementModel],
+    model_class: type[AgreementModel],
     scenario: Scenario,
     files: StoredFiles,
 ) -> str:
@@ -172,25 +185,27 @@ def _difference(
     does.
     """
     identity = result.manifest["identity"]
-    if is_of_accord(kind) and _may_hide_own_class(result.manifest, contents):
+    if is_of_accord(model_class) and _may_hide_own_class(result.manifest, contents):
         return "its scenario may contain an object of your own class; run your script again to add its code"
 
     parts = [getattr(scenario, factor.partition(".")[0], None) for factor in contents]
-    origins = [identity, {"code": ReadValues(kind, parts).code}]
+    # The user's code, and the values that it reads, are compared between the sweep and the present.
+    origins = [identity, {"code": ReadValues(model_class, parts).code}]
     edited = list_edited_user_code_names(origins)
     if edited:
         return f"the code of the model has changed ({edited[0]})"
-    values = list_changed_names(origins, VALUE)
-    if values:
-        return f"{values[0]} had another value, and your code reads it"
+    changed_values = list_changed_names(origins, VALUE)
+    if changed_values:
+        return f"{changed_values[0]} had another value, and your code reads it"
 
     for factor, level in contents.items():
         part = getattr(scenario, factor, None)
         # a factor such as `network.n` changes the network, which then differs from the recorded level
-        refined = any(name.startswith(f"{factor}.") for name in result.factors)
-        if isinstance(part, Parameters) and isinstance(level, Mapping) and not refined:
-            now = files.restore_original_paths(json.loads(json.dumps(part.canonical())))
-            changed = difference(common(level, now), common(now, level), factor)
+        is_refined = any(name.startswith(f"{factor}.") for name in result.factors)
+        if isinstance(part, Parameters) and isinstance(level, Mapping) and not is_refined:
+            present_level = files.restore_original_paths(json.loads(json.dumps(part.canonical())))
+            # `common` drops a parameter that only one side has, if it has its default value.
+            changed = difference(common(level, present_level), common(present_level, level), factor)
             if changed:
                 return changed
     return ""

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from html import escape
+from math import ceil
 from pathlib import Path
 from typing import Any
 
@@ -33,21 +34,26 @@ _NO_FIGURE = "none"
 def ResultsPage(asked: str) -> None:
     """Show the part of the site's results that an address selects."""
     router = solara.use_router()
-    times, set_times = solara.use_state(0)
-    opened = solara.use_memo(lambda: _open_results(SITE.results), [times])
+    reloads, set_reloads = solara.use_state(0)  # each change of this number reads the folder again
+    result_or_error = solara.use_memo(lambda: _open_results(SITE.results), [reloads])
+
+    def reload() -> None:
+        set_reloads(reloads + 1)
+
     with solara.Div(classes=["accord-results"]):
-        if isinstance(opened, str):
-            solara.Error(opened)
-            solara.Button("Reload", icon_name="mdi-reload", on_click=lambda: set_times(times + 1), text=True)
+        if isinstance(result_or_error, str):
+            solara.Error(result_or_error)
+            solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True)
             return
+        result = result_or_error
         try:
             chosen = Selection.read(asked)
-            fitted = chosen.fitted(opened)
+            fitted = chosen.fitted(result)
         except InputError as error:
             solara.Error(f"This address cannot be opened: {error}")
             solara.Link(str(Selection()), children=["Show all runs"])
             return
-        Sweep(opened, chosen, fitted, lambda new: router.push(str(new)), lambda: set_times(times + 1))
+        Sweep(result, chosen, fitted, lambda selection: router.push(str(selection)), reload)
 
 
 @solara.component
@@ -82,14 +88,14 @@ def About(result: Result, reload: Callable[[], None]) -> None:
     """Show the question of the study, the number of runs by status, the cautions, and any changed versions."""
     study = result.manifest.get("study") or {}
     counts = ", ".join(f"{count:,} {status}" for status, count in result.counts.items())
-    runs = plural(len(result.design) * result.replicates, "run")
+    run_count = plural(len(result.design) * result.replicates, "run")
     with solara.Div(classes=["accord-about"]):
         solara.HTML(
             tag="h2",
             unsafe_innerHTML=escape(str(study.get("question") or heading(result.folder.resolve().name))),
         )
         with solara.Row(gap="12px", style="align-items: center"):
-            solara.Text(f"{runs} of {result.manifest['identity']['model']}: {counts}")
+            solara.Text(f"{run_count} of {result.manifest['identity']['model']}: {counts}")
             solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
         cautions = solara.use_memo(lambda: list_unexpected_cautions(result), [id(result)])
         for caution in cautions:
@@ -99,10 +105,11 @@ def About(result: Result, reload: Callable[[], None]) -> None:
         note = solara.use_memo(lambda: find_headlines(result).note.replace("`", ""), [id(result)])
         if note:
             solara.Info(note, dense=True)
-        changed = solara.use_memo(lambda: changed_since(result), [id(result)])
-        if changed:
+        other_versions = solara.use_memo(lambda: changed_since(result), [id(result)])
+        if other_versions:
             solara.Warning(
-                f"These runs were computed with {changed}. If you open a run, it may differ from its row in the list.",
+                f"These runs were computed with {other_versions}. "
+                "If you open a run, it may differ from its row in the list.",
                 dense=True,
             )
 
@@ -111,41 +118,52 @@ def About(result: Result, reload: Callable[[], None]) -> None:
 def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[Selection], None]) -> None:
     """Show the controls for the outcome, the factors of the map, and the filters."""
     varied = {factor: list(map(str, levels)) for factor, levels in result.factors.items() if len(levels) > 1}
-    names = outcomes(result)
-    by_text = {text: name for name, text in names.items()}
+    label_by_outcome = outcomes(result)
+    outcome_by_label = {label: name for name, label in label_by_outcome.items()}
 
-    def turned(axis: str, factor: str) -> None:
-        other = {"rows": "columns", "columns": "rows"}[axis]
-        clash = {other: getattr(fitted, axis)} if getattr(fitted, other) == factor else {}
-        go_to(
-            chosen.but(**{"rows": fitted.rows, "columns": fitted.columns, axis: factor, "cell": (), **clash})
-        )
+    def set_axis(axis: str, factor: str) -> None:
+        """Put a factor on an axis. If the other axis has this factor, the two axes swap their factors."""
+        other_axis = "columns" if axis == "rows" else "rows"
+        factor_by_axis = {"rows": fitted.rows, "columns": fitted.columns}
+        if factor_by_axis[other_axis] == factor:
+            factor_by_axis[other_axis] = factor_by_axis[axis]
+        factor_by_axis[axis] = factor
+        go_to(chosen.but(**factor_by_axis, cell=()))
 
-    def keep(factor: str, levels: list[str]) -> None:
-        others = {name: kept for name, kept in chosen.kept.items() if name != factor}
+    def set_filter(factor: str, levels: list[str]) -> None:
+        """Keep only these levels of a factor. An empty list keeps all of them."""
+        filters = {name: kept for name, kept in chosen.kept.items() if name != factor}
         ordered = tuple(level for level in varied[factor] if level in levels)
         if not ordered:
             ordered = tuple(varied[factor])
-        # without a filter, the map shows all levels of its own factors, but only one level of the others
-        needless = factor in fitted.axes and len(ordered) == len(varied[factor])
-        go_to(chosen.but(kept=others if needless else {**others, factor: ordered}))
+        # Without a filter, the map shows all levels of its own factors, but only one level of the others.
+        is_needless = factor in fitted.axes and len(ordered) == len(varied[factor])
+        if not is_needless:
+            filters[factor] = ordered
+        go_to(chosen.but(kept=filters))
 
     with solara.Div():
         Choice(
-            "outcome", names[fitted.shown], list(by_text), lambda text: go_to(chosen.but(shown=by_text[text]))
+            "outcome",
+            label_by_outcome[fitted.shown],
+            list(outcome_by_label),
+            lambda label: go_to(chosen.but(shown=outcome_by_label[label])),
         )
         for axis in ("rows", "columns"):
             if getattr(fitted, axis):
                 Choice(
-                    axis, getattr(fitted, axis), list(varied), lambda factor, axis=axis: turned(axis, factor)
+                    axis,
+                    getattr(fitted, axis),
+                    list(varied),
+                    lambda factor, axis=axis: set_axis(axis, factor),
                 )
         for factor, levels in varied.items():
-            filters = factor in fitted.axes or factor in chosen.kept
+            is_filter = factor in fitted.axes or factor in chosen.kept
             Boxes(
-                f"filter by {factor}" if filters else f"{factor} on the map",
+                f"filter by {factor}" if is_filter else f"{factor} on the map",
                 list(fitted.kept.get(factor, ())),
                 levels,
-                lambda levels, factor=factor: keep(factor, levels),
+                lambda levels, factor=factor: set_filter(factor, levels),
                 names=result._levels.get_names(factor),
             ).key(factor)
         if chosen.kept:
@@ -160,9 +178,10 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
     cells = solara.use_memo(lambda: Cells(result, fitted), [id(result), str(fitted.but(figure=""))])
     option: Any = cells.option
 
-    def go(place: list[int]) -> None:
-        at = dict(zip((fitted.rows, fitted.columns), place, strict=True))
-        cell = tuple(str(result.factors[axis][at[axis]]) for axis in fitted.axes)
+    def toggle_cell(indices: list[int]) -> None:
+        """Select the cell with these indices of the row and the column, or deselect it if it is selected."""
+        index_by_factor = dict(zip((fitted.rows, fitted.columns), indices, strict=True))
+        cell = tuple(str(result.factors[axis][index_by_factor[axis]]) for axis in fitted.axes)
         go_to(chosen.but(cell=() if cell == fitted.cell else cell))
 
     with solara.Div(classes=["accord-view"]):
@@ -171,7 +190,7 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
         endings = cells.endings
         if endings:
             solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
-        Drawing(option=option, name=cells.title, height=cells.height, event_go=go)
+        Drawing(option=option, name=cells.title, height=cells.height, event_go=toggle_cell)
 
 
 @solara.component
@@ -179,7 +198,7 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
     """List the runs of the selected cell. If the map has no factors, list all runs that pass the filters."""
     if not fitted.axes or fitted.cell:
         runs = fitted.behind(result)
-        pages = max(1, -(-len(runs) // MOST))
+        pages = max(1, ceil(len(runs) / MOST))  # a page lists at most MOST runs
         page = min(fitted.page, pages - 1)
         cell = zip(fitted.axes, fitted.cell, strict=True)
         where = ", ".join(
@@ -202,25 +221,29 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
 @solara.component
 def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[Selection], None]) -> None:
     """Offer the figures that fit the runs that the user keeps, first those of the study. Draw the selected figure."""
-    kept = solara.use_memo(lambda: result.only(chosen.runs(result)["run"]), [id(result), str(chosen.kept)])
-    fitting = solara.use_thread(lambda: offered(kept), dependencies=[id(kept)], intrusive_cancel=False)
-    of_study, others = fitting.value or ([], [])
-    name = figures.listed_name(fitted.figure)
+    filtered = solara.use_memo(
+        lambda: result.only(chosen.runs(result)["run"]), [id(result), str(chosen.kept)]
+    )
+    figure_search = solara.use_thread(
+        lambda: offered(filtered), dependencies=[id(filtered)], intrusive_cancel=False
+    )
+    of_study, other_figures = figure_search.value or ([], [])
+    selected = figures.listed_name(fitted.figure)
 
     def draw() -> bytes | str:
-        if not name:
+        if not selected:
             return ""
         try:
-            return picture(kept, name)
+            return picture(filtered, selected)
         except InputError as error:
             return f"{error}."
         except Exception as error:  # a bug in a figure must not break the page
-            return f"{heading(name)} cannot be drawn: {type(error).__name__}: {error}"
+            return f"{heading(selected)} cannot be drawn: {type(error).__name__}: {error}"
 
-    drawn = solara.use_thread(draw, dependencies=[id(kept), name], intrusive_cancel=False)
+    drawing = solara.use_thread(draw, dependencies=[id(filtered), selected], intrusive_cancel=False)
 
     def toggle(figure: str) -> None:
-        go_to(chosen.but(figure="" if figure == name else figure))
+        go_to(chosen.but(figure="" if figure == selected else figure))
 
     def choose(figure: str) -> None:
         go_to(chosen.but(figure="" if figure == _NO_FIGURE else figure))
@@ -237,17 +260,22 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
                     on_click=lambda figure=figure: toggle(figure),
                     outlined=True,
                     small=True,
-                    color="primary" if figure == name else None,
+                    color="primary" if figure == selected else None,
                 ).key(figure)
-            Choice("choose a figure", name if name in others else _NO_FIGURE, [_NO_FIGURE, *others], choose)
-        if fitting.value is None:
+            Choice(
+                "choose a figure",
+                selected if selected in other_figures else _NO_FIGURE,
+                [_NO_FIGURE, *other_figures],
+                choose,
+            )
+        if figure_search.value is None:
             solara.Text("Looking for the figures that fit these runs ...")
-        if drawn.state in (solara.ResultState.STARTING, solara.ResultState.RUNNING) and name:
-            solara.Text(f"Drawing {heading(name)} ...")
-        elif isinstance(drawn.value, bytes):
-            solara.Image(drawn.value, classes=["accord-picture"])
-        elif drawn.value:
-            solara.Info(drawn.value, dense=True)
+        if drawing.state in (solara.ResultState.STARTING, solara.ResultState.RUNNING) and selected:
+            solara.Text(f"Drawing {heading(selected)} ...")
+        elif isinstance(drawing.value, bytes):
+            solara.Image(drawing.value, classes=["accord-picture"])
+        elif drawing.value:
+            solara.Info(drawing.value, dense=True)
 
 
 def _open_results(folder: Path | None) -> Result | str:
@@ -272,14 +300,14 @@ def _write_map_caption(result: Result, fitted: Selection) -> str:
         if is_held and factor not in fitted.axes:
             held.append(f"{factor} {level_texts(result, factor)[levels[0]]}")
     pooled = mixed(result, fitted)
-    harm = worst(result, fitted)
+    harmful_factors = worst(result, fitted)
 
     sentences = []
     if held:
         sentences.append(f"All cells have runs with {', '.join(held)}.")
     if pooled:
         sentences.append(f"Each cell combines runs with different levels of {', '.join(pooled)}.")
-    if harm:
-        sentences.append(f"Each cell shows the runs with the most harmful {' and '.join(harm)}.")
+    if harmful_factors:
+        sentences.append(f"Each cell shows the runs with the most harmful {' and '.join(harmful_factors)}.")
     sentences.append("Hover over a cell for counts and intervals. Click it to list its runs.")
     return " ".join(sentences)

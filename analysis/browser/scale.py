@@ -31,8 +31,8 @@ def gradient(
         "type": "continuous",
         "dimension": dimension,
         "min": low - slack,
-        "max": max(high, low + 1e-9) + slack,
-        "text": list(reversed(ends)),
+        "max": max(high, low + 1e-9) + slack,  # the two ends differ even if all values are equal
+        "text": list(reversed(ends)),  # ECharts expects the upper label first
         "calculable": False,
         "right": 0,
         "top": "middle",
@@ -73,4 +73,6 @@ def build_colour_scale(
     if ground in colours:
         colours[ground] = GROUND
     scale = categories(colours, dimension=dimension)
-    return [text_of(value) for value in values], scale | {"show": len(colours) <= 2 * len(KINDS)}
+    # The colours repeat if there are many categories. The legend is hidden if a colour is needed more than twice.
+    scale["show"] = len(colours) <= 2 * len(KINDS)
+    return [text_of(value) for value in values], scale

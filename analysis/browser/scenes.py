@@ -135,35 +135,37 @@ class Scene:
 def scenes() -> Mapping[str, Scene]:
     """Return all scenes by name."""
     tables = tomllib.loads(Path(__file__).with_name("scenes.toml").read_text(encoding="utf-8"))
-    return {name: _scene(name, table) for name, table in tables.items()}
+    return {name: _build_scene(name, table) for name, table in tables.items()}
 
 
-def _scene(name: str, table: Mapping[str, Any]) -> Scene:
+def _build_scene(name: str, table: Mapping[str, Any]) -> Scene:
+    """Return the scene that a table of `scenes.toml` describes. Its entry "compare" describes the counterpart."""
     model, settings, seed, compare = (table[key] for key in ("model", "parameters", "seed", "compare"))
-    ((setting, value),) = compare["change"].items()
+    ((setting, value),) = compare["change"].items()  # exactly one setting changes
     if setting == "seed":
-        other = Address(model, settings, int(value))
+        changed_run = Address(model, settings, int(value))
     else:
-        other = Address(model, {**settings, setting: value}, seed)
+        changed_run = Address(model, {**settings, setting: value}, seed)
 
-    again = f"The question of the first run was: “{table['question']}” What do you expect now?"
+    changed_question = f"The question of the first run was: “{table['question']}” What do you expect now?"
+    changed_title = f"One change: {_lower_first_letter(compare['button'])}"
     return Scene(
-        name,
-        table["title"],
-        table["question"],
-        Side(Address(model, settings, seed), table["happens"], table["title"], table["question"]),
-        Side(other, compare["happens"], f"One change: {_clause(compare['button'])}", again),
-        compare["button"],
-        table["explains"],
-        table["step"],
-        table.get("picture", ""),
-        tuple(table["settings"]),
-        Puzzle(**table["puzzle"]) if "puzzle" in table else None,
+        name=name,
+        title=table["title"],
+        question=table["question"],
+        side=Side(Address(model, settings, seed), table["happens"], table["title"], table["question"]),
+        counterpart=Side(changed_run, compare["happens"], changed_title, changed_question),
+        change=compare["button"],
+        explains=table["explains"],
+        step=table["step"],
+        picture=table.get("picture", ""),
+        settings=tuple(table["settings"]),
+        puzzle=Puzzle(**table["puzzle"]) if "puzzle" in table else None,
         see_also=tuple(table.get("see_also", {}).items()),
     )
 
 
-def _clause(sentence: str) -> str:
+def _lower_first_letter(sentence: str) -> str:
     return sentence[:1].lower() + sentence[1:]
 
 
@@ -183,6 +185,7 @@ def scenes_of(model: str) -> list[Scene]:
 
 def views_in(scene: Scene | None, model: "AgreementModel") -> list[View]:
     """Return the views of a run in their order. In a scene, its picture comes first."""
+    # False sorts first, and all other views keep their order.
     return sorted(fitting(model), key=lambda view: scene is None or view.title != scene.picture)
 
 
@@ -192,9 +195,9 @@ def side_of(address: Address) -> tuple[Scene, Side] | None:
     The address must have the form that `Address.of` returns. Its step does not matter.
     """
     run = address.at(None)
-    known = scenes_of(address.model)
-    sides = [(scene, scene.side) for scene in known]
-    sides += [(scene, scene.counterpart) for scene in known]
+    candidates = scenes_of(address.model)
+    sides = [(scene, scene.side) for scene in candidates]
+    sides += [(scene, scene.counterpart) for scene in candidates]
     for scene, side in sides:
         with suppress(Exception):  # a scene that fails shows its error on its own page
             if side.address == run:

@@ -25,9 +25,9 @@ if TYPE_CHECKING:
 
 __all__ = ["Selection", "level_texts", "mixed", "outcomes", "places", "worst"]
 
-_KEEP = "keep."
-_NUMBERS = ("int64", "Int64", "float64")
-_FLAGS = ("boolean", "bool")
+_KEEP = "keep."  # in an address, a filter has the form keep.FACTOR=LEVEL
+_NUMBER_DTYPES = ("int64", "Int64", "float64")
+_FLAG_DTYPES = ("boolean", "bool")
 
 
 @dataclass(frozen=True)
@@ -58,7 +58,9 @@ class Selection:
     @classmethod
     def asked(cls, text: str) -> bool:
         """Return whether an address opens the results page."""
-        return text.partition("?")[2].partition("&")[0].rstrip("=") == "results"
+        _, _, query = text.partition("?")
+        first_entry, _, _ = query.partition("&")
+        return first_entry.rstrip("=") == "results"
 
     @classmethod
     def read(cls, text: str) -> "Selection":
@@ -66,8 +68,9 @@ class Selection:
 
         Raises InputError if the text is not a valid address, for example because it was cut off or changed by hand.
         """
+        _, _, query_text = text.partition("?")
         query: dict[str, list[str]] = {}
-        for key, value in parse_qsl(text.partition("?")[2], keep_blank_values=True):
+        for key, value in parse_qsl(query_text, keep_blank_values=True):
             query.setdefault(key, []).append(value)
         query.pop("results", None)
         kept = {
@@ -75,22 +78,24 @@ class Selection:
         }
         cell = tuple(query.pop("cell", ()))
 
-        known = [part.name for part in fields(cls) if part.name not in ("kept", "cell")]
+        field_names = [dataclass_field.name for dataclass_field in fields(cls)]
+        single_keys = [name for name in field_names if name not in ("kept", "cell")]
         for key, values in query.items():
-            if key not in known:
-                raise UnknownNameError("results page parameter", key, [*known, "cell", f"{_KEEP}FACTOR"])
+            if key not in single_keys:
+                raise UnknownNameError(
+                    "results page parameter", key, [*single_keys, "cell", f"{_KEEP}FACTOR"]
+                )
             if len(values) > 1:
                 raise InputError(f"the address sets {key} twice; remove one of the two")
 
-        named: dict[str, Any] = {key: value for key, (value,) in query.items()}
-        page = named.pop("page", "0")
+        arguments: dict[str, Any] = {key: value for key, (value,) in query.items()}
+        page = arguments.pop("page", "0")
         if not (page.isascii() and page.isdigit() and len(page) < 10):
             raise InputError(
                 f"page={quote_value(page)} must be a whole number, 0 or greater, with at most 9 digits; "
-                "remove it for the "
-                "first page"
+                "remove it for the first page"
             )
-        return cls(kept, cell=cell, page=int(page), **named)
+        return cls(kept, cell=cell, page=int(page), **arguments)
 
     def but(self, **changes: Any) -> "Selection":
         """Return a copy with some changes. Unless `page` is changed, the list of runs returns to its first page."""
@@ -116,7 +121,7 @@ class Selection:
         if self.rows and self.rows == self.columns:
             raise InputError(f"rows and columns are both {self.rows}; choose two factors")
 
-        overview = _overview(result, self.shown)
+        overview = _choose_overview(result, self.shown)
         _check_name("outcome", overview.shown, outcomes(result))
         rows, columns = self._choose_axes(result, overview)
         if self.figure:
@@ -125,26 +130,29 @@ class Selection:
         if self.cell:
             self._check_cell(axes, levels)
 
-        whole = replace(self, rows=rows, columns=columns, shown=overview.shown)
-        return replace(whole, kept={**whole._held(result), **self.kept})
+        completed = replace(self, rows=rows, columns=columns, shown=overview.shown)
+        return replace(completed, kept={**completed._choose_held_levels(result), **self.kept})
 
     def _choose_axes(self, result: Result, overview: Overview) -> tuple[str, str]:
         """Return the factors of the rows and the columns. Those of the overview, or with many levels, are preferred."""
-        sizes = {factor: len(levels) for factor, levels in result.factors.items()}
+        level_counts = {factor: len(levels) for factor, levels in result.factors.items()}
         used = (self.rows, self.columns, *overview.worst, *overview.combined)
-        varied = [factor for factor in sizes if sizes[factor] > 1]
-        free = [factor for factor in varied if factor not in used]
+        varied = [factor for factor in level_counts if level_counts[factor] > 1]
+        unused = [factor for factor in varied if factor not in used]
 
+        # The smallest rank wins, and False is smaller than True.
         def rank_as_columns(factor: str) -> tuple[bool, bool, int]:
-            return factor != overview.columns, factor == overview.rows, -sizes[factor]
+            return factor != overview.columns, factor == overview.rows, -level_counts[factor]
 
         def rank_as_rows(factor: str) -> tuple[bool, int]:
-            return factor != overview.rows, -sizes[factor]
+            return factor != overview.rows, -level_counts[factor]
 
-        columns = self.columns or min(free, key=rank_as_columns, default="")
-        within_columns = _varying(_points(result, {}), [columns]) if columns else []
-        candidates = [factor for factor in free if factor in within_columns]
-        return self.rows or min(candidates, key=rank_as_rows, default=""), columns
+        columns = self.columns or min(unused, key=rank_as_columns, default="")
+        # The factor of the rows must vary within a column.
+        within_columns = _list_varying_factors(_select_points(result, kept={}), [columns]) if columns else []
+        candidates = [factor for factor in unused if factor in within_columns]
+        rows = self.rows or min(candidates, key=rank_as_rows, default="")
+        return rows, columns
 
     def _check_cell(self, axes: Sequence[str], levels: Mapping[str, Sequence[str]]) -> None:
         """Raise InputError unless the selected cell has one level of each axis."""
@@ -166,31 +174,32 @@ class Selection:
         """The factors of the rows and the columns. A sweep with fewer than two varied factors has fewer axes."""
         return tuple(axis for axis in (self.rows, self.columns) if axis)
 
-    def _held(self, result: Result) -> dict[str, tuple[str, ...]]:
+    def _choose_held_levels(self, result: Result) -> dict[str, tuple[str, ...]]:
         """Return a level for each factor that varies within the cells, unless the selection filters this factor.
 
         It is the level with the most cells, and the first one of several such levels.
         """
         held: dict[str, tuple[str, ...]] = {}
-        points = _points(result, self.kept)
-        overview = _overview(result, self.shown)
-        free = {*self.kept, *overview.worst, *overview.combined}
+        points = _select_points(result, self.kept)
+        overview = _choose_overview(result, self.shown)
+        # The study's figure shows the most harmful levels of the factors in `worst`, and pools those in `combined`.
+        never_held = {*self.kept, *overview.worst, *overview.combined}
         for factor in result.factors:
-            if factor not in free and factor in _varying(points, self.axes):
+            if factor not in never_held and factor in _list_varying_factors(points, self.axes):
                 cells = points.drop_duplicates([*self.axes, factor])
-                place = int(np.bincount(cells[factor]).argmax())
-                held[factor] = (str(result.factors[factor][place]),)
-                points = points[points[factor] == place]
+                level_index = int(np.bincount(cells[factor]).argmax())
+                held[factor] = (str(result.factors[factor][level_index]),)
+                points = points[points[factor] == level_index]
         return held
 
     def runs(self, result: Result) -> pd.DataFrame:
         """Return the runs that pass the filters."""
-        return _with_levels(result, result.runs, self.kept)
+        return _select_runs(result, result.runs, self.kept)
 
     def behind(self, result: Result) -> pd.DataFrame:
         """Return the runs of the selected cell. Without a selected cell, return all runs that pass the filters."""
         of_cell = {axis: (level,) for axis, level in zip(self.axes, self.cell, strict=False)}
-        return _with_levels(result, self.runs(result), of_cell)
+        return _select_runs(result, self.runs(result), of_cell)
 
     def __str__(self) -> str:
         pairs = [(_KEEP + factor, level) for factor, levels in self.kept.items() for level in levels]
@@ -212,35 +221,35 @@ def outcomes(result: Result) -> dict[str, str]:
     [('steps', 'Mean steps'), ('tolerated', 'Agreed and stayed valid'), ('agreement held', 'Agreement held')]
     """
     shares = [f"{name} {status}" for name in list_properties(result) for status in ("held", "violated")]
-    known = {name: heading(name) for name in shares}
+    labels = {name: heading(name) for name in shares}
 
     columns = result.columns["runs"]
     for name, quantity in quantities.items():
         if quantity.fits_columns({*columns, *result.factors}):
-            known[name] = quantity.title if quantity.is_share else f"Mean {quantity.title.lower()}"
+            labels[name] = quantity.title if quantity.is_share else f"Mean {quantity.title.lower()}"
     for name, column in columns.items():
         if name in NO_OUTCOMES or name in result.factors:
             continue
-        if column.dtype in _FLAGS:
-            known[name] = heading(name)
-        elif column.dtype in _NUMBERS:
-            known[name] = f"Mean {find_result_title(name, result.runs).lower()}"
+        if column.dtype in _FLAG_DTYPES:
+            labels[name] = heading(name)
+        elif column.dtype in _NUMBER_DTYPES:
+            labels[name] = f"Mean {find_result_title(name, result.runs).lower()}"
 
-    first = (_choose_shown_outcome(result, name) for name in find_headlines(result).names)
-    return {name: known[name] for name in first if name in known} | known
+    headlines = (_choose_shown_outcome(result, name) for name in find_headlines(result).names)
+    return {name: labels[name] for name in headlines if name in labels} | labels
 
 
 def mixed(result: Result, selection: Selection) -> list[str]:
     """Return the factors that have several levels within some cell of the map."""
-    harm = worst(result, selection)
-    varying = _varying(_points(result, selection.kept), selection.axes)
-    return [factor for factor in varying if factor not in harm]
+    harmful_factors = worst(result, selection)
+    varying = _list_varying_factors(_select_points(result, selection.kept), selection.axes)
+    return [factor for factor in varying if factor not in harmful_factors]
 
 
 def worst(result: Result, selection: Selection) -> tuple[str, ...]:
     """Return the factors whose most harmful combination the cells show, as the figure of the study does."""
-    harm = _overview(result, selection.shown).worst
-    varied = [factor for factor in harm if factor in result.factors]
+    harmful_factors = _choose_overview(result, selection.shown).worst
+    varied = [factor for factor in harmful_factors if factor in result.factors]
     return tuple(factor for factor in varied if factor not in selection.axes)
 
 
@@ -260,35 +269,51 @@ def _choose_shown_outcome(result: Result, name: str) -> str:
     return f"{name} held" if name in list_properties(result) else name
 
 
-def _overview(result: Result, shown: str) -> Overview:
+def _choose_overview(result: Result, shown: str) -> Overview:
     """Return the map with which the page opens, or a map of another outcome by the same factors."""
-    known = outcomes(result)
+    labels = outcomes(result)
     study = result.manifest.get("study") or {}
     maps = (figures[name].overview for name in study.get("figures", ()) if name in figures)
-    named = (drawn._replace(shown=_choose_shown_outcome(result, drawn.shown)) for drawn in maps if drawn)
-    first = next((overview for overview in named if overview.shown in known), Overview(next(iter(known)), ""))
-    return first if shown in ("", first.shown) else Overview(shown, first.columns, first.rows)
+
+    # The page opens with the first map of the study whose outcome the sweep has, or else with the first outcome.
+    opening = Overview(shown=next(iter(labels)), columns="")
+    for overview in filter(None, maps):
+        outcome = _choose_shown_outcome(result, overview.shown)
+        if outcome in labels:
+            opening = overview._replace(shown=outcome)
+            break
+
+    if shown in ("", opening.shown):
+        return opening
+    return Overview(shown, opening.columns, opening.rows)
 
 
-def _points(result: Result, kept: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
-    """Return the index of the level of each factor at the points of the sweep that pass the filters."""
+def _select_points(result: Result, kept: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
+    """Return the points of the sweep, which are its combinations of levels, that pass the filters.
+
+    The frame has a row for each point, and a column for each factor with the index of its level.
+    """
     points = pd.DataFrame(result.design.find_level_indices(np.arange(len(result.design))))
     for factor, texts in kept.items():
-        points = points[_mark_levels(result, factor, texts)[points[factor]]]
+        is_level_kept = _mark_levels(result, factor, texts)
+        points = points[is_level_kept[points[factor]]]
     return points
 
 
-def _varying(points: pd.DataFrame, axes: Collection[str]) -> list[str]:
+def _list_varying_factors(points: pd.DataFrame, axes: Collection[str]) -> list[str]:
     """Return the factors that have several levels within some cell of a map with these axes."""
     cells = len(points.drop_duplicates([*axes])) if axes else 1
+    # A factor varies within a cell if it divides the points into more groups than the axes alone.
     return [factor for factor in points.columns if len(points.drop_duplicates([*axes, factor])) > cells]
 
 
-def _with_levels(result: Result, runs: pd.DataFrame, wanted: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
+def _select_runs(result: Result, runs: pd.DataFrame, wanted: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
+    """Return the runs that have one of the wanted levels of each factor in `wanted`."""
     indices = places(result, runs)
     keep = np.ones(len(runs), dtype=bool)
     for factor, texts in wanted.items():
-        keep &= _mark_levels(result, factor, texts)[indices[factor]]
+        is_level_wanted = _mark_levels(result, factor, texts)
+        keep &= is_level_wanted[indices[factor]]
     return runs[keep]
 
 
