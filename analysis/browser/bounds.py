@@ -12,7 +12,7 @@ from ...models.limits import LINKS, PARTIES, LargeSize
 __all__ = ["require_watchable"]
 
 _FIX = "or run the model without the browser: accord sweep"
-_MAX_WHOLE_NUMBER = 1_000_000  # for parameters such as the number of traders, levels or events
+_COUNT = 1_000_000  # limit of each whole-number parameter, such as the number of traders, levels or events
 _UNLIMITED_FIELDS = ("seed", "salt", "keys", "max_steps")  # large values need no memory at the start
 
 
@@ -36,7 +36,7 @@ def require_watchable(parameters: Parameters) -> None:
     for field in type(parameters).model_fields:
         value = getattr(parameters, field)
         if type(value) is int and field not in _UNLIMITED_FIELDS:
-            counts_and_limits.append((field, value, _MAX_WHOLE_NUMBER))
+            counts_and_limits.append((field, value, _COUNT))
 
     for name, count, limit in counts_and_limits:
         if count > limit:
