@@ -45,15 +45,15 @@ EXTRAS = {
 }
 """The packages of the extras in pyproject.toml. Advice names them, because accord is not on PyPI."""
 
-_FORM = re.compile(r"int|float|str|bool|none|constrained-\w+|[\w-]+\[.*\]")
+_TYPE_NAME = re.compile(r"int|float|str|bool|none|constrained-\w+|[\w-]+\[.*\]")
 """The names of types that pydantic adds to its errors if a field accepts several types."""
 _PREFIX = re.compile(r"([\w.-]+): ")
 """The name of a part or a parameter at the start of a message."""
-_REPORTED = 5  # largest number of errors that a message lists
-_QUOTED = 80  # largest number of characters of a value that a message quotes
-_END = 24  # number of characters from the end of a longer value
-_COMPARED = 1_000  # largest number of names among which a message finds a similar one
-_LENGTHS = {"min_length": "at least", "max_length": "at most"}
+_MAX_LISTED_ERRORS = 5  # largest number of errors that a message lists
+_MAX_QUOTED_LENGTH = 80  # largest number of characters of a value that a message quotes
+_QUOTED_END_LENGTH = 24  # number of characters from the end of a longer value
+_MAX_COMPARED_NAMES = 1_000  # largest number of names among which a message finds a similar one
+_LENGTH_BOUNDS = {"min_length": "at least", "max_length": "at most"}
 
 
 def quote_value(value: object) -> str:
@@ -62,20 +62,23 @@ def quote_value(value: object) -> str:
     >>> quote_value("two words"), quote_value([0.25] * 1000)
     ("'two words'", '[0.25, 0.25, 0.25, 0.25, 0.25, 0.25, 0.25, 0.25, 0....25, 0.25, 0.25, 0.25]')
     """
-    return _cut(repr, value)
+    return _format_briefly(repr, value)
 
 
 def shorten_text(value: object) -> str:
     """Return a value as text for a message, without quotes. The middle of a long text is left out."""
-    return _cut(str, value)
+    return _format_briefly(str, value)
 
 
-def _cut(to_text: Callable[[object], str], value: object) -> str:
+def _format_briefly(to_text: Callable[[object], str], value: object) -> str:
     try:
         text = re.sub(r"\s*\n\s*", " ", to_text(value))  # arrays and tables have several lines
     except ValueError:  # Python writes whole numbers of at most 4300 digits
         return f"<{type(value).__name__}>"
-    return text if len(text) <= _QUOTED else f"{text[: _QUOTED - _END - 3]}...{text[-_END:]}"
+    if len(text) <= _MAX_QUOTED_LENGTH:
+        return text
+    ending = "..." + text[-_QUOTED_END_LENGTH:]
+    return text[: _MAX_QUOTED_LENGTH - len(ending)] + ending
 
 
 def escape_control_characters(message: str) -> str:
@@ -111,11 +114,15 @@ class InputError(ValueError):
         `owner` is the name of the object that pydantic has checked, and `known` are the names of its fields.
         """
         fields = known if isinstance(known, Mapping) else dict.fromkeys(known)
-        reports = _likeliest([dict(report) for report in error.errors()])
+        reports = _select_likeliest_errors([dict(report) for report in error.errors()])
         # a value that can have several types has a report for each of them
-        places = list({tuple(map(str, report["loc"])): report for report in reports}.values())
-        more = [f"and {len(places) - _REPORTED} more errors"] if len(places) > _REPORTED else []
-        return cls("; ".join([_sentence(owner, fields, report) for report in places[:_REPORTED]] + more))
+        last_by_location = {tuple(map(str, report["loc"])): report for report in reports}
+        reports = list(last_by_location.values())
+
+        sentences = [_describe_error(owner, fields, report) for report in reports[:_MAX_LISTED_ERRORS]]
+        if len(reports) > _MAX_LISTED_ERRORS:
+            sentences.append(f"and {len(reports) - _MAX_LISTED_ERRORS} more errors")
+        return cls("; ".join(sentences))
 
 
 class SettingWarning(UserWarning):
@@ -178,7 +185,7 @@ class UnknownNameError(InputError, KeyError):
         meant: Sequence[str] = (),
     ) -> None:
         known = sorted({*known})
-        hint = _suggest_name(str(name)[:_QUOTED], known[:_COMPARED], meant)
+        hint = _suggest_name(str(name)[:_MAX_QUOTED_LENGTH], known[:_MAX_COMPARED_NAMES], meant)
         heading = f"{hint} Known" if hint else "known"
         listed = ", ".join(known)[:most] or "none"
         super().__init__(f"unknown {noun} {quote_value(str(name))}; {heading}: {listed}")
@@ -193,18 +200,19 @@ class UnknownNameError(InputError, KeyError):
 
 def _suggest_name(name: str, known: Sequence[str], meant: Sequence[str]) -> str:
     """Return the sentences that suggest a replacement for an unknown name; empty if none is likely."""
-    near = find_similar_names(name, known, cutoff=0.8 if meant else 0)[:1]
+    closest = find_similar_names(name, known, cutoff=0.8 if meant else 0)[:1]
+    # A term from the literature, such as "patience", applies unless the name is almost a known one.
     for term in find_terms(name):
         if {*term.names} <= {*known} and not find_similar_names(name, known, cutoff=0.9):
             names = " or ".join(map(quote_value, term.names))
             return f"did you mean {names}?"
 
     # a name from the literature can stand for certain values of the entry's parameters
-    if meant and near in ([], [meant[0]]):
-        names = " or ".join(map(quote_value, near or meant))
+    if meant and closest in ([], [meant[0]]):
+        names = " or ".join(map(quote_value, closest or meant))
         command = format_shell_command("accord", "show", meant[0])
         return f"did you mean {names}? Check the settings with {command}."
-    return f"did you mean {quote_value(near[0])}?" if near else ""
+    return f"did you mean {quote_value(closest[0])}?" if closest else ""
 
 
 @contextmanager
@@ -238,19 +246,19 @@ def optional(package: str, need: str, extra: str) -> Iterator[None]:
     except ModuleNotFoundError as error:
         if find_spec(str(error.name).partition(".")[0]) is None:
             raise MissingPackageError(need, extra) from None
-        raise _broken(package, need, error) from None
+        raise _build_import_error(package, need, error) from None
     except Exception as error:  # whatever a package raises that does not fit the others
-        raise _broken(package, need, error) from None
+        raise _build_import_error(package, need, error) from None
 
 
-def _broken(package: str, need: str, error: Exception) -> InputError:
+def _build_import_error(package: str, need: str, error: Exception) -> InputError:
     command = format_install_command("--upgrade", package)
     return InputError(
         f"{need}, whose import fails ({type(error).__name__}: {error}); repair it with: {command}"
     )
 
 
-def _likeliest(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def _select_likeliest_errors(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return only the errors for the type that the user probably meant.
 
     If a field accepts several types, pydantic reports errors for each type. The user probably meant the type with the
@@ -258,43 +266,46 @@ def _likeliest(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
     deeply. For the value ``[0.1, "x"]`` of a field for a number or a list of numbers, pydantic says that the value is
     no number, and that its second entry is none. Only the second error is returned.
     """
-    forms: dict[tuple[Any, Any], list[int]] = {}
+    # The location "loc" of such an error is (field, name of the type, index or key, ...).
+    depths: dict[tuple[Any, Any], list[int]] = {}  # the depth of each error, by field and type
     for error in errors:
-        if len(error["loc"]) > 1 and _FORM.fullmatch(str(error["loc"][1])):
-            forms.setdefault(error["loc"][:2], []).append(len(error["loc"]))
+        if len(error["loc"]) > 1 and _TYPE_NAME.fullmatch(str(error["loc"][1])):
+            depths.setdefault(error["loc"][:2], []).append(len(error["loc"]))
 
-    meant: dict[Any, Any] = {}
-    for field, form in sorted(forms, key=lambda key: (len(forms[key]), -max(forms[key]))):
-        meant.setdefault(field, form)
+    meant_types: dict[Any, Any] = {}
+    for field, type_name in sorted(depths, key=lambda key: (len(depths[key]), -max(depths[key]))):
+        meant_types.setdefault(field, type_name)
 
     likeliest = []
     for error in errors:
-        place = error["loc"]
-        if place[:2] not in forms or meant[place[0]] == place[1]:
-            without_types = [part for part in place if not _FORM.fullmatch(str(part))]
+        location = error["loc"]
+        has_several_types = location[:2] in depths
+        if not has_several_types or meant_types[location[0]] == location[1]:
+            without_types = [key for key in location if not _TYPE_NAME.fullmatch(str(key))]
             likeliest.append({**error, "loc": without_types})
     return likeliest
 
 
-def _sentence(owner: str, known: Mapping[str, Any], report: dict[str, Any]) -> str:
-    field = shorten_text(".".join(str(part) for part in report["loc"]))  # it can have names from the input
-    rule = report.get("ctx") or {}
+def _describe_error(owner: str, fields: Mapping[str, Any], report: dict[str, Any]) -> str:
+    """Return the sentence for one of pydantic's errors. Its "ctx" has the violated bound or a validator's exception."""
+    field = shorten_text(".".join(str(key) for key in report["loc"]))  # it can have names from the input
+    context = report.get("ctx") or {}
     value = report.get("input")
 
     if report["type"] == "extra_forbidden":
-        return str(UnknownNameError(f"{owner} parameter", field, known))
+        return str(UnknownNameError(f"{owner} parameter", field, fields))
     if report["type"] == "missing":
         return f"{owner}: {field} is missing; give {field}=..."
-    if isinstance(rule.get("error"), Exception):
-        return _add_prefixes([owner, field] if field else [owner], str(rule["error"]))
+    if isinstance(context.get("error"), Exception):
+        return _add_prefixes([owner, field] if field else [owner], str(context["error"]))
     for bound, words in BOUNDS.items():
-        if bound in rule:
-            return f"{owner}: {field}={quote_value(value)} must be {words} {rule[bound]}"
-    for bound, words in _LENGTHS.items():
-        if bound in rule:
-            return f"{owner}: {field} has {rule.get('actual_length')} entries and must have {words} {rule[bound]}"
+        if bound in context:
+            return f"{owner}: {field}={quote_value(value)} must be {words} {context[bound]}"
+    for bound, words in _LENGTH_BOUNDS.items():
+        if bound in context:
+            return f"{owner}: {field} has {context.get('actual_length')} entries and must have {words} {context[bound]}"
     if isinstance(value, str) and value.startswith("attribute("):
-        meaning = getattr(known.get(field), "description", None) or "see its description"
+        meaning = getattr(fields.get(field), "description", None) or "see its description"
         return (
             f"{owner}: {field}={quote_value(value)}: this parameter cannot read an attribute of the parties; give its "
             f"value directly ({meaning})"

@@ -13,13 +13,13 @@ BOUNDS = {"ge": "at least", "gt": "greater than", "le": "at most", "lt": "less t
 """Pydantic's bounds in words."""
 
 
-def _moderate(value: float) -> float:
+def _check_magnitude(value: float) -> float:
     if abs(value) > 1e100:
         raise ValueError(f"{value:g} is too large to calculate with; use a number from -1e100 to 1e100")
     return value
 
 
-Number = Annotated[float, AfterValidator(_moderate)]
+Number = Annotated[float, AfterValidator(_check_magnitude)]
 """Type of a field for a number from -1e100 to 1e100. Sums and squares of such numbers do not overflow."""
 
 
@@ -45,9 +45,9 @@ def bounds(info: FieldInfo) -> list[str]:
     ['greater than 0']
     """
     phrases = []
-    for rule in info.metadata:
+    for constraint in info.metadata:
         for name, words in BOUNDS.items():
-            bound = getattr(rule, name, None)
+            bound = getattr(constraint, name, None)
             if bound is not None:
                 phrases.append(f"{words} {bound}")
     return phrases
@@ -62,10 +62,11 @@ def list_entry_names(info: FieldInfo) -> tuple[str, ...]:
     >>> list_entry_names(Averaging.Scenario.model_fields["rule"])[-3:]
     ('trimmed-mean', 'voter', 'w-msr')
     """
+    # The field of a catalogue lists the names of its entries as the examples of its JSON schema.
     names: list[str] = []
-    for rule in info.metadata:
-        if isinstance(rule, WithJsonSchema) and rule.json_schema:
-            names += rule.json_schema.get("examples", ())
+    for annotation in info.metadata:
+        if isinstance(annotation, WithJsonSchema) and annotation.json_schema:
+            names += annotation.json_schema.get("examples", ())
     return tuple(names)
 
 
@@ -91,14 +92,14 @@ def form(annotation: Any) -> str:
     >>> form(tuple[int, ...]), form(Literal["low", "high"] | None)
     ('tuple[int, ...]', 'low | high | None')
     """
-    origin, inner = get_origin(annotation), get_args(annotation)
+    origin, type_arguments = get_origin(annotation), get_args(annotation)
     if origin is Literal:
-        return " | ".join(map(str, inner))
+        return " | ".join(map(str, type_arguments))
     if origin in (Union, UnionType):
-        return " | ".join(map(form, inner))
+        return " | ".join(map(form, type_arguments))
     if origin is Annotated:
-        return form(inner[0])
+        return form(type_arguments[0])
     if origin:
-        arguments = ["..." if argument is ... else form(argument) for argument in inner]
+        arguments = ["..." if argument is ... else form(argument) for argument in type_arguments]
         return f"{origin.__name__}[{', '.join(arguments)}]"
     return "None" if annotation is NoneType else str(getattr(annotation, "__name__", annotation))

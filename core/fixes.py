@@ -36,7 +36,7 @@ __all__ = [
 COUNTS = ("voters", "robots", "nodes", "threads", "processes", "countries")
 """The parameters with which some models count their parties."""
 
-_PARTIES = re.compile(
+_PARTY_WORDS = re.compile(
     "|".join(COUNTS) + "|n|size|agents|parties|players|traders|members|servers|generals|miners|network"
 )
 TRAITOR_WORDS = re.compile("traitors|liars|faulty|faults|byzantine|adversaries|attackers|malicious|cheaters")
@@ -64,8 +64,8 @@ _SYNONYMS = {
     "opinions initial_opinions initial_values opening inputs": ("initial",),
 }
 """Words, and the parameters that they can mean, the most likely one first."""
-_SIDE = re.compile(r"(buyer|seller)s?(?:_\w+)?")
-_ARGUMENTS = {
+_SIDE_WORD = re.compile(r"(buyer|seller)s?(?:_\w+)?")
+_SWEEP_ARGUMENTS = {
     "seed": "seed seeds rng random_seed random_state",
     "replicates": "replicates replicate replications repetitions repeats reps runs trials",
     "workers": "workers worker jobs cores",
@@ -73,7 +73,7 @@ _ARGUMENTS = {
 }
 """The arguments of sweeps, and the words for them."""
 USUAL_ENTRIES = ("ring", "complete", "uniform", "private-values")  # the entries that most users mean
-_LISTED = 20  # a message repeats only shorter lists
+_MAX_QUOTED_LIST_LENGTH = 20  # a message repeats only shorter lists
 _AFFIX = re.compile(r"\A(?:n|num|number_of|max)_(?=.)|_(?:count|share|fraction)\Z")
 
 
@@ -94,22 +94,28 @@ class Fix(NamedTuple):
 def propose_fixes(
     kind: type[ScenarioLike], name: str, value: Any, settings: Mapping[str, Any]
 ) -> Iterator[Fix]:
-    """Yield the possible fixes of a mistake, the most likely one first."""
+    """Yield the possible fixes of a mistake, the most likely one first.
+
+    The mistake is the setting ``name=value`` for the scenario class `kind`, and `settings` are the other settings.
+    """
     fields = kind.__pydantic_fields__
     word = strip_affixes(name)
-    counts_traitors = TRAITOR_WORDS.fullmatch(word) or (word == "traitor" and name not in (word, *fields))
-    side = _SIDE.fullmatch(word)
+    # a name such as traitor_count asks for a number, but the bare word "traitor" can mean a conduct
+    is_traitor_with_affix = word == "traitor" and name not in (word, *fields)
+    counts_traitors = TRAITOR_WORDS.fullmatch(word) or is_traitor_with_affix
+    side = _SIDE_WORD.fullmatch(word)
 
     if counts_traitors:
-        # in a chain, a share of the computing power belongs to a traitor only together with an attack
-        attack = {"attack": "selfish"} if {"share", "attack"} <= fields.keys() - settings.keys() else {}
+        # in a blockchain, a share of the computing power belongs to a traitor only together with an attack
+        unset_fields = fields.keys() - settings.keys()
+        attack = {"attack": "selfish"} if {"share", "attack"} <= unset_fields else {}
         for fix in _propose_traitor_counts(kind, value, settings):
             yield fix._replace(settings=fix.settings | attack)
     elif name in fields and fields[name].annotation in (float, float | None):
         yield Fix("", {name: read_share(value)}, f"{name} is a number")
     elif asks_for_loss(kind, name):
         yield _fix_loss(kind, value, settings)
-    elif _PARTIES.fullmatch(word) and type(value) is int:
+    elif _PARTY_WORDS.fullmatch(word) and type(value) is int:
         if word == "size":
             for fix in _propose_parameters_in_use(kind, word, value, settings):
                 yield fix._replace(meaning=f"the parameter of the {fix.owner}")
@@ -120,17 +126,27 @@ def propose_fixes(
     elif not find_sweep_argument(name):
         yield from _propose_parameters_in_use(kind, word, value, settings)
         yield from _propose_for_term(kind, name, value, settings)
+        yield from _propose_other_fields(kind, name, value, settings)
 
-        synonyms, choosers = list_synonyms(kind, name), list_choosers(kind, value)
-        similar = get_close_matches(name, fields, cutoff=0.8)
-        likely = [field for field in (*synonyms, *similar) if field in choosers]
-        meant = likely or choosers or synonyms
-        is_conduct = word == "traitor" and "conduct" in choosers
-        if synonyms or is_conduct or not similar:  # a misspelt name has its own message
-            yield from (Fix(field, {field: value}) for field in meant if field not in settings)
-        if name in fields or not similar:
-            yield from _propose_named_entries(kind, word, value, settings)
-            yield from _propose_other_entries(kind, word, value)
+
+def _propose_other_fields(
+    kind: type[ScenarioLike], name: str, value: Any, settings: Mapping[str, Any]
+) -> Iterator[Fix]:
+    """Yield the fields that the name can mean or that accept the value, and then entries of their catalogues."""
+    fields = kind.__pydantic_fields__
+    word = strip_affixes(name)
+    synonyms = list_synonyms(kind, name)
+    accepting = list_choosers(kind, value)
+    similar = get_close_matches(name, fields, cutoff=0.8)
+
+    fitting_name_and_value = [field for field in (*synonyms, *similar) if field in accepting]
+    candidates = fitting_name_and_value or accepting or synonyms
+    is_conduct = word == "traitor" and "conduct" in accepting
+    if synonyms or is_conduct or not similar:  # a misspelt name has its own message
+        yield from (Fix(field, {field: value}) for field in candidates if field not in settings)
+    if name in fields or not similar:
+        yield from _propose_named_entries(kind, word, value, settings)
+        yield from _propose_other_entries(kind, word, value)
 
 
 def _propose_parameters_in_use(
@@ -138,8 +154,12 @@ def _propose_parameters_in_use(
 ) -> Iterator[Fix]:
     """Yield a fix for each chosen or default part that has a parameter with this name."""
     for field in kind.__pydantic_fields__:
-        if word in getattr(type(find_part(kind, field, settings)), "model_fields", ()):
+        if _has_parameter(find_part(kind, field, settings), word):
             yield Fix(f"{field}.{word}", {f"{field}.{word}": value}, owner=field)
+
+
+def _has_parameter(part: object, name: str) -> bool:
+    return name in getattr(type(part), "model_fields", ())
 
 
 def _propose_for_term(
@@ -159,18 +179,18 @@ def _propose_for_side(
     kind: type[ScenarioLike], side: str, value: Any, settings: Mapping[str, Any]
 ) -> Iterator[Fix]:
     """Yield the settings that give a strategy or a conduct only to the buyers, or only to the sellers."""
-    choosers = list_choosers(kind, value)
-    if "rivals" in choosers:
+    accepting = list_choosers(kind, value)
+    if "rivals" in accepting:
         field = "tactic" if side == "buyer" else "rivals"
         yield Fix(field, {field: value}, f"in the domain trade, the {side} uses {field}")
-    elif "sellers" in choosers and side == "seller":
+    elif "sellers" in accepting and side == "seller":
         yield Fix("sellers", {"sellers": value})
-    elif {"trader", "sellers"} <= {*choosers}:
+    elif {"trader", "sellers"} <= {*accepting}:
         # otherwise, the sellers would adopt the buyers' strategy
-        usual = settings.get("trader", kind.__pydantic_fields__["trader"].default)
-        sellers = {} if "sellers" in settings else {"sellers": usual}
+        current_strategy = settings.get("trader", kind.__pydantic_fields__["trader"].default)
+        sellers = {} if "sellers" in settings else {"sellers": current_strategy}
         yield Fix("trader", {"trader": value, **sellers})
-    elif "conduct" in choosers and "conduct" not in settings and kind.has_buyers_and_sellers:
+    elif "conduct" in accepting and "conduct" not in settings and kind.has_buyers_and_sellers:
         yield Fix("conduct", {"conduct": value, "placement": side})
 
 
@@ -201,23 +221,28 @@ def _propose_traitor_counts(
     share = read_share(value)
     wants_share = fields[field].annotation is not int
     scenario = try_build_scenario(kind, settings) or try_build_scenario(kind, {})
-    parties = scenario.count_parties() if scenario else 0
+    party_count = scenario.count_parties() if scenario else 0
 
     if isinstance(value, list | tuple):
         reason = (
             f"{field} is one number; accord.sweep compares several numbers, and placement chooses the parties"
         )
-        if "placement" in fields and len(value) < _LISTED:
+        if "placement" in fields and len(value) < _MAX_QUOTED_LIST_LENGTH:
             yield Fix("", {field: len(value), "placement": f"given(nodes={written(value)})"}, reason)
     elif share is not None and field == "traitors" and "traitor_share" in fields:
         target = "" if isinstance(value, str) else "traitor_share"
         yield Fix(target, {"traitor_share": share}, "traitors is a number of parties")
     elif share is not None and not wants_share:
-        reason = f"{field} is a number of parties, and {100 * share:g}% of {parties} is {share * parties:g}"
-        if parties:
-            yield Fix("", {field: max(1, int(share * parties + 0.5))}, reason)
-    elif wants_share and type(value) is int and value and parties:
-        yield Fix("", {field: round(value / parties, 4)}, f"the model needs a share of its {parties} parties")
+        reason = f"{field} is a number of parties, and {100 * share:g}% of {party_count} is {share * party_count:g}"
+        if party_count:
+            rounded = int(share * party_count + 0.5)
+            yield Fix("", {field: max(1, rounded)}, reason)
+    elif wants_share and type(value) is int and value and party_count:
+        yield Fix(
+            "",
+            {field: round(value / party_count, 4)},
+            f"the model needs a share of its {party_count} parties",
+        )
     elif isinstance(value, str) and share is not None:
         yield Fix("", {field: share})
     else:
@@ -227,22 +252,27 @@ def _propose_traitor_counts(
 def _propose_party_counts(
     kind: type[ScenarioLike], number: int, settings: Mapping[str, Any], is_one_deal: bool
 ) -> Iterator[Fix]:
-    """Yield the settings that give a model a number of parties. With `is_one_deal`, they rather share one domain."""
+    """Yield the settings that give a model a number of parties.
+
+    Each fix of the network has a variant in which all parties share one domain. With `is_one_deal`, it comes first.
+    """
     fields = kind.__pydantic_fields__
     yield from (Fix(field, {field: number}) for field in COUNTS if field in fields)
     if "valuation" in fields:
         sides = {"valuation.buyers": number - number // 2, "valuation.sellers": number // 2}
-        yield from (Fix("", entry | sides) for entry in ({}, {"valuation": "uniform"}))
+        yield Fix("", dict(sides))
+        yield Fix("", {"valuation": "uniform", **sides})
     elif "network" in fields:
-        networks = [Fix("network.n", {"network.n": number})]
-        chosen = find_part(kind, "network", settings)
-        sized = chosen.sized(number) if hasattr(chosen, "sized") else None
-        if sized:
-            networks.append(Fix("", {"network": format_as_typed(sized)}))
-        networks += [Fix("network.n", {"network": entry, "network.n": number}) for entry in USUAL_ENTRIES[:2]]
-        for fix in networks:
-            shared = Fix("", fix.settings | {"domain.parties": number})
-            yield from (shared, fix) if is_one_deal else (fix, shared)
+        network_fixes = [Fix("network.n", {"network.n": number})]
+        network = find_part(kind, "network", settings)
+        resized = network.sized(number) if hasattr(network, "sized") else None
+        if resized:
+            network_fixes.append(Fix("", {"network": format_as_typed(resized)}))
+        topologies = USUAL_ENTRIES[:2]  # ring and complete
+        network_fixes += [Fix("network.n", {"network": name, "network.n": number}) for name in topologies]
+        for fix in network_fixes:
+            with_one_domain = Fix("", fix.settings | {"domain.parties": number})
+            yield from (with_one_domain, fix) if is_one_deal else (fix, with_one_domain)
 
 
 def _propose_other_entries(kind: type[ScenarioLike], word: str, value: Any) -> Iterator[Fix]:
@@ -251,10 +281,13 @@ def _propose_other_entries(kind: type[ScenarioLike], word: str, value: Any) -> I
     for field in kind.__pydantic_fields__:
         names = kind.choices(field)
         target = f"{field}.{word}"
-        ordered = dict.fromkeys([*(name for name in USUAL_ENTRIES if name in names), *names])
-        possible = (Fix(target, {field: entry, target: value}, owner=field) for entry in ordered)
-        parts = ((fix, find_part(kind, field, fix.settings)) for fix in possible)
-        by_field.append([fix for fix, part in parts if word in getattr(type(part), "model_fields", ())])
+        usual_names = [name for name in USUAL_ENTRIES if name in names]
+        fixes = []
+        for entry in dict.fromkeys([*usual_names, *names]):
+            fix = Fix(target, {field: entry, target: value}, owner=field)
+            if _has_parameter(find_part(kind, field, fix.settings), word):
+                fixes.append(fix)
+        by_field.append(fixes)
     for fixes in sorted(by_field, key=len, reverse=True):
         yield from fixes
 
@@ -266,7 +299,7 @@ def asks_for_loss(kind: type[ScenarioLike], name: str) -> bool:
 
 
 def _fix_loss(kind: type[ScenarioLike], value: Any, settings: Mapping[str, Any]) -> Fix:
-    """Return the model's own setting for lost messages. If the value has no probability, it is an example."""
+    """Return the model's own setting for lost messages. If the value states no probability, 0.1 is the example."""
     probability = read_share(value) or read_loss(value)
     network = find_part(kind, "network", settings) if "network" in kind.__pydantic_fields__ else None
     loss = state_loss(kind, 0.1 if probability is None else probability, {"network": network or "..."})
@@ -281,7 +314,7 @@ def _fix_loss(kind: type[ScenarioLike], value: Any, settings: Mapping[str, Any])
 
 def find_sweep_argument(name: str) -> str | None:
     """Return the argument of sweeps for which a name such as "reps" stands; None for other names."""
-    for argument, words in _ARGUMENTS.items():
+    for argument, words in _SWEEP_ARGUMENTS.items():
         if strip_affixes(name) in words.split():
             return argument
     return None
@@ -344,11 +377,12 @@ def try_build_scenario(kind: type[ScenarioLike], settings: Mapping[str, Any]) ->
 def find_part(kind: type[ScenarioLike], field: str, settings: Mapping[str, Any]) -> Any:
     """Return the part, such as the network, that some settings or the default choose; None if there is none."""
     info = kind.__pydantic_fields__[field]
-    of_part = {name: value for name, value in settings.items() if name.partition(".")[0] == field}
+    part_settings = {name: value for name, value in settings.items() if name.partition(".")[0] == field}
     if list_entry_names(info):
-        for rule in info.metadata:
-            if isinstance(rule, BeforeValidator):
-                choose: Any = rule.func
+        # the field of a catalogue has a validator that turns a name or a mapping into the part
+        for validator in info.metadata:
+            if isinstance(validator, BeforeValidator):
+                choose: Any = validator.func
                 with suppress(InputError):
-                    return choose(kind.merge_dotted_parameters(of_part).get(field, info.default))
+                    return choose(kind.merge_dotted_parameters(part_settings).get(field, info.default))
     return None

@@ -15,7 +15,7 @@ from pathlib import Path
 
 __all__ = ["also_known_as", "listed_words", "named_like", "summary"]
 
-_NAMES = re.compile(r"\*\*Names\.\*\*(.*?)(?=\*\*|\n\s*\n|\Z)", re.DOTALL)
+_NAMES_SECTION = re.compile(r"\*\*Names\.\*\*(.*?)(?=\*\*|\n\s*\n|\Z)", re.DOTALL)
 _WORD = re.compile(r"[a-z0-9]+")
 _ENDING = re.compile(r"(?<=\w{4})(?:ions?|ors?|ers?|ed|ing|es?|s)$")
 _FILLER = re.compile("a|an|and|as|at|by|for|from|in|is|it|no|not|noth|of|on|one|or|so|that|the|to|with")
@@ -29,7 +29,7 @@ def summary(modules: Mapping[str, str], name: str) -> str:
     >>> summary(rules.modules, "median")[:8]
     'Move to '
     """
-    return " ".join(_docstring(modules[name]).partition("\n\n")[0].split())
+    return " ".join(_read_docstring(modules[name]).partition("\n\n")[0].split())
 
 
 def named_like(modules: Mapping[str, str], text: str) -> Iterator[str]:
@@ -41,10 +41,10 @@ def named_like(modules: Mapping[str, str], text: str) -> Iterator[str]:
     >>> list(named_like(rules.modules, "W_MSR")), list(named_like(rules.modules, "medians"))
     (['w-msr'], ['median'])
     """
-    asked = _stems(text)
-    if not asked:
+    stems = _split_into_stems(text)
+    if not stems:
         return iter(())
-    return (name for name in modules if _stems(name) == asked)
+    return (name for name in modules if _split_into_stems(name) == stems)
 
 
 def also_known_as(modules: Mapping[str, str], text: str) -> Iterator[str]:
@@ -57,13 +57,14 @@ def also_known_as(modules: Mapping[str, str], text: str) -> Iterator[str]:
     >>> list(also_known_as(rules.modules, "degroot"))
     ['linear']
     """
-    words = _stems(text)
-    if all(map(_FILLER.fullmatch, words)):
+    stems = _split_into_stems(text)
+    if all(map(_FILLER.fullmatch, stems)):
         return
-    asked = f" {' '.join(words)} "
+    # the spaces at both ends let only whole words match
+    phrase = f" {' '.join(stems)} "
     for name in modules:
-        listed = _NAMES.search(_docstring(modules[name]))
-        if listed and asked in f" {' '.join(_stems(listed[1]))} ":
+        section = _NAMES_SECTION.search(_read_docstring(modules[name]))
+        if section and phrase in f" {' '.join(_split_into_stems(section[1]))} ":
             yield name
 
 
@@ -76,18 +77,18 @@ def listed_words(modules: Mapping[str, str]) -> set[str]:
     >>> "degroot" in listed_words(rules.modules)
     True
     """
-    lists = filter(None, (_NAMES.search(_docstring(modules[name])) for name in modules))
-    words = {word for listed in lists for word in _words(listed[1])}
+    sections = filter(None, (_NAMES_SECTION.search(_read_docstring(modules[name])) for name in modules))
+    words = {word for section in sections for word in _split_into_words(section[1])}
     long_words = {word for word in words if len(word) > 3}
     return {word for word in long_words if not _FILLER.fullmatch(_ENDING.sub("", word))}
 
 
-def _stems(text: str) -> list[str]:
+def _split_into_stems(text: str) -> list[str]:
     """Return the words of a text without their endings, so that "mediator" and "mediated" are equal."""
-    return [_ENDING.sub("", word) for word in _words(text)]
+    return [_ENDING.sub("", word) for word in _split_into_words(text)]
 
 
-def _words(text: str) -> list[str]:
+def _split_into_words(text: str) -> list[str]:
     """Return the words of a text in lower case and without accents."""
     decomposed = unicodedata.normalize("NFKD", text)
     plain = "".join(letter for letter in decomposed if not unicodedata.combining(letter))
@@ -95,7 +96,7 @@ def _words(text: str) -> list[str]:
 
 
 @cache
-def _docstring(module: str) -> str:
+def _read_docstring(module: str) -> str:
     """Return a module's docstring without importing the module."""
     spec = find_spec(module)
     if spec is None or spec.origin is None:

@@ -38,9 +38,9 @@ __all__ = [
 OWN_NAME = "__accord_name__"
 """The attribute with the name of a class from the user's own file, such as "mine.py:MyRule"."""
 
-_MOST_JOINED = 100
-_users_wrote: list[type] = []
-"""The first class with parameters that a user wrote."""
+_MAX_JOINED_PARTS = 100
+_first_user_class: list[type] = []
+"""Empty until a user defines a subclass of `Parameters`; then it has this one class. `has_own_code` reads it."""
 
 _checks: list[Callable[["Parameters"], None]] = []
 
@@ -107,8 +107,8 @@ class Parameters(BaseModel):
 
     def __init_subclass__(cls, **keywords: Any) -> None:
         super().__init_subclass__(**keywords)
-        if not _users_wrote and not is_of_accord(cls):
-            _users_wrote.append(cls)
+        if not _first_user_class and not is_of_accord(cls):
+            _first_user_class.append(cls)
 
     @classmethod
     def _list_positional(cls) -> tuple[str, ...]:
@@ -120,12 +120,13 @@ class Parameters(BaseModel):
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
             kind = type(self)
             fields = kind._list_positional() if values else ()
-            if extra := len(values[len(fields) :]):
+            surplus = len(values) - len(fields)
+            if surplus > 0:
                 noun = "parameter" if len(fields) == 1 else "parameters"
                 raise InputError(
                     f"{get_name_for_errors(kind)} takes at most {len(fields)} {noun} "
                     f"({', '.join(fields) or 'none'}), {len(values)} given; remove the last "
-                    f"{extra if extra > 1 else 'one'}"
+                    f"{surplus if surplus > 1 else 'one'}"
                 )
             for field, value in zip(fields, values, strict=False):
                 if field in parameters:
@@ -141,10 +142,10 @@ class Parameters(BaseModel):
 
         def __setattr__(self, name: str, value: Any) -> None:
             if not name.startswith("_") and name not in type(self).model_fields:
-                kind = type(value).__name__
+                type_name = type(value).__name__
                 raise InputError(
                     f"{get_name_for_errors(type(self))}: {name} is not a parameter; declare it in the class, such as "
-                    f"{name}: {kind} = {quote_value(value)}, or use _{name} for a state"
+                    f"{name}: {type_name} = {quote_value(value)}, or use _{name} for a state"
                 )
             if not name.startswith("_"):
                 raise InputError(
@@ -238,18 +239,19 @@ def get_public_name(kind: type) -> str:
     >>> get_public_name(MyRule)
     'my-rule'
     """
-    named = vars(kind).get(OWN_NAME)
-    if named is not None:
-        return str(named)
+    own_name = vars(kind).get(OWN_NAME)
+    if own_name is not None:
+        return str(own_name)
     module = sys.modules.get(kind.__module__)
     file = kind.__module__.rpartition(".")[2]
+    # a file of a catalogue exports exactly one class
     if file != "_base" and getattr(module, "__all__", None) == [kind.__name__]:
         return file.replace("_", "-")
-    return _in_kebab_case(kind.__name__)
+    return _to_kebab_case(kind.__name__)
 
 
 @lru_cache(maxsize=1_000)
-def _in_kebab_case(name: str) -> str:
+def _to_kebab_case(name: str) -> str:
     return re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "-", name).lower()
 
 
@@ -274,18 +276,18 @@ def has_own_code(part: object) -> bool:
     >>> has_own_code("mine.py:Mine")
     True
     """
-    if not _users_wrote:
+    if not _first_user_class:
         return False
     if isinstance(part, Parameters):
-        # the dict also has cached properties, which can lead back to the same object
-        fields = [*(part.__dict__[name] for name in type(part).model_fields), part.__pydantic_extra__]
-        return not is_of_accord(type(part)) or any(map(has_own_code, fields))
+        # read only the fields, because `__dict__` also has cached properties, which can lead back to the same object
+        values = [*(part.__dict__[name] for name in type(part).model_fields), part.__pydantic_extra__]
+        return not is_of_accord(type(part)) or any(map(has_own_code, values))
     if isinstance(part, str):
         return ".py:" in part
     if isinstance(part, dict):
         return any(map(has_own_code, part.values()))
-    # no part is joined from so many others, and tuples of numbers can be very long
-    return isinstance(part, tuple) and len(part) < _MOST_JOINED and any(map(has_own_code, part))
+    # A short tuple can hold the parts that were joined with `+`. Long tuples hold numbers, and are not searched.
+    return isinstance(part, tuple) and len(part) < _MAX_JOINED_PARTS and any(map(has_own_code, part))
 
 
 def get_name_for_errors(kind: type) -> str:
@@ -298,7 +300,7 @@ def get_name_for_errors(kind: type) -> str:
     ('averaging', 'settlement')
     """
     model = kind.__name__.removesuffix("Scenario")
-    return _in_kebab_case(model) if model not in ("", kind.__name__) else get_public_name(kind)
+    return _to_kebab_case(model) if model not in ("", kind.__name__) else get_public_name(kind)
 
 
 def list_changed_parameters(part: Parameters) -> set[str]:
@@ -323,17 +325,19 @@ def spelled(part: Parameters, also: Mapping[str, Collection[str]] | None = None)
         never written.
     """
     calls = []
-    for piece in part.joined:
-        if type(piece).__str__ is not Parameters.__str__:  # an object made in Python has its own text form
-            calls.append(str(piece))
+    for component in part.joined:
+        if (
+            type(component).__str__ is not Parameters.__str__
+        ):  # an object made in Python has its own text form
+            calls.append(str(component))
             continue
 
-        name = get_public_name(type(piece))
-        values = vars(piece)
-        shown = list_changed_parameters(piece)
+        name = get_public_name(type(component))
+        values = vars(component)
+        shown_fields = list_changed_parameters(component)
         if also:
-            shown |= {field for field in also.get(name, ()) if values.get(field) is not None}
-        fields = [field for field in type(piece).model_fields if field in shown]
+            shown_fields |= {field for field in also.get(name, ()) if values.get(field) is not None}
+        fields = [field for field in type(component).model_fields if field in shown_fields]
         settings = [f"{field}={written(values[field])}" for field in fields]
         calls.append(f"{name}({', '.join(settings)})" if settings else name)
     return " + ".join(calls)

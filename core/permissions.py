@@ -10,7 +10,7 @@ from .errors import InputError, quote_value, shorten_text
 __all__ = ["is_existing_permitted_file", "only_from", "permitted", "remember"]
 
 _read_before: set[Path] = set()  # absolute paths, in which symbolic links are not resolved
-_places: tuple[Path, ...] | None = None  # folders and files that may be read; None permits all
+_permitted_paths: tuple[Path, ...] | None = None  # folders and files that may be read; None permits all
 
 
 @contextmanager
@@ -21,28 +21,28 @@ def only_from(*folders: Path | str) -> Iterator[None]:
     server does not even check whether other files exist, so its visitors cannot find out which files exist. The
     restriction applies to all threads.
     """
-    global _places
-    before = _places
-    _places = (*map(_absolute, folders), *_read_before)
+    global _permitted_paths
+    previous = _permitted_paths
+    _permitted_paths = (*map(_make_absolute, folders), *_read_before)
     try:
         yield
     finally:
-        _places = before
+        _permitted_paths = previous
 
 
 def permitted(path: str) -> Path:
     """Return the path of a file, or raise an InputError if `only_from` does not permit it."""
     if "\0" in path:
         raise InputError(f"{quote_value(path)}: a path cannot contain null characters; remove them")
-    file = _at_home(path)
-    if _places is not None:
+    file = _expand_home(path)
+    if _permitted_paths is not None:
         # check the path itself first, because resolving links reads the file system
-        named = [place for place in _places if _absolute(path).is_relative_to(place)]
+        containing = [root for root in _permitted_paths if _make_absolute(path).is_relative_to(root)]
         try:
-            inside = any(file.resolve().is_relative_to(place.resolve()) for place in named)
+            is_permitted = any(file.resolve().is_relative_to(root.resolve()) for root in containing)
         except (OSError, RuntimeError):  # symbolic links that form a cycle
-            inside = False
-        if not inside:
+            is_permitted = False
+        if not is_permitted:
             raise InputError(
                 f"{shorten_text(path)}: this server reads only files that were named on its command line; "
                 "start it with "
@@ -53,8 +53,8 @@ def permitted(path: str) -> Path:
 
 def remember(path: str) -> None:
     """Record that the user has named this file. A later `only_from` then permits it."""
-    if _places is None:
-        _read_before.add(_absolute(path))
+    if _permitted_paths is None:
+        _read_before.add(_make_absolute(path))
 
 
 def is_existing_permitted_file(path: str) -> bool:
@@ -65,13 +65,13 @@ def is_existing_permitted_file(path: str) -> bool:
         return False
 
 
-def _at_home(path: Path | str) -> Path:
+def _expand_home(path: Path | str) -> Path:
     try:
         return Path(path).expanduser()
     except RuntimeError:  # the path begins with ~USER, and there is no such user
         return Path(path)
 
 
-def _absolute(path: Path | str) -> Path:
+def _make_absolute(path: Path | str) -> Path:
     """Return the absolute path, without access to the file system."""
-    return Path(os.path.abspath(_at_home(path)))  # noqa: PTH100  # resolve() reads the file system
+    return Path(os.path.abspath(_expand_home(path)))  # noqa: PTH100  # resolve() reads the file system

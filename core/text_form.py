@@ -30,11 +30,16 @@ __all__ = [
 DRIVE = r"(?<![\w.])[A-Za-z]:(?=[/\\])"
 """The pattern of the drive that begins a path of Windows. Its colon separates nothing."""
 
-_CLASS = rf"\s*(?:{DRIVE})?[^:]*\.py:[^:]+"
-_PAIR = re.compile(rf"([^:]+|{_CLASS}):({_CLASS}|\s*(?:{DRIVE})?[^:]+)")
-_BARE = re.compile(r"[A-Za-z_][\w./-]*\Z")
-_WORDS = {"true": True, "false": False, "none": None}
+# a class in a file, such as mine.py:Thief
+_CLASS_ADDRESS = rf"\s*(?:{DRIVE})?[^:]*\.py:[^:]+"
+# key: value, where each side can be the address of a class, and the value can begin with a drive
+_KEY_AND_VALUE = re.compile(rf"([^:]+|{_CLASS_ADDRESS}):({_CLASS_ADDRESS}|\s*(?:{DRIVE})?[^:]+)")
+# a text that needs no quotes
+_BARE_WORD = re.compile(r"[A-Za-z_][\w./-]*\Z")
+_KEYWORDS = {"true": True, "false": False, "none": None}
+# name or name(arguments); the groups are the name, which can begin with a file, and the arguments
 _CALL = re.compile(r"\s*((?:[\w.-]+\.py:)?[A-Za-z0-9_][\w.-]*)\s*(?:\((.*)\))?\s*\Z", re.DOTALL)
+# A text in double quotes, or in single quotes. An apostrophe inside a word neither opens nor closes the quotes.
 _QUOTED = re.compile(
     r"""(?<!\\)"(?:[^"\\]|\\.)*"
       | (?:(?<![\w\\])|(?<![^\s,=(\[{:])[rR])'(?:[^'\\]|\\.|(?<=\w)'(?=\w))*'
@@ -43,10 +48,12 @@ _QUOTED = re.compile(
     """,
     re.VERBOSE | re.DOTALL,
 )
-_OPEN = re.compile(r"""(?:\A|[,=(\[{])\s*['"]""")
-_INNER = re.compile(r"""\\.|(?<=\w)'(?=\w)""", re.DOTALL)
-_SPECIAL = re.compile(r"""(\\[\n\\'"abfnrtv0-7xNuU])|[\\'"\n\r]""")
-_DOUBLED = re.compile(r"""\\[\\'"]""")
+# a quote at the start of a value
+_OPENING_QUOTE = re.compile(r"""(?:\A|[,=(\[{])\s*['"]""")
+_ESCAPE_OR_APOSTROPHE = re.compile(r"""\\.|(?<=\w)'(?=\w)""", re.DOTALL)
+# an escape that Python knows (group 1), or else a backslash, a quote or a line break
+_ESCAPE_OR_SPECIAL = re.compile(r"""(\\[\n\\'"abfnrtv0-7xNuU])|[\\'"\n\r]""")
+_ESCAPED_BACKSLASH_OR_QUOTE = re.compile(r"""\\[\\'"]""")
 _CONTROL = re.compile(r"[\x00-\x1f]")
 
 LONGEST_ADVICE = 200
@@ -72,35 +79,42 @@ def parse_text_form(text: str) -> tuple[str, list[Any], dict[str, Any]]:
     match = _CALL.match(text)
     if match is None:
         raise InputError(f"cannot read {quote_value(text)}: write name or name(key=value, ...)")
-    name, inside = match.groups()
-    values: list[Any] = []
+    name, argument_text = match.groups()
+    positional: list[Any] = []
     named: dict[str, Any] = {}
-    parts = split_outside_brackets(inside, ",", text) if inside else []
-    for place, part in enumerate(parts):
-        key, equals, value = part.partition("=")
-        if equals and key.strip().isidentifier():
-            if key.strip() in named:
+    arguments = split_outside_brackets(argument_text, ",", text) if argument_text else []
+    for index, argument in enumerate(arguments):
+        key, equals, value = argument.partition("=")
+        key = key.strip()
+        if equals and key.isidentifier():
+            if key in named:
                 raise InputError(
-                    f"cannot read {quote_value(text)}: {shorten_text(key.strip())} is given twice; give it once"
+                    f"cannot read {quote_value(text)}: {shorten_text(key)} is given twice; give it once"
                 )
-            named[key.strip()] = text_to_value(value.strip(), is_path=is_path_parameter(key.strip()))
+            named[key] = text_to_value(value.strip(), is_path=is_path_parameter(key))
         elif named:
             raise InputError(
-                f"cannot read {quote_value(text)}: value {quote_value(part.strip())} follows a named value; "
-                "write it as key=value" + _with_quotes(parts[place - 1], parts[place:])
+                f"cannot read {quote_value(text)}: value {quote_value(argument.strip())} follows a named value; "
+                "write it as key=value" + _advise_quotes(arguments[index - 1], arguments[index:])
             )
         else:
-            values.append(text_to_value(part.strip(), is_path=name == "file" and not values))
-    return name, values, named
+            is_path = name == "file" and not positional  # the first argument of file(...)
+            positional.append(text_to_value(argument.strip(), is_path=is_path))
+    return name, positional, named
 
 
-def _with_quotes(setting: str, later: list[str]) -> str:
-    """Return advice for the case that the parts after a setting continue its text; empty if it has no bare text."""
+def _advise_quotes(setting: str, later_arguments: list[str]) -> str:
+    """Return the advice to quote a value that commas have split, as in ``role=calm, fair``.
+
+    The advice is empty if the value of the setting is not a text without quotes, or if the whole value is too long.
+    """
     key, _, value = (piece.strip() for piece in setting.partition("="))
-    whole = ",".join([value, *takewhile(lambda part: "=" not in part, later)]).rstrip()
-    if text_to_value(value) != value or len(whole) > LONGEST_ADVICE:
+    whole_value = ",".join(
+        [value, *takewhile(lambda argument: "=" not in argument, later_arguments)]
+    ).rstrip()
+    if text_to_value(value) != value or len(whole_value) > LONGEST_ADVICE:
         return ""
-    return f", or put a string with a comma in quotes: {key}={json.dumps(whole, ensure_ascii=False)}"
+    return f", or put a string with a comma in quotes: {key}={json.dumps(whole_value, ensure_ascii=False)}"
 
 
 def is_path_parameter(parameter: str) -> bool:
@@ -171,14 +185,14 @@ def split_outside_brackets(inside: str, separator: str, whole: str | None = None
     return parts
 
 
-def _pair(entry: str) -> list[str]:
+def _split_key_and_value(entry: str) -> list[str]:
     """Return the key and the value of an entry of a mapping. Each of them can name a class in a file.
 
-    >>> _pair("ann: mine.py:Thief"), _pair("mine.py:Buyer: 0.5"), _pair("mine.py:a")
+    >>> tuple(map(_split_key_and_value, ["ann: mine.py:Thief", "mine.py:Buyer: 0.5", "mine.py:a"]))
     (['ann', ' mine.py:Thief'], ['mine.py:Buyer', ' 0.5'], ['mine.py', 'a'])
     """
     parts = split_outside_brackets(entry, ":")
-    match = _PAIR.fullmatch(outermost(entry)) if len(parts) > 2 else None
+    match = _KEY_AND_VALUE.fullmatch(outermost(entry)) if len(parts) > 2 else None
     if match is None:
         return parts
     return [entry[: match.end(1)], entry[match.start(2) :]]
@@ -205,20 +219,20 @@ def text_to_value(text: str, *, is_path: bool = False) -> Any:
     InputError
         If the text is a list in which a bracket, a quote or a part is missing.
     """
-    if text.lower() in _WORDS:
-        return _WORDS[text.lower()]
+    if text.lower() in _KEYWORDS:
+        return _KEYWORDS[text.lower()]
     if text[:1] == "[" and text[-1:] == "]":
         return [
             text_to_value(part.strip(), is_path=is_path)
             for part in split_outside_brackets(text[1:-1], ",", text)
         ]
-    inside = _strip_quotes(text, is_path=is_path)
-    if inside is not None:
-        return inside
+    unquoted = _strip_quotes(text, is_path=is_path)
+    if unquoted is not None:
+        return unquoted
 
     try:
         if text[:1] == "{" and text[-1:] == "}":
-            pairs = [_pair(part) for part in split_outside_brackets(text[1:-1], ",")]
+            pairs = [_split_key_and_value(entry) for entry in split_outside_brackets(text[1:-1], ",")]
             if all(len(pair) == 2 for pair in pairs):
                 return {
                     text_to_value(key.strip()): text_to_value(
@@ -244,7 +258,7 @@ def written(value: Any) -> str:
     ('None', "[1, 'two words']")
     """
     if isinstance(value, str):
-        return value if _BARE.match(value) and value.lower() not in _WORDS else repr(value)
+        return value if _BARE_WORD.match(value) and value.lower() not in _KEYWORDS else repr(value)
     if isinstance(value, tuple | list):
         return "[" + ", ".join(written(item) for item in value) + "]"
     if isinstance(value, Mapping):
@@ -269,7 +283,7 @@ def texts_in_quotes(text: str) -> list[str]:
 
 def _has_open_quote(text: str) -> bool:
     """Return whether a value begins with a quote that nothing closes."""
-    return _OPEN.search(_mask_quoted_texts(text)) is not None
+    return _OPENING_QUOTE.search(_mask_quoted_texts(text)) is not None
 
 
 def _strip_quotes(text: str, *, is_path: bool = False) -> str | None:
@@ -288,20 +302,22 @@ def _strip_quotes(text: str, *, is_path: bool = False) -> str | None:
     quote, typed = text[:1], text[1:-1]
     if len(text) < 2 or quote not in "'\"" or text[-1] != quote or typed.startswith(quote * 2):
         return None
-    if quote in _INNER.sub("", typed) and not is_path:
+    if quote in _ESCAPE_OR_APOSTROPHE.sub("", typed) and not is_path:
         return None
     if "\\" not in typed:
         return typed
 
-    literal = _SPECIAL.sub(lambda match: match[1] or f"\\x{ord(match[0]):02x}", typed)
+    # Read the text as Python would. Valid escapes stay, and the other special characters become \xNN.
+    literal = _ESCAPE_OR_SPECIAL.sub(lambda match: match[1] or f"\\x{ord(match[0]):02x}", typed)
     try:
-        escaped: str = ast.literal_eval(f"'{literal}'")
+        as_python: str = ast.literal_eval(f"'{literal}'")
     except (SyntaxError, ValueError):  # \U in C:\Users is no escape
         return typed
-    if is_existing_permitted_file(escaped):
-        return escaped
+    if is_existing_permitted_file(as_python):
+        return as_python
 
-    has_only_doubled = "\\" not in _DOUBLED.sub("", typed)
-    is_repr = repr(escaped) == text and not _CONTROL.search(escaped)
+    # accord writes paths with `repr`, so these two forms show that the backslashes are escapes
+    has_only_doubled = "\\" not in _ESCAPED_BACKSLASH_OR_QUOTE.sub("", typed)
+    is_repr = repr(as_python) == text and not _CONTROL.search(as_python)
     is_typed_path = is_path and not (has_only_doubled or is_repr)
-    return typed if is_existing_permitted_file(typed) or is_typed_path else escaped
+    return typed if is_existing_permitted_file(typed) or is_typed_path else as_python

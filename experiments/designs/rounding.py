@@ -21,7 +21,7 @@ __all__ = ["declared_step", "round_sample"]
 
 Columns = Mapping[str, Sequence[Any]]
 
-_EXACT = 1e-6  # in steps; as in the models, a number this close to a multiple is this multiple
+_TOLERANCE = 1e-6  # in steps; as in the models, a number this close to a multiple is this multiple
 
 
 def round_sample(
@@ -43,39 +43,41 @@ def round_sample(
     >>> design.levels["tax"], design.notes
     ((0.1, 0.8), ('tax: the sampled values are rounded to multiples of tick',))
     """
-    exact = design(columns)
+    unrounded = design(columns)
     fields = model.Scenario.model_fields
-    spans = {name: span for name, span in ranges.items() if span}
-    drawn = {name: span for name, span in spans.items() if name.partition(".")[0] in fields}
-    if not drawn:
-        return exact
+    sampled = {name: span for name, span in ranges.items() if span}
+    ranges_of_fields = {name: span for name, span in sampled.items() if name.partition(".")[0] in fields}
+    if not ranges_of_fields:
+        return unrounded
 
-    steps = {name: declared_step(find_field_of_factor(model, exact, name)) for name in drawn}
-    declared = {name: Grain(step, f"multiples of {step}") for name, step in steps.items() if step}
+    # A grain is a step with a direction of rounding. A field can declare it, or it depends on the point.
+    steps = {name: declared_step(find_field_of_factor(model, unrounded, name)) for name in ranges_of_fields}
+    declared_grains = {name: Grain(step, f"multiples of {step}") for name, step in steps.items() if step}
 
-    changed: dict[str, list[Any]] = {}
+    rounded_columns: dict[str, list[Any]] = {}
     notes: dict[str, str] = {}
-    for place in range(max(map(len, columns.values()))):
-        point = {name: levels[place % len(levels)] for name, levels in columns.items()}
-        grains = dict(declared)
-        with suppress(InputError):  # the plan reports it, and names the point
+    for index in range(max(map(len, columns.values()))):
+        # a column with one level has this level at every point
+        point = {name: levels[index % len(levels)] for name, levels in columns.items()}
+        grains = dict(declared_grains)
+        with suppress(InputError):  # the plan reports an invalid point later, and names it
             grains |= model.Scenario.sample_steps(point)
-        for name, span in drawn.items():
+        for name, span in ranges_of_fields.items():
             grain = grains.get(name)
             if grain is None:
                 continue
-            value = _multiple(point[name], grain, span)
+            value = _round_to_multiple(point[name], grain, span)
             if value == point[name]:
                 continue
-            if name not in changed:
-                changed[name] = list(columns[name])
-                way = "" if grain.direction == "nearest" else f" {grain.direction}"
-                notes[name] = f"{name}: the sampled values are rounded{way} to {grain.values}"
-            changed[name][place] = value
+            if name not in rounded_columns:
+                rounded_columns[name] = list(columns[name])
+                direction = "" if grain.direction == "nearest" else f" {grain.direction}"
+                notes[name] = f"{name}: the sampled values are rounded{direction} to {grain.values}"
+            rounded_columns[name][index] = value
 
-    if not changed:
-        return exact
-    return replace(design({**columns, **changed}), unrounded=exact, notes=tuple(notes.values()))
+    if not rounded_columns:
+        return unrounded
+    return replace(design({**columns, **rounded_columns}), unrounded=unrounded, notes=tuple(notes.values()))
 
 
 def declared_step(field: Any) -> Any:
@@ -84,20 +86,22 @@ def declared_step(field: Any) -> Any:
     return extra.get("multipleOf") if isinstance(extra, dict) else None
 
 
-def _multiple(value: float, grain: Grain, span: Range) -> float:
+def _round_to_multiple(value: float, grain: Grain, span: Range) -> float:
     """Return the multiple of a step that stands for a value.
 
     The nearest multiple must be in the range. If the range has none, the value stays, and the model refuses it.
     """
+    # from here on, the unit is one step
     steps, low, high = (number / grain.step for number in (value, span.low, span.high))
     if not isfinite(high - low):
         return value
     if grain.direction == "nearest":
-        least, most = ceil(low - _EXACT), floor(high + _EXACT)
+        least, most = ceil(low - _TOLERANCE), floor(high + _TOLERANCE)
         if least > most:
             return value
-        count = min(max(floor(steps + 0.5), least), most)
+        nearest = floor(steps + 0.5)
+        count = min(max(nearest, least), most)
     else:
-        count = ceil(steps - _EXACT) if grain.direction == "up" else floor(steps + _EXACT)
+        count = ceil(steps - _TOLERANCE) if grain.direction == "up" else floor(steps + _TOLERANCE)
     multiple = count * Decimal(str(grain.step))  # 3 times 0.1 must be 0.3
     return int(multiple) if span.is_whole else float(multiple)

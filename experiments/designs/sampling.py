@@ -23,30 +23,30 @@ from .levels import MOST_LEVELS, NUMBER
 
 __all__ = ["METHODS", "Range", "draw_sample", "read_range"]
 
-_ENDS = re.compile(rf"{NUMBER}\.\.{NUMBER}(\.\.\s*log\s*)?")
+_RANGE_TEXT = re.compile(rf"{NUMBER}\.\.{NUMBER}(\.\.\s*log\s*)?")
 
 
-def _random(rng: np.random.Generator, points: int, size: int) -> NDArray[np.float64]:
-    return rng.random((points, size))
+def _random(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[np.float64]:
+    return rng.random((points, dimensions))
 
 
-def _latin_hypercube(rng: np.random.Generator, points: int, size: int) -> NDArray[np.float64]:
+def _latin_hypercube(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[np.float64]:
     from scipy.stats import qmc
 
-    sample: NDArray[np.float64] = qmc.LatinHypercube(size, rng=rng).random(points)
+    sample: NDArray[np.float64] = qmc.LatinHypercube(dimensions, rng=rng).random(points)
     return sample
 
 
-def _sobol(rng: np.random.Generator, points: int, size: int) -> NDArray[np.float64]:
+def _sobol(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[np.float64]:
     from scipy.stats import qmc
 
-    if points & (points - 1):
-        power = 1 << points.bit_length()
+    if points & (points - 1):  # zero only for powers of 2
+        next_power = 1 << points.bit_length()
         raise InputError(
             f"points={points}: a Sobol sequence covers the ranges evenly only if the number of points is a power of 2; "
-            f"use points={power // 2}, points={power} or design='latin-hypercube'"
+            f"use points={next_power // 2}, points={next_power} or design='latin-hypercube'"
         )
-    sample: NDArray[np.float64] = qmc.Sobol(size, rng=rng).random(points)
+    sample: NDArray[np.float64] = qmc.Sobol(dimensions, rng=rng).random(points)
     return sample
 
 
@@ -85,6 +85,7 @@ class Range:
         [0, 0, 1, 4]
         """
         low = self.low
+        # whole numbers are rounded down, so the last one needs the interval from high to high + 1
         high = self.high + 1 if self.is_whole else self.high
         numbers = low * (high / low) ** shares if self.is_log else low + shares * (high - low)
         if self.is_whole:
@@ -108,10 +109,10 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
     (Range(low=0.1, high=0.9, is_log=False, is_whole=False), None, None)
     """
     if isinstance(given, str):
-        match = _ENDS.fullmatch(given)
+        match = _RANGE_TEXT.fullmatch(given)
         if match is None:
             return None
-        first, last, scale = match.groups()
+        first, last, log_scale = match.groups()
     elif isinstance(given, Mapping) and "from" in given and not {"name", "step", "num"} & set(given):
         if unknown := set(given) - {"from", "to", "scale"}:
             raise InputError(
@@ -119,7 +120,7 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
             )
         if given.get("scale", "linear") not in ("linear", "log"):
             raise InputError(f"{factor}: scale={quote_value(given['scale'])} must be 'linear' or 'log'")
-        first, last, scale = given["from"], given.get("to"), given.get("scale") == "log"
+        first, last, log_scale = given["from"], given.get("to"), given.get("scale") == "log"
     else:
         return None
 
@@ -127,25 +128,27 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
         low, high = float(first), float(last)
     except (TypeError, ValueError):
         low = high = np.nan
-    text = f"{factor}={first}..{last}"
+    setting = f"{factor}={first}..{last}"
     if not np.isfinite([low, high]).all():
-        raise InputError(f"{text}: the ends of a range must be finite numbers, such as {factor}=0.1..0.9")
+        raise InputError(f"{setting}: the ends of a range must be finite numbers, such as {factor}=0.1..0.9")
     if low > high:
-        raise InputError(f"{text}: the range is reversed; write {factor}={last}..{first}")
+        raise InputError(f"{setting}: the range is reversed; write {factor}={last}..{first}")
     if low == high:
-        raise InputError(f"{text}: the range has only one number; write {factor}={first}")
-    if scale and low <= 0:
-        raise InputError(f"{text}: a logarithmic scale needs a range above 0; begin with a positive number")
+        raise InputError(f"{setting}: the range has only one number; write {factor}={first}")
+    if log_scale and low <= 0:
+        raise InputError(
+            f"{setting}: a logarithmic scale needs a range above 0; begin with a positive number"
+        )
 
     if is_whole is None:
         is_whole = all("." not in str(end) and "e" not in str(end).lower() for end in (first, last))
     if is_whole and not (low.is_integer() and high.is_integer()):
         raise InputError(
-            f"{text}: {factor} takes only whole numbers; give whole numbers as the ends of its range"
+            f"{setting}: {factor} takes only whole numbers; give whole numbers as the ends of its range"
         )
     if is_whole:
-        return Range(int(low), int(high), bool(scale), is_whole)
-    return Range(low, high, bool(scale), is_whole)
+        return Range(int(low), int(high), bool(log_scale), is_whole)
+    return Range(low, high, bool(log_scale), is_whole)
 
 
 def draw_sample(
@@ -171,6 +174,7 @@ def draw_sample(
     if not isinstance(points, int | np.integer) or isinstance(points, bool) or not 1 <= points <= MOST_LEVELS:
         raise InputError(f"points={quote_value(points)} must be an integer from 1 to {MOST_LEVELS}")
 
+    # the space of a factor is its range, or the tuple of its levels
     spaces = {
         str(factor): read_range(factor, levels, whole.get(factor)) or parse_levels(levels, str(factor))
         for factor, levels in factors.items()
@@ -187,10 +191,11 @@ def draw_sample(
             "each of them once"
         )
 
+    # (points, varied factors), with numbers from 0 to less than 1
     shares = METHODS[method](np.random.default_rng(seed), int(points), len(varied))
     columns = dict(zip(varied, shares.T, strict=True))
     return {
-        factor: _levels_at(space, columns[factor]) if factor in varied else space  # type: ignore[misc]
+        factor: _map_shares_to_levels(space, columns[factor]) if factor in varied else space  # type: ignore[misc]
         for factor, space in spaces.items()
     }
 
@@ -199,7 +204,7 @@ def _count_levels(space: Range | tuple[Any, ...]) -> float:
     return space.size if isinstance(space, Range) else len(space)
 
 
-def _levels_at(space: Range | tuple[Any, ...], shares: NDArray[np.float64]) -> tuple[Any, ...]:
+def _map_shares_to_levels(space: Range | tuple[Any, ...], shares: NDArray[np.float64]) -> tuple[Any, ...]:
     if isinstance(space, Range):
         return tuple(space.at(shares))
     return pick_levels(space, (shares * len(space)).astype(int))

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 __all__ = ["Points", "is_table", "parts_of_table", "read_table_points"]
 
 _MOST_BYTES: Final = 100_000_000
-_ERROR: Final = re.compile(r"#[A-Z/0]+[!?]?", re.IGNORECASE)  # such as #DIV/0! in a spreadsheet
+_FORMULA_ERROR: Final = re.compile(r"#[A-Z/0]+[!?]?", re.IGNORECASE)  # such as #DIV/0! in a spreadsheet
 _MISSING: Any = object()
 
 
@@ -61,8 +61,9 @@ def parts_of_table(given: Any) -> tuple[str, str | None, str | None, str | None]
         text = fspath(given)
         if not (text.startswith("file(") and text.endswith(")")):
             return text, None, None, None
-        _, values, named = parse_text_form(text)
-        given = dict(zip(("path", "sheet", "further"), values, strict=False)) | named
+        _, positional, named = parse_text_form(text)
+        # a third positional value gets the key "further", which is refused below
+        given = dict(zip(("path", "sheet", "further"), positional, strict=False)) | named
     unknown = given.keys() - {"name", "path", "sheet", "where", "encoding"}
     if unknown:
         raise UnknownNameError("parameter of a table", unknown.pop(), ("path", "sheet", "where", "encoding"))
@@ -90,32 +91,39 @@ def read_table_points(
     An InputError names the column and the row if a column is unknown and no index, a value is missing, two rows are
     equal, or there are more than a million rows.
     """
-    known = list(factors)
-    known = list(dict.fromkeys([*known, *(remove_suffix(name, ()) for name in known)]))
+    parameters = list(factors)
+    # a field such as `run_parameter` also has the name of the constructor's parameter, `run`
+    constructor_names = [remove_suffix(name, ()) for name in parameters]
+    parameters = list(dict.fromkeys([*parameters, *constructor_names]))
     if not isinstance(table, str | PathLike | Mapping):
-        return _points(*_of_frame(table, known, "the table"), known, "the table")
-    name, chosen, where, encoding = parts_of_table(table)
-    file = checked_table(name, _MOST_BYTES, "a file with fewer points")
+        sheet, objects = _convert_frame(table, parameters, "the table")
+        return _read_points(sheet, objects, parameters, "the table")
+
+    path, sheet_name, where, encoding = parts_of_table(table)
+    file = checked_table(path, _MOST_BYTES, "a file with fewer points")
     refuse_encoding(file, encoding)
-    with with_other_sheets(file, chosen), use_encoding(encoding):
-        sheet = Spreadsheet.of(file, known, sheet=chosen, most=_MOST_BYTES)
-        return _points(sheet.chosen(where), None, known, name)
+    with with_other_sheets(file, sheet_name), use_encoding(encoding):
+        sheet = Spreadsheet.of(file, parameters, sheet=sheet_name, most=_MOST_BYTES)
+        return _read_points(sheet.chosen(where), None, parameters, path)
 
 
-def _points(sheet: Spreadsheet, objects: dict[str, list[Any]] | None, known: list[str], name: str) -> Points:
-    """Return the points of a table. `objects` has the columns of a data frame."""
+def _read_points(
+    sheet: Spreadsheet, objects: dict[str, list[Any]] | None, parameters: list[str], name: str
+) -> Points:
+    """Return the points of a table. `objects` has the columns of a data frame, and is None for a file."""
     if len(sheet.rows) > MOST_LEVELS:
         raise InputError(
             f"{name} has {len(sheet.rows)} points and can have at most {MOST_LEVELS}; split the sweep"
         )
-    unused = [column for column in sheet.columns if column.partition(".")[0] not in known]
+    unused = [column for column in sheet.columns if column.partition(".")[0] not in parameters]
     for column in unused:
-        if not sheet.is_index(column) and column not in sheet.tested:
-            close = find_similar_names(column, known)
-            hint = f"did you mean {quote_value(close[0])}? Otherwise " if close else ""
+        is_in_condition = column in sheet.tested
+        if not sheet.is_index(column) and not is_in_condition:
+            similar = find_similar_names(column, parameters)
+            hint = f"did you mean {quote_value(similar[0])}? Otherwise " if similar else ""
             raise InputError(
                 f"{name}: the column {quote_value(column)} is not a parameter of the model; "
-                f"{hint}remove it, or rename it to one of {', '.join(known)}"
+                f"{hint}remove it, or rename it to one of {', '.join(parameters)}"
             )
     if not sheet.rows or len(unused) == len(sheet.columns):
         raise InputError(f"{name} has no points; add a row for each point, and a column for each factor")
@@ -123,7 +131,9 @@ def _points(sheet: Spreadsheet, objects: dict[str, list[Any]] | None, known: lis
     points = Points()
     for column in sheet.columns:
         if column not in unused:
-            points[column] = _values(sheet, column) if objects is None else _plain(objects[column])
+            points[column] = (
+                _read_file_column(sheet, column) if objects is None else _read_frame_column(objects[column])
+            )
     _check_rows(sheet, points, name)
 
     with_texts = [column for column, levels in points.items() if _has_text(levels)]
@@ -139,19 +149,19 @@ def _has_text(levels: Iterable[Any]) -> bool:
 
 def _check_rows(sheet: Spreadsheet, points: Points, name: str) -> None:
     """Raise InputError if a row lacks a value, or repeats an earlier row."""
-    seen: dict[tuple[str, ...], int] = {}
+    first_rows: dict[tuple[str, ...], int] = {}
     for row, values in enumerate(zip(*points.values(), strict=True)):
         for column, value in zip(points, values, strict=True):
             if value is _MISSING:
                 entry = sheet.entries(column)[row]
-                if _ERROR.fullmatch(entry):
+                if _FORMULA_ERROR.fullmatch(entry):
                     raise sheet.fault(
                         row,
                         f"{shorten_text(column)} is {quote_value(entry)}, the error of a formula; correct the formula",
                     )
                 raise sheet.fault(row, f"{shorten_text(column)} is missing; give a value in each row")
 
-        first = seen.setdefault(tuple(map(level_to_key, values)), row)
+        first = first_rows.setdefault(tuple(map(level_to_key, values)), row)
         if first != row:
             raise InputError(
                 f"{name}, {sheet.place(row)} repeats {sheet.place(first)}, and would have equal results; remove it, "
@@ -159,28 +169,37 @@ def _check_rows(sheet: Spreadsheet, points: Points, name: str) -> None:
             )
 
 
-def _of_frame(
-    frame: "pd.DataFrame", known: Collection[str], name: str
+def _convert_frame(
+    frame: "pd.DataFrame", parameters: Collection[str], name: str
 ) -> tuple[Spreadsheet, dict[str, list[Any]]]:
     """Return the table of a data frame, and the objects in each of its columns."""
     labels = [*frame.index] if frame.index.is_unique else [*range(len(frame))]
-    stems = {factor.lower() for factor in known}
-    indices = [index for index in frame.index.names if index is not None]
-    factors = [index for index in indices if str(index).partition(".")[0].lower() in stems]
-    factors = [index for index in factors if index not in frame.columns]
+
+    # a level of the index that is named after a parameter becomes a column
+    lower_case_parameters = {factor.lower() for factor in parameters}
+    index_names = [index_name for index_name in frame.index.names if index_name is not None]
+    factors = [
+        index_name
+        for index_name in index_names
+        if str(index_name).partition(".")[0].lower() in lower_case_parameters
+    ]
+    factors = [index_name for index_name in factors if index_name not in frame.columns]
     if factors:
         frame = frame.reset_index(factors)
 
-    names = [str(label).strip() or f"Unnamed: {place}" for place, label in enumerate(frame.columns)]
+    names = [str(label).strip() or f"Unnamed: {position}" for position, label in enumerate(frame.columns)]
     frame = frame.set_axis(names, axis=1).reset_index(drop=True)
-    sheet = Spreadsheet.of_frame(frame, known, name)
-    objects = {column: frame.iloc[sheet.lines, place].tolist() for place, column in enumerate(sheet.columns)}
+    sheet = Spreadsheet.of_frame(frame, parameters, name)
+    objects = {
+        column: frame.iloc[sheet.lines, position].tolist() for position, column in enumerate(sheet.columns)
+    }
     return replace(sheet, labels=labels), objects
 
 
-def _plain(values: list[Any]) -> tuple[Any, ...]:
+def _read_frame_column(values: list[Any]) -> tuple[Any, ...]:
     """Return the levels in a column of a data frame. A None that the user wrote is a value, and NaN is not."""
     texts = [value for value in values if isinstance(value, str)]
+    # `with_points` writes numbers as Python does, so "1,5" becomes "1.5"
     pairs = zip(texts, with_points(texts, money=False), strict=True)
     amounts = [(text, rewritten) for text, rewritten in pairs if is_amount(text)]
     numbers = {}
@@ -188,22 +207,22 @@ def _plain(values: list[Any]) -> tuple[Any, ...]:
     if any(text != rewritten for text, rewritten in amounts):
         numbers = {text: text_to_value(rewritten) for text, rewritten in amounts if "," not in rewritten}
 
-    def plain(value: Any) -> Any:
+    def read_level(value: Any) -> Any:
         value = value.item() if isinstance(value, np.generic) else value
         if (isinstance(value, float) and np.isnan(value)) or str(value) in ("<NA>", "NaT"):
             return _MISSING
         return numbers.get(value, value) if isinstance(value, str) else value
 
-    return tuple(map(plain, values))
+    return tuple(map(read_level, values))
 
 
-def _values(sheet: Spreadsheet, column: str) -> tuple[Any, ...]:
+def _read_file_column(sheet: Spreadsheet, column: str) -> tuple[Any, ...]:
     """Return the levels in a column of a file. Among words, NA is a word, such as the code of Namibia."""
     texts = sheet.numbers(column, money=False)
-    words = () if any(map(is_amount, texts)) else ("na", "null", ".")
+    ordinary_words = () if any(map(is_amount, texts)) else ("na", "null", ".")
 
     def read_level(text: str) -> Any:
-        is_empty = is_missing(text) and text.lower() not in words
-        return _MISSING if is_empty or _ERROR.fullmatch(text) else text_to_value(text)
+        is_empty = is_missing(text) and text.lower() not in ordinary_words
+        return _MISSING if is_empty or _FORMULA_ERROR.fullmatch(text) else text_to_value(text)
 
     return tuple(map(read_level, texts))

@@ -34,7 +34,9 @@ from .workload import Workload
 
 __all__ = ["Block", "Job", "isolate_repeat", "join_blocks", "perform", "perform_in_worker", "status_of"]
 
-_LONGEST = 20_000  # in characters; longer tracebacks are shortened, because deep recursions produce megabytes
+_MAX_TRACEBACK_LENGTH = (
+    20_000  # in characters; longer tracebacks are shortened, because deep recursions produce megabytes
+)
 _NO_DEBUGGER = (
     "the run reached a breakpoint, but a worker process cannot read your commands; "
     "use workers=1 without a time limit or a cluster, or replay this run"
@@ -63,6 +65,7 @@ class Job:
         The finder comes first, so that the worker finds the modules that the model needs.
         """
         kind = getattr(self.model, "mesa_class", self.model)
+        # the arguments of `_job`, in its order
         return _job, (
             FINDER,
             kind,
@@ -98,6 +101,11 @@ def _job(
     is_repeat: bool,
     workload: Workload | None,
 ) -> Job:
+    """Rebuild a pickled job in a worker.
+
+    The finder of the user's modules is an argument only so that it is unpickled before the model. `others` are the
+    further parameters of a Mesa model, and `guests` the negotiators of NegMAS that the user has allowed.
+    """
     GUESTS.update(guests)
     kind = adapted(model)
     assert kind is not None
@@ -129,8 +137,8 @@ class Block:
         if model is not None and isinstance(values, Mapping) and SHARE in values:
             with suppress(Exception, SystemExit):  # the run has failed with the same error
                 values = model.Scenario(**values)
-        count = _report_count(values) if isinstance(values, Scenario) else {}
-        return Record(count) if count else None
+        column = _build_traitor_column(values) if isinstance(values, Scenario) else {}
+        return Record(column) if column else None
 
 
 class _ByRun(dict[Any, Any]):
@@ -189,59 +197,66 @@ def isolate_repeat() -> Iterator[None]:
 def _compute_packet(job: Job, block: Block) -> Packet:
     start = perf_counter()
     values = block.values
+
+    # some built-in models return the results of many runs as columns, without a record for each run
     if len(block.runs) > 1 and isinstance(values, Scenario) and not job.model.involves_user_code(values):
         columns = job.model.run_columns(values, block.seeds, job.record)
         if columns is not None:
-            counts = {name: [count] * len(block.runs) for name, count in _report_count(values).items()}
+            counts = {
+                name: [count] * len(block.runs) for name, count in _build_traitor_column(values).items()
+            }
             columns = replace(columns, runs={**counts, **columns.runs})
             return Packet.of_columns(block.runs, (perf_counter() - start) / len(block.runs), columns)
-    if job.model.has is not None:
-        return Packet.of(_outcomes(job, block))
+
+    declares_features = job.model.has is not None
+    if declares_features:
+        return Packet.of(_compute_outcomes(job, block))
 
     with collect_features(job.features):
-        packet = Packet.of(_outcomes(job, block))
+        packet = Packet.of(_compute_outcomes(job, block))
     return replace(packet, features=job.features[0]) if job.features else packet
 
 
-def _outcomes(job: Job, block: Block) -> list[Outcome]:
+def _compute_outcomes(job: Job, block: Block) -> list[Outcome]:
     start = perf_counter()
     values = block.values
     if isinstance(values, _ByRun):
         singles = [Block(values[single.runs[0]], single.runs, single.seeds) for single in block.split()]
-        with closing(in_threads(partial(_outcomes, job), singles, len(singles))) as finished:
+        with closing(in_threads(partial(_compute_outcomes, job), singles, len(singles))) as finished:
             return [outcome for outcomes in finished for outcome in outcomes]
 
     scenario = values if isinstance(values, Scenario) else job.model.Scenario(**values)
     if find_language_model_parts(scenario):
         pairs = zip(block.runs, block.seeds, strict=True)
-        spoken = (_spoken(job, scenario, run, seed) for run, seed in pairs)
-        return [outcome for outcome in spoken if outcome is not None]
+        with_speakers = (_run_with_speakers(job, scenario, run, seed) for run, seed in pairs)
+        return [outcome for outcome in with_speakers if outcome is not None]
 
     records = job.model.run_many(scenario, block.seeds, job.record)
-    records = [_add_count(record, scenario) for record in records]
+    records = [_add_traitor_column(record, scenario) for record in records]
     seconds = (perf_counter() - start) / len(block.runs)
     return [
         Outcome(run, RunStatus.OK, seconds, record) for run, record in zip(block.runs, records, strict=True)
     ]
 
 
-def _report_count(scenario: Scenario) -> dict[str, int]:
+def _build_traitor_column(scenario: Scenario) -> dict[str, int]:
     """Return the column `traitors` if the sweep gives only their share."""
-    given = scenario.model_fields_set
-    if SHARE in given and "traitors" not in given and has_traitor_share(type(scenario)):
+    given_fields = scenario.model_fields_set
+    if SHARE in given_fields and "traitors" not in given_fields and has_traitor_share(type(scenario)):
         return {"traitors": vars(scenario)["traitors"]}
     return {}
 
 
-def _add_count(record: Record, scenario: Scenario) -> Record:
-    count = _report_count(scenario)
-    return replace(record, run={**count, **record.run}) if count else record
+def _add_traitor_column(record: Record, scenario: Scenario) -> Record:
+    column = _build_traitor_column(scenario)
+    return replace(record, run={**column, **record.run}) if column else record
 
 
-def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | None:
-    """Make a run with speakers. It does not use `run_many`, which changes the global numbers of all threads.
+def _run_with_speakers(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | None:
+    """Make a run with speakers: language models or persons.
 
-    If the sweep halts, the run has no outcome. It stays missing, and continues later from its recorded answers.
+    It does not use `run_many`, which changes the global random generators that all threads share. If the sweep halts,
+    the run has no outcome. It stays missing, and continues later from its recorded answers.
     """
     start = perf_counter()
     with (
@@ -257,7 +272,7 @@ def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | Non
                 run,
                 status_of(error),
                 perf_counter() - start,
-                _add_count(Record(usage.counts), scenario),
+                _add_traitor_column(Record(usage.counts), scenario),
                 one_line(error),
             )
         except (Exception, SystemExit) as error:
@@ -266,7 +281,7 @@ def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | Non
                 return None
             return _build_failed_outcome(run, error, start, Block(scenario, (run,), (seed,)).record_count())
 
-    record = _add_count(record, scenario)
+    record = _add_traitor_column(record, scenario)
     status = RunStatus(status_by_ending(record.run) or RunStatus.OK)
     reasons = (one_line(stop) for stop in usage.stops if status_of(stop) is status)
     return Outcome(run, status, perf_counter() - start, record, next(reasons, None))
@@ -274,7 +289,9 @@ def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | Non
 
 def _build_failed_outcome(run: int, error: BaseException, start: float, record: Record | None) -> Outcome:
     text = "".join(traceback.format_exception(error))
-    text = text if len(text) <= _LONGEST else f"{text[:1000]}\n...\n{text[-_LONGEST:]}"
+    text = (
+        text if len(text) <= _MAX_TRACEBACK_LENGTH else f"{text[:1000]}\n...\n{text[-_MAX_TRACEBACK_LENGTH:]}"
+    )
     return Outcome(
         run, RunStatus.FAILED, perf_counter() - start, record, error=one_line(error), traceback=text
     )
