@@ -27,7 +27,7 @@ __all__ = ["DRAFTS", "Order", "StoredPacket", "compute", "difference", "software
 DRAFTS = "packet-*.tmp"
 """The names of the files in which workers store large packets. The user's process moves them to the journal."""
 
-_IDLE = 60.0  # seconds for which a process waits for the next task
+_IDLE_SECONDS = 60.0  # seconds for which a process waits for the next task
 
 
 @dataclass(frozen=True)
@@ -115,11 +115,11 @@ def compute(
     Raises InputError if this worker has other versions than the user's process, cannot load the model, or cannot read a
     user's file.
     """
-    pool = _take(order)
+    pool = _take_pool(order)
     start = perf_counter()
     try:
         pool.prepare()
-        computed = pool.packets(_within(patience, blocks), time_limit)
+        computed = pool.packets(_yield_until_time_is_over(patience, blocks), time_limit)
         packets = [stored(packet, order) for packet in computed]
     except _Cancelled:
         pool.close()
@@ -127,7 +127,7 @@ def compute(
     except BaseException:
         pool.close()
         raise
-    _keep(pool)
+    _keep_idle_pool(pool)
     return packets, perf_counter() - start, pool.differing
 
 
@@ -146,7 +146,7 @@ def stored(packet: Packet, order: Order) -> Packet | StoredPacket:
     return StoredPacket(packet.runs, packet.statuses, file.name)
 
 
-def _within(patience: float, blocks: Sequence[Parcel]) -> Iterator[Parcel]:
+def _yield_until_time_is_over(patience: float, blocks: Sequence[Parcel]) -> Iterator[Parcel]:
     start = perf_counter()
     for block in blocks:
         yield block
@@ -162,12 +162,12 @@ class _Pool(Pool):
     """A pool with one process, which stops when Dask cancels the task."""
 
     def __init__(self, order: Order) -> None:
-        local = search_path()
-        path = [*local, *(folder for folder in order.path if folder not in local)]
-        current = order.current if Path(order.current).is_dir() else None
-        super().__init__(pickle.dumps(path) + order.job, 1, current)
+        local_path = search_path()
+        path = [*local_path, *(folder for folder in order.path if folder not in local_path)]
+        working_folder = order.current if Path(order.current).is_dir() else None
+        super().__init__(hello=pickle.dumps(path) + order.job, size=1, folder=working_folder)
         self.program = order.program
-        self.end: Timer | None = None
+        self.closing_timer: Timer | None = None  # closes the pool if no further task comes
 
     def wait(self) -> Any:
         """Return the next message of the process, or None after a short wait."""
@@ -181,19 +181,20 @@ class _Pool(Pool):
 
 
 _lock = Lock()
-_idle: list[_Pool] = []
+_idle_pools: list[_Pool] = []
 
 
-def _take(order: Order) -> _Pool:
-    """Return a pool that an earlier task has left, or a new one."""
+def _take_pool(order: Order) -> _Pool:
+    """Return a pool that an earlier task has left, or a new one if this worker has the right versions and files."""
     from distributed import get_worker
 
     with _lock:
-        for pool in _idle:
-            if pool.program == order.program and pool.end is not None:
-                _idle.remove(pool)
-                pool.end.cancel()
+        for pool in _idle_pools:
+            if pool.program == order.program and pool.closing_timer is not None:
+                _idle_pools.remove(pool)
+                pool.closing_timer.cancel()
                 return pool
+
     worker = get_worker().address
     problem = difference(worker, software(), order.software)
     if problem:
@@ -207,15 +208,15 @@ def _take(order: Order) -> _Pool:
     return _Pool(order)
 
 
-def _keep(pool: _Pool) -> None:
-    pool.end = Timer(_IDLE, _end, (pool,))
-    pool.end.daemon = True
+def _keep_idle_pool(pool: _Pool) -> None:
+    pool.closing_timer = Timer(_IDLE_SECONDS, _close_idle_pool, (pool,))
+    pool.closing_timer.daemon = True
     with _lock:
-        _idle.append(pool)
-    pool.end.start()
+        _idle_pools.append(pool)
+    pool.closing_timer.start()
 
 
-def _end(pool: _Pool) -> None:
+def _close_idle_pool(pool: _Pool) -> None:
     with _lock, suppress(ValueError):  # a task has taken the pool in the meantime
-        _idle.remove(pool)
+        _idle_pools.remove(pool)
         pool.close()

@@ -77,6 +77,8 @@ class ModuleState:
     @classmethod
     def of(cls, roots: Iterable[Any], largest: int, named: Collection[int] = ()) -> "ModuleState":
         """Return the state that some objects need. Members of more than `largest` bytes are only compared."""
+        # `named` has the ids of the objects in the levels that the model's code can also refer to.
+        # Pickling and checksums tell the search about the user's modules that they meet.
         search = Search()
         for root in roots:
             with suppress(Exception):  # the error is reported when the object itself is sent
@@ -86,79 +88,107 @@ class ModuleState:
         members: dict[Key, Any] = {}
         checksums: dict[Key, str] = {}
         pickles: dict[Key, bytes] = {}
-        while new := sorted(search.modules().difference(modules)):
-            modules += new
-            for name in new:
+        # Members can lead to further modules, so repeat until no new one appears.
+        # The key of a member is a tuple: its module, perhaps classes, and its name.
+        while new_modules := sorted(search.modules().difference(modules)):
+            modules += new_modules
+            for name in new_modules:
                 for key, value in members_of(sys.modules[name], (name,)):
                     members[key] = value
                     checksums[key] = member_checksum(value, search)
-            if search.modules().difference(modules):  # pickles can refer to their members
+            # pickles refer to other members by their keys, so first collect the members of all known modules
+            if search.modules().difference(modules):
                 continue
-            shared = {id(value): key for key, value in reversed(members.items())}
+            # if several members are the same object, the first key wins
+            keys_by_id = {id(value): key for key, value in reversed(members.items())}
             pickles = {}
             for key, value in members.items():
-                if key[-1] == DEFINITION:
+                if key[-1] == DEFINITION:  # the bases and fields of a class cannot be replaced
                     continue
-                pickler = _MemberPickler(search, shared, key, named)
+                pickler = _MemberPickler(search, keys_by_id, key, named)
                 with suppress(Exception):  # objects can raise any error if they are pickled
-                    sent = pickler.dumps(value)
-                    if len(sent) <= largest:
-                        pickles[key] = sent
+                    pickled = pickler.dumps(value)
+                    if len(pickled) <= largest:
+                        pickles[key] = pickled
 
         holders: tuple[Key, ...] = ()
         if named:
-            holders = tuple(key for key, value in members.items() if _holds(value, named, key))
-        variables = {name: _variable(name) for name in search.variables()}
+            holders = tuple(
+                key for key, value in members.items() if _contains_named_object(value, named, key)
+            )
+        variables = {name: _hash_environment_variable(name) for name in search.variables()}
         return cls(tuple(modules), checksums, pickles, holders, variables, search.caches)
 
     def adopt(self) -> tuple[str, ...]:
         """Give the modules of this worker the state. Return the names of the members that still differ."""
+        local_members = self._import_members()
+        changed = set()
+        for key, checksum in self.checksums.items():
+            if key not in local_members or member_checksum(local_members[key]) != checksum:
+                changed.add(key)
+        # a worker keeps its generators, because all workers would otherwise draw the same numbers
+        generators = {key for key in changed if isinstance(local_members.get(key), _GENERATORS)}
+        outdated = changed - generators
+        keys_to_keep = self.checksums.keys() - outdated - {*self.holders}
+
+        differing = [
+            f"the environment variable {name}"
+            for name, checksum in self.variables.items()
+            if _hash_environment_variable(name) != checksum
+        ]
+        differing += [".".join(key) for key in sorted(generators)]
+        stale_caches = self._list_stale_caches(outdated)
+        differing += [f"the cache of {name} (call {name}.cache_clear())" for name in stale_caches]
+
+        self._delete_extra_members(local_members)
+        differing += self._replace_members({key: local_members[key] for key in keys_to_keep})
+        return tuple(differing)
+
+    def _import_members(self) -> dict[Key, Any]:
+        """Import the modules in this worker, and return the members of those whose import works."""
         for name in self.modules:
             with suppress(Exception):  # if the runs need the module, they report the error
                 import_module(name)
 
-        local: dict[Key, Any] = {}
+        members: dict[Key, Any] = {}
         for name in self.modules:
             if name in sys.modules:
-                local.update(members_of(sys.modules[name], (name,)))
-        changed = set()
-        for key, checksum in self.checksums.items():
-            if key not in local or member_checksum(local[key]) != checksum:
-                changed.add(key)
-        # a worker keeps its generators, because all workers would otherwise draw the same numbers
-        generators = {key for key in changed if isinstance(local.get(key), _GENERATORS)}
-        equal = self.checksums.keys() - (changed - generators) - {*self.holders}
-        values = {key: local[key] for key in equal}
+                members.update(members_of(sys.modules[name], (name,)))
+        return members
 
-        def loaded(key: Key) -> Any:
+    def _list_stale_caches(self, outdated: Iterable[Key]) -> list[str]:
+        """Return the cached functions whose entries in the main process may come from earlier values."""
+        if any(module in sys.modules for module, *_ in outdated):
+            return sorted(self.caches)
+        return sorted(name for name, reads_script in self.caches.items() if reads_script)
+
+    def _delete_extra_members(self, local_members: Mapping[Key, Any]) -> None:
+        """Delete the members that this worker has and the main process lacks, except modules."""
+        for key in local_members.keys() - self.checksums.keys():
+            with suppress(Exception):  # its class is gone already
+                if not isinstance(local_members[key], ModuleType):  # such as a module of a package
+                    delattr(owner_of(key), key[-1])
+
+    def _replace_members(self, members_to_keep: Mapping[Key, Any]) -> list[str]:
+        """Replace all other members by those of the main process. Return the names of those for which this fails."""
+        values = dict(members_to_keep)
+
+        def load_member(key: Key) -> Any:
             if key not in values:
-                values[key] = _MemberUnpickler(self.pickles[key], loaded).load()
+                values[key] = _MemberUnpickler(self.pickles[key], load_member).load()
             return values[key]
 
-        differing = [
-            f"the environment variable {name}"
-            for name, sent in self.variables.items()
-            if _variable(name) != sent
-        ]
-        differing += [".".join(key) for key in sorted(generators)]
-        has_changed = any(key[0] in sys.modules for key in changed - generators)
-        of_scripts = [name for name, reads_script in self.caches.items() if reads_script]
-        stale = sorted(self.caches) if has_changed else sorted(of_scripts)
-        differing += [f"the cache of {name} (call {name}.cache_clear())" for name in stale]
-
-        for key in local.keys() - self.checksums.keys():
-            with suppress(Exception):  # its class is gone already
-                if not isinstance(local[key], ModuleType):  # such as a module of a package
-                    delattr(owner_of(key), key[-1])
-        for key in self.checksums:
-            if key in equal or key[0] not in sys.modules:
+        failed = []
+        for key, checksum in self.checksums.items():
+            module, name = key[0], key[-1]
+            if key in members_to_keep or module not in sys.modules:
                 continue
             with suppress(Exception):  # it was not sent, cannot be loaded, or is read-only
-                setattr(owner_of(key), key[-1], loaded(key))
-                if member_checksum(values[key]) == self.checksums[key]:
+                setattr(owner_of(key), name, load_member(key))
+                if member_checksum(values[key]) == checksum:
                     continue
-            differing.append(".".join(filter(None, key)))
-        return tuple(differing)
+            failed.append(".".join(filter(None, key)))
+        return failed
 
 
 class _NotingPickler(Pickler):
@@ -181,38 +211,44 @@ class _NotingPickler(Pickler):
 class _MemberPickler(_NotingPickler):
     """Pickles a member with the code of its functions, because their files may have changed."""
 
-    def __init__(self, search: Search, shared: Mapping[int, Key], key: Key, named: Collection[int]) -> None:
+    def __init__(
+        self, search: Search, keys_by_id: Mapping[int, Key], key: Key, named: Collection[int]
+    ) -> None:
         super().__init__(search, named)
-        self._shared = shared
+        self._keys_by_id = keys_by_id
         self._key = key
 
     def persistent_id(self, value: Any) -> Key | None:
-        key = self._shared.get(id(value))
+        """Return the key that the pickle has in place of another mutable member; None for all other values."""
+        key = self._keys_by_id.get(id(value))
         return None if key is None or key == self._key or isinstance(value, IMMUTABLE) else key
 
     def imports(self, cached: Any) -> bool:
         return not is_shared(cached.__module__) and super().imports(cached)
 
     def reducer_override(self, value: Any) -> Any:
-        home = value.__globals__.get("__name__", "") if isinstance(value, FunctionType) else None
-        if home is not None and is_shared(home):
-            self._search.add(sys.modules[home])
+        module = value.__globals__.get("__name__", "") if isinstance(value, FunctionType) else None
+        # `is_shared` means that the module is the user's, and that workers import it too
+        if module is not None and is_shared(module):
+            self._search.add(sys.modules[module])
             names = ("__name__", "__qualname__", "__module__", "__defaults__", "__kwdefaults__")
             state = vars(value), {name: getattr(value, name) for name in names}
-            return _function, (value.__code__, home, value.__closure__), state
+            return _rebuild_function, (value.__code__, module, value.__closure__), state
         return super().reducer_override(value)
 
 
 class _MemberUnpickler(pickle.Unpickler):
-    def __init__(self, sent: bytes, loaded: Any) -> None:
-        super().__init__(BytesIO(sent))
-        self._loaded = loaded
+    """Loads a member, and calls `load_member` with the key of each other member that it refers to."""
+
+    def __init__(self, pickled: bytes, load_member: Any) -> None:
+        super().__init__(BytesIO(pickled))
+        self._load_member = load_member
 
     def persistent_load(self, key: Key) -> Any:
-        return self._loaded(key)
+        return self._load_member(key)
 
 
-def _holds(member: Any, named: Collection[int], key: Key) -> bool:
+def _contains_named_object(member: Any, named: Collection[int], key: Key) -> bool:
     """Return whether a member contains a named object, perhaps inside another member."""
     pickler = _MemberPickler(Search(), {}, key, named)
     with suppress(Exception):  # objects can raise any error if they are pickled
@@ -230,9 +266,9 @@ def _reads_script(cached: Any) -> bool:
     return any(value is not cached and not isinstance(value, ModuleType) for value in used)
 
 
-def _function(code: CodeType, module: str, closure: Any) -> FunctionType:
+def _rebuild_function(code: CodeType, module: str, closure: Any) -> FunctionType:
     return FunctionType(code, vars(import_module(module)), closure=closure)
 
 
-def _variable(name: str) -> str:
+def _hash_environment_variable(name: str) -> str:
     return compute_value_checksum(os.environ.get(name))

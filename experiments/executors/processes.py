@@ -39,10 +39,14 @@ if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster with
 __all__ = ["Pool", "compute_in_workers", "packed", "search_path", "warn_of_differing"]
 
 _PROGRAM = "from accord.experiments.executors.worker import main; main()"
-_THREADS = ("OMP", "OPENBLAS", "MKL", "NUMEXPR", "VECLIB_MAXIMUM", "BLIS")
-_FROM_OUTSIDE = tuple(-getattr(signal, name) for name in ("SIGKILL", "SIGTERM") if hasattr(signal, name))
-_LARGEST = 2**27  # size in bytes of the largest value of a user's module that workers receive
-_PATIENCE = 1.0  # longest wait in seconds; on Windows, Ctrl-C has no effect during a wait
+_THREADED_LIBRARIES = ("OMP", "OPENBLAS", "MKL", "NUMEXPR", "VECLIB_MAXIMUM", "BLIS")
+# the exit code of a process that a signal has ended is the negative number of the signal
+_EXIT_CODES_OF_KILLS = tuple(
+    -getattr(signal, name) for name in ("SIGKILL", "SIGTERM") if hasattr(signal, name)
+)
+_MAX_VALUE_BYTES = 2**27  # size in bytes of the largest value of a user's module that workers receive
+_MAX_WAIT_SECONDS = 1.0  # on Windows, Ctrl-C has no effect during a wait
+_WAY_OUT = "see its output above; try workers=1, or move the model to a separate file"
 
 
 def compute_in_workers(
@@ -62,6 +66,7 @@ def compute_in_workers(
     The `time_limit` of a run is in seconds. The workers get the state of the user's modules that the model and the
     `levels` need. Raises InputError if a worker cannot load the model.
     """
+    # the objects in the levels that the model's code can also refer to; a worker creates each of them only once
     named = named_in(levels, job.model)
     pool = Pool(_hello(job, levels, named), workers, report=warn_of_differing)
     if can_fork() and job.is_of_accord:  # other models may use CUDA or threads
@@ -102,7 +107,7 @@ class Pool:
         size: int,
         folder: str | None = None,
         *,
-        report: Callable[[Collection[str]], object] = len,
+        report: Callable[[Collection[str]], object] = len,  # `len` has no effect, so nothing is reported
     ) -> None:
         self.differing: set[str] = set()
         self._report = report
@@ -111,9 +116,11 @@ class Pool:
         self._folder = folder
         self._blocks: Iterator[Parcel] = iter(())
         self._time_limit: float | None = None
-        self._again: deque[Parcel] = deque()
-        self._killed: deque[Parcel] = deque()  # single runs to repeat at the end
-        self._repeated: set[int] = set()
+        self._split_blocks: deque[Parcel] = deque()  # the single runs of failed blocks, which come first
+        self._killed_blocks: deque[Parcel] = (
+            deque()
+        )  # single runs that were killed from outside, which come last
+        self._runs_killed_once: set[int] = set()  # after a second kill, a run counts as crashed
         self._events: SimpleQueue[tuple[_Worker, Any]] = SimpleQueue()
         self._workers: list[_Worker] = []
 
@@ -133,26 +140,30 @@ class Pool:
             self._workers.append(_Worker(_new_process(self._folder, quiet=False), self._hello, self._events))
             while not self._workers[0].ready:
                 if event := self.wait():
-                    self._handle(*event)
+                    self._handle_message(*event)
 
     def packets(self, blocks: Iterable[Parcel], time_limit: float | None) -> Iterator[Packet]:
         """Yield packets until all blocks are finished. The workers then wait for the next call."""
         self._blocks = iter(blocks)
         self._time_limit = time_limit
-        self._repeated.clear()
-        waiting = self._next()
-        while waiting is not None or any(worker.block for worker in self._workers):
-            while waiting is not None and len(self._workers) < self._size:
+        self._runs_killed_once.clear()
+        next_block = self._take_next_block()
+        while next_block is not None or any(worker.block for worker in self._workers):
+            while next_block is not None and len(self._workers) < self._size:
                 process = _new_process(self._folder, quiet=bool(self._workers))
                 self._workers.append(_Worker(process, self._hello, self._events))
+
             for worker in self._workers:
-                if waiting is not None and worker.ready and worker.block is None and not worker.late:
-                    worker.start(waiting, self._time_limit)
-                    waiting = self._next()
+                is_free = worker.ready and worker.block is None and not worker.late
+                if next_block is not None and is_free:
+                    worker.start(next_block, self._time_limit)
+                    next_block = self._take_next_block()
+
             event = self.wait()
             if event is not None:
-                packet = self._handle(*event)
-                waiting = waiting or self._next()
+                packet = self._handle_message(*event)
+                # the message can have put runs back into a queue
+                next_block = next_block or self._take_next_block()
                 if packet is not None:
                     yield packet
 
@@ -172,18 +183,18 @@ class Pool:
         for worker in self._workers:
             worker.bury()
 
-    def _next(self) -> Parcel | None:
-        if self._again:
-            return self._again.popleft()
+    def _take_next_block(self) -> Parcel | None:
+        if self._split_blocks:
+            return self._split_blocks.popleft()
         block = next(self._blocks, None)
-        return self._killed.popleft() if block is None and self._killed else block
+        return self._killed_blocks.popleft() if block is None and self._killed_blocks else block
 
     def wait(self) -> "tuple[_Worker, Any] | None":
         """Return the next message, or None after a short wait. Kill the workers that exceed the time limit."""
         now = monotonic()
         time_left = [worker.deadline - now for worker in self._workers if worker.deadline is not None]
         try:
-            return self._events.get(timeout=max(min([_PATIENCE, *time_left]), 0.0))
+            return self._events.get(timeout=max(min([_MAX_WAIT_SECONDS, *time_left]), 0.0))
         except Empty:
             for worker in self._workers:
                 if worker.deadline is not None and worker.deadline <= monotonic():
@@ -195,9 +206,14 @@ class Pool:
                     worker.kill()
             return None
 
-    def _handle(self, worker: "_Worker", message: Any) -> Packet | None:
+    def _handle_message(self, worker: "_Worker", message: Any) -> Packet | None:
+        """Handle a message of a worker, and return a packet if runs have finished.
+
+        The first message is the text of an error, or the names of the user's values that differ in the worker. Each
+        later one is the packet of a block, or None if one of the block's several runs has failed.
+        """
         if isinstance(message, _Gone):
-            return self._lost(worker)
+            return self._handle_end(worker)
         if not worker.ready:
             if isinstance(message, str):
                 raise InputError(f"a worker process cannot load the model: {message}; {_WAY_OUT}")
@@ -210,23 +226,30 @@ class Pool:
         worker.block = None
         worker.deadline = None
         if message is None and block is not None:
-            self._again.extend(block.split())
+            self._split_blocks.extend(block.split())
         return message  # type: ignore[no-any-return]
 
-    def _lost(self, worker: "_Worker") -> Packet | None:
+    def _handle_end(self, worker: "_Worker") -> Packet | None:
         """Handle the end of a worker. If it computed a single run, return a packet with the status of this run."""
         self._workers.remove(worker)
         code = worker.bury()
         if not worker.ready:
-            raise InputError(f"a worker process ended during its start ({_cause(code)}); {_WAY_OUT}")
+            raise InputError(
+                f"a worker process ended during its start ({_describe_exit_code(code)}); {_WAY_OUT}"
+            )
 
         block = worker.block
-        if block is None or len(block.runs) > 1:
-            self._again.extend(block.split() if block else ())
+        if block is None:
             return None
-        if code in _FROM_OUTSIDE and not worker.late and block.runs[0] not in self._repeated:
-            self._repeated.add(block.runs[0])
-            self._killed.append(block)
+        if len(block.runs) > 1:
+            self._split_blocks.extend(block.split())
+            return None
+
+        run = block.runs[0]
+        is_killed_from_outside = code in _EXIT_CODES_OF_KILLS and not worker.late
+        if is_killed_from_outside and run not in self._runs_killed_once:
+            self._runs_killed_once.add(run)
+            self._killed_blocks.append(block)
             return None
 
         seconds = monotonic() - worker.started
@@ -234,13 +257,10 @@ class Pool:
             status = RunStatus.TIMEOUT
             error = f"killed at the time limit of {self._time_limit:g} s"
         else:
-            twice = " twice" if block.runs[0] in self._repeated else ""
+            twice = " twice" if run in self._runs_killed_once else ""
             status = RunStatus.CRASHED
-            error = f"its process died{twice} ({_cause(code)})"
-        return Packet.of([Outcome(block.runs[0], status, seconds, block.record, error=error)])
-
-
-_WAY_OUT = "see its output above; try workers=1, or move the model to a separate file"
+            error = f"its process died{twice} ({_describe_exit_code(code)})"
+        return Packet.of([Outcome(run, status, seconds, block.record, error=error)])
 
 
 class _Gone:
@@ -256,10 +276,10 @@ class _Worker:
         hello: bytes,
         events: "SimpleQueue[tuple[_Worker, Any]]",
     ) -> None:
-        self.ready = False
-        self.late = False
+        self.ready = False  # whether it has loaded the model
+        self.late = False  # whether it was killed at the time limit
         self.block: Parcel | None = None
-        self._values: bytes | None = None
+        self._last_values: bytes | None = None
         self.started = 0.0
         self.deadline: float | None = None
         self._process = process
@@ -272,8 +292,9 @@ class _Worker:
         self.block = block
         self.started = monotonic()
         self.deadline = None if time_limit is None else self.started + time_limit
-        has_values = block.values is self._values
-        self._values = block.values
+        # a worker keeps the values of its last block, so the same values are not sent again
+        has_values = block.values is self._last_values
+        self._last_values = block.values
         self._write(pickle.dumps(replace(block, values=None) if has_values else block))
 
     @property
@@ -317,7 +338,7 @@ class _Worker:
 
 
 def _work() -> None:
-    with threadpool_limits(limits=1):  # as `_environment` does for other workers
+    with threadpool_limits(limits=1):  # as `_build_environment` does for other workers
         main()
 
 
@@ -333,7 +354,7 @@ def _new_process(folder: str | None, *, quiet: bool) -> subprocess.Popen[bytes]:
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         cwd=folder,
-        env=_environment() | ({QUIET: "1"} if quiet else {}),
+        env=_build_environment() | ({QUIET: "1"} if quiet else {}),
         # except on Windows, Ctrl-C then stops only the parent, and a kill includes the worker's children
         start_new_session=True,
     )
@@ -350,12 +371,13 @@ def warn_of_differing(names: Collection[str]) -> None:
 
 
 def _hello(job: "Job", levels: Iterable[Any] = (), named: Collection[int] = ()) -> bytes:
+    """Return the first message to a worker, which `worker.main` reads."""
     opening = pickle.dumps(REPEAT) if job.is_repeat else b""
     return opening + pickle.dumps(search_path()) + packed(job, levels, named)
 
 
 def packed(
-    job: "Job", levels: Iterable[Any] = (), named: Collection[int] = (), largest: int = _LARGEST
+    job: "Job", levels: Iterable[Any] = (), named: Collection[int] = (), largest: int = _MAX_VALUE_BYTES
 ) -> bytes:
     """Return the `ModuleState` and the job as bytes. They contain the code of a model that a worker cannot import.
 
@@ -372,13 +394,13 @@ def packed(
         cloudpickle.register_pickle_by_value(module)
 
     try:
-        sent = Pickler(named).dumps(job)
+        pickled_job = Pickler(named).dumps(job)
     except Exception as error:
         raise InputError(
             f"{job.model.__name__} cannot be sent to worker processes ({error}); use workers=1, or move "
             "the model to a separate file"
         ) from error
-    return pickle.dumps(ModuleState.of([job, *levels], largest, named)) + sent
+    return pickle.dumps(ModuleState.of([job, *levels], largest, named)) + pickled_job
 
 
 def search_path() -> list[str]:
@@ -386,12 +408,12 @@ def search_path() -> list[str]:
     return [entry or str(Path.cwd()) for entry in sys.path]
 
 
-def _environment() -> dict[str, str]:
-    one_thread = {f"{name}_NUM_THREADS": "1" for name in _THREADS}
+def _build_environment() -> dict[str, str]:
+    one_thread = {f"{name}_NUM_THREADS": "1" for name in _THREADED_LIBRARIES}
     return {**os.environ, **one_thread, "PYTHONPATH": os.pathsep.join(search_path())}
 
 
-def _cause(code: int) -> str:
+def _describe_exit_code(code: int) -> str:
     if code >= 0:
         return f"exit code {code}"
     name = signal.Signals(-code).name

@@ -17,11 +17,11 @@ from typing import Any
 __all__ = ["Clock", "open_progress_bar"]
 
 _MINUTE = 60.0
-_BLINK = 0.2  # seconds between two pictures of the bar in a notebook
+_REDRAW_SECONDS = 0.2  # seconds between two pictures of the bar in a notebook
 _WARM_UP_SHARE = 0.05  # of the missing runs
 _MAX_WARM_UP_SECONDS = 30.0
 _MIN_MEASURED_SECONDS = 1.0  # several workers can deliver their runs at almost the same time
-_TROUBLE = {
+_FAILURE_WORDS = {
     "failed": "failed",
     "invalid": "invalid",
     "refused": "refused",
@@ -82,14 +82,14 @@ def open_progress_bar(
         yield lambda counts: None
         return
     if _is_notebook():
-        with _in_notebook(name, total, found) as show_there:
-            yield show_there
+        with _open_notebook_bar(name, total, found) as show_in_notebook:
+            yield show_in_notebook
         return
 
     is_terminal = sys.stderr.isatty()
-    nothing: AbstractContextManager[Callable[[Mapping[str, int]], None]] = nullcontext(lambda counts: None)
-    bar = _bar(name, total, found) if shown or is_terminal else nothing
-    lines = nothing if is_terminal else _lines(name, total, found, clock or Clock())
+    no_display: AbstractContextManager[Callable[[Mapping[str, int]], None]] = nullcontext(lambda counts: None)
+    bar = _open_terminal_bar(name, total, found) if shown or is_terminal else no_display
+    lines = no_display if is_terminal else _open_line_writer(name, total, found, clock or Clock())
     with bar as show_bar, lines as show_line:
 
         def show(counts: Mapping[str, int]) -> None:
@@ -106,34 +106,38 @@ def _is_notebook() -> bool:
 
 
 @contextmanager
-def _in_notebook(name: str, total: int, done_before: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _open_notebook_bar(
+    name: str, total: int, done_before: int
+) -> Iterator[Callable[[Mapping[str, int]], None]]:
     ipython: Any = import_module("IPython.display")
 
-    def drawn(done: int, remark: str = "") -> Any:
+    def draw_bar(done: int, remark: str = "") -> Any:
         bar = f'<progress value="{done}" max="{total}"></progress>'
         return ipython.HTML(f"{escape(name)} {bar} {done:,}/{total:,} {escape(remark)}")
 
-    shown = ipython.display(drawn(done_before), display_id=True)
+    display = ipython.display(draw_bar(done_before), display_id=True)
     pace = _Pace(total, done_before)
-    latest = monotonic()
+    drawn_at = monotonic()
 
     def show(counts: Mapping[str, int]) -> None:
-        nonlocal latest
+        nonlocal drawn_at
         done = sum(counts.values())
         pace.record_progress(done)
-        if monotonic() - latest > _BLINK:
-            latest = monotonic()
-            remarks = [_trouble(counts), pace.describe_time_left(done)]
-            shown.update(drawn(done, ", ".join(filter(None, remarks))))
+        if monotonic() - drawn_at > _REDRAW_SECONDS:
+            drawn_at = monotonic()
+            remarks = [_describe_failures(counts), pace.describe_time_left(done)]
+            display.update(draw_bar(done, ", ".join(filter(None, remarks))))
 
     try:
         yield show
     finally:
-        shown.update(ipython.HTML(""))
+        display.update(ipython.HTML(""))
 
 
 @contextmanager
-def _bar(name: str, total: int, done_before: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _open_terminal_bar(
+    name: str, total: int, done_before: int
+) -> Iterator[Callable[[Mapping[str, int]], None]]:
     from rich.console import Console
     from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
@@ -153,26 +157,26 @@ def _bar(name: str, total: int, done_before: int) -> Iterator[Callable[[Mapping[
             done = sum(counts.values())
             pace.record_progress(done)
             progress.update(
-                task, completed=done, trouble=_trouble(counts), left=pace.describe_time_left(done)
+                task, completed=done, trouble=_describe_failures(counts), left=pace.describe_time_left(done)
             )
 
         yield show
 
 
 @contextmanager
-def _lines(
+def _open_line_writer(
     name: str, total: int, done_before: int, clock: Clock
 ) -> Iterator[Callable[[Mapping[str, int]], None]]:
     start = monotonic()
     pace = _Pace(total, done_before)
     ended = Event()
-    latest = {"ok": done_before}
+    latest_counts = {"ok": done_before}
 
     def build_line() -> str:
-        if sum(latest.values()) > pace.done_at_start:
-            return line(name, total, pace.done_at_start, latest, monotonic() - pace.start)
+        if sum(latest_counts.values()) > pace.done_at_start:
+            return line(name, total, pace.done_at_start, latest_counts, monotonic() - pace.start)
         # no run has finished since the warm-up
-        return line(name, total, done_before, latest, monotonic() - start)
+        return line(name, total, done_before, latest_counts, monotonic() - start)
 
     def write() -> None:
         while not ended.wait(max(clock.due - monotonic(), 0)):
@@ -182,9 +186,9 @@ def _lines(
                 sys.stderr.flush()
 
     def show(counts: Mapping[str, int]) -> None:
-        nonlocal latest
+        nonlocal latest_counts
         pace.record_progress(sum(counts.values()))
-        latest = dict(counts)
+        latest_counts = dict(counts)
 
     thread = Thread(target=write, daemon=True)  # a line also appears if no run finishes
     thread.start()
@@ -209,11 +213,12 @@ def line(name: str, total: int, found: int, counts: Mapping[str, int], seconds: 
     'walk: 100 of 4,000 runs finished; no run has finished since the start'
     """
     done = sum(counts.values())
-    trouble = f", {_trouble(counts)}" if _trouble(counts) else ""
-    left = "no run has finished since the start"
+    failures = f", {_describe_failures(counts)}" if _describe_failures(counts) else ""
+    time_left = "no run has finished since the start"
     if done > found:
-        left = _describe_time_left(max(_estimate_seconds_left(total, found, done, seconds), 60))
-    return f"{name}: {done:,} of {total:,} runs finished{trouble}; {left}"
+        seconds_left = _estimate_seconds_left(total, found, done, seconds)
+        time_left = _describe_time_left(max(seconds_left, 60))  # a line states at least one minute
+    return f"{name}: {done:,} of {total:,} runs finished{failures}; {time_left}"
 
 
 def _estimate_seconds_left(total: int, done_before: int, done: int, elapsed: float) -> float:
@@ -227,7 +232,7 @@ def _describe_time_left(seconds: float) -> str:
     return f"about {hours:,} h {minutes} min left" if hours else f"about {minutes} min left"
 
 
-def _trouble(counts: Mapping[str, int]) -> str:
+def _describe_failures(counts: Mapping[str, int]) -> str:
     return ", ".join(
-        f"{number} {_TROUBLE[status]}" for status, number in counts.items() if status in _TROUBLE
+        f"{number} {_FAILURE_WORDS[status]}" for status, number in counts.items() if status in _FAILURE_WORDS
     )

@@ -24,8 +24,8 @@ from ..designs.plan import Plan
 __all__ = ["check_workers_suit_language_models", "preview_requests", "rehearse_requests"]
 
 _LOG = getLogger(__name__)
-_SAMPLE = 12  # number of runs for the estimate
-_ENDINGS = ("accept", "leave")  # random negotiators would end a session after two moves
+_SAMPLE_SIZE = 12  # number of runs for the estimate
+_ENDING_MOVES = ("accept", "leave")  # random negotiators would end a session after two moves
 
 
 def check_workers_suit_language_models(
@@ -37,11 +37,13 @@ def check_workers_suit_language_models(
             "runs with a language model or a person cannot use a cluster, because they share their answers through "
             "the results folder; remove the cluster, and raise ACCORD_LLM_PARALLEL for more simultaneous requests"
         )
-    speakers = (speaker for of_point in plan.points.speakers.values() for speaker in of_point)
-    alone = next((speaker for speaker in speakers if not speaker.in_threads), None)
-    if alone is not None and (workers > 1 or time_limit is not None):
+    speakers = (speaker for point_speakers in plan.points.speakers.values() for speaker in point_speakers)
+    needs_main_process = next((speaker for speaker in speakers if not speaker.in_threads), None)
+    if needs_main_process is not None and (workers > 1 or time_limit is not None):
         setting = f"workers={workers}" if workers > 1 else f"time_limit={time_limit:g}"
-        raise InputError(f"{setting}: {alone} can only answer in the main process; remove {setting}")
+        raise InputError(
+            f"{setting}: {needs_main_process} can only answer in the main process; remove {setting}"
+        )
 
 
 def rehearse_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records]) -> dict[str, Answer]:
@@ -52,45 +54,48 @@ def rehearse_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records
 
     Raises InputError if an answer is missing, and there is no server, or the server refuses the test request.
     """
-    sizes, tests = _sample_runs(plan, runs, records)
-    first = _Rehearsal(records)
-    reported = {}
-    factors = []
-    for name, (request, is_real) in tests.items():
+    costs, test_requests = _sample_runs(plan, runs, records)
+    usable_answers = _Rehearsal(records)
+    model_names = {}
+    token_ratios = []
+    for name, (request, is_real) in test_requests.items():
         # later requests of a run contain stand-ins, so their answers are of no use
-        store = first if is_real else _Rehearsal(records)
+        store = usable_answers if is_real else _Rehearsal(records)
         try:
             with using(store):
                 ask(request)
         except BudgetError:  # the sweep keeps the earlier answers, and then stops
             break
         answer = store.find(key_of(request)) or {}
-        reported[name] = request["model"], str(answer.get("model", ""))
-        factors.append(answer.get("tokens", 0) / _tokens(request) or 1)
+        model_names[name] = request["model"], str(answer.get("model", ""))
+        token_ratio = answer.get("tokens", 0) / _estimate_tokens(request)
+        token_ratios.append(token_ratio or 1)  # 1 if the server reports no tokens
 
-    if reported:
+    if model_names:
+        # the tokens that the servers have counted correct the estimate; the number of requests stays
+        corrected_costs = costs * [1, np.mean(token_ratios)]
         _LOG.warning(
             "%s answered a test request; %s",
-            " and ".join(sorted(reported)),
-            _estimate(sizes * [1, np.mean(factors)]),
+            " and ".join(sorted(model_names)),
+            _describe_estimate(corrected_costs),
         )
-        _tell_models(reported)
-    return first.answers
+        _log_other_model_names(model_names)
+    return usable_answers.answers
 
 
 def preview_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records]) -> str:
     """Return the first question that these runs would send, and an estimate of all requests."""
-    sizes, tests = _sample_runs(plan, runs, records)
-    if not tests:
+    costs, test_requests = _sample_runs(plan, runs, records)
+    if not test_requests:
         return (
             f"Missing runs: {len(runs):,}. A rehearsal without a server found no request to a language model."
         )
-    name, (request, _) = next(iter(tests.items()))
+    name, (request, _) = next(iter(test_requests.items()))
     chat = "\n\n".join(f"[{message['role']}]\n{message['content']}" for message in request["messages"])
     chat = "\n".join(map(_blank_unprintable, chat.split("\n")))
     return (
-        f"The first question to {name}:\n\n{chat}\n\n{_estimate(sizes)}. It counts four characters as one token; "
-        "some models need three times as many tokens. Nothing was sent."
+        f"The first question to {name}:\n\n{chat}\n\n{_describe_estimate(costs)}. It counts four characters as one "
+        "token; some models need three times as many tokens. Nothing was sent."
     )
 
 
@@ -103,49 +108,56 @@ def _sample_runs(
 ) -> tuple[Any, dict[str, tuple[Request, bool]]]:
     """Make some runs with stand-ins.
 
-    Return the expected requests and tokens of each run, and a request for each model. The flag of a
-    request says whether the sweep will really send it.
+    Return the expected numbers of requests and tokens, as an array (runs, 2), and a test request for each model. The
+    flag beside a request says whether the sweep will really send it. This is certain only for a run's first request.
     """
-    models: dict[int, set[str]] = {}
+    models_by_point: dict[int, set[str]] = {}
     for point, speakers in plan.points.speakers.items():
         served = [speaker for speaker in speakers if speaker.needs_server]
-        models[point] = {label({"model": speaker.model, "server": speaker.server}) for speaker in served}
+        models_by_point[point] = {
+            label({"model": speaker.model, "server": speaker.server}) for speaker in served
+        }
 
-    runs = [run for run in runs if models.get(run // plan.replicates)]
-    # random places, because regular ones can meet the same level of a factor every time
-    order = [runs[place] for place in np.random.default_rng(0).permutation(len(runs))]
+    runs = [run for run in runs if models_by_point.get(run // plan.replicates)]
+    # a random sample, because evenly spaced runs can meet the same level of a factor every time
+    shuffled_runs = [runs[index] for index in np.random.default_rng(0).permutation(len(runs))]
 
-    sizes = []
-    tests: dict[str, tuple[Request, bool]] = {}
-    stops: set[str] = set()
-    for number, run in enumerate(order):
-        if number >= _SAMPLE and (stops or models[run // plan.replicates] <= tests.keys()):
+    costs = []
+    test_requests: dict[str, tuple[Request, bool]] = {}
+    blocked_actions: set[str] = set()
+    for number, run in enumerate(shuffled_runs):
+        models = models_by_point[run // plan.replicates]
+        # after the sample, a run is only made to find a request for a model that has none yet
+        if number >= _SAMPLE_SIZE and (blocked_actions or models <= test_requests.keys()):
             continue
-        missing = _missing(plan, run, records, stops)
-        asked = [request for request in missing if label(request) in models[run // plan.replicates]]
-        if number < _SAMPLE:
-            sizes.append((len(asked), sum(map(_tokens, asked))))
+        missing = _list_missing_requests(plan, run, records, blocked_actions)
+        asked = [request for request in missing if label(request) in models]
+        if number < _SAMPLE_SIZE:
+            costs.append((len(asked), sum(map(_estimate_tokens, asked))))
         for request in asked:
-            tests.setdefault(label(request), (request, request is missing[0]))
+            test_requests.setdefault(label(request), (request, request is missing[0]))
 
-    if stops:
+    if blocked_actions:
         _LOG.warning(
             "the rehearsal stopped before your code could %s, so the sweep may need more requests than it found",
-            min(stops),
+            min(blocked_actions),
         )
-    return np.tile(np.mean(sizes or [(0, 0)], axis=0), (len(runs), 1)), tests
+    mean_cost = np.mean(costs or [(0, 0)], axis=0)
+    return np.tile(mean_cost, (len(runs), 1)), test_requests
 
 
-def _estimate(sizes: Any) -> str:
-    requests, tokens = (f"{max(float(f'{total:.2g}'), 1):,.0f}" for total in sizes.sum(axis=0))
-    noun = "run" if len(sizes) == 1 else "runs"
+def _describe_estimate(costs: Any) -> str:
+    """Return the total requests and tokens in words. The totals have two significant digits, and are at least 1."""
+    rounded_totals = [float(f"{total:.2g}") for total in costs.sum(axis=0)]
+    requests, tokens = (f"{max(total, 1):,.0f}" for total in rounded_totals)
+    noun = "run" if len(costs) == 1 else "runs"
     return (
-        f"{len(sizes):,} {noun} will need about {requests} requests with {tokens} tokens (a "
+        f"{len(costs):,} {noun} will need about {requests} requests with {tokens} tokens (a "
         "rough estimate from runs with random answers)"
     )
 
 
-def _tell_models(reported: dict[str, tuple[str, str]]) -> None:
+def _log_other_model_names(reported: dict[str, tuple[str, str]]) -> None:
     """Log the models that the servers report under other names. Each entry has the requested and the reported name."""
     for name, (asked, answering) in reported.items():
         if answering and not is_same_model(asked, answering):
@@ -173,7 +185,8 @@ class _Rehearsal(InMemory):
     def __init__(self, records: Sequence[Records]) -> None:
         super().__init__({})
         self._records = records
-        self.edition = min((place.edition for place in records), default=self.edition)
+        # the edition is the number of the default set of prompts, and the oldest one applies
+        self.edition = min((store.edition for store in records), default=self.edition)
 
     def find(self, key: str) -> Answer | None:
         with suppress(InputError):
@@ -185,42 +198,47 @@ class _Rehearsal(InMemory):
         return str(self._records[0])
 
 
-def _missing(plan: Plan, run: int, records: Sequence[Records], stops: set[str]) -> list[Request]:
+def _list_missing_requests(
+    plan: Plan, run: int, records: Sequence[Records], blocked_actions: set[str]
+) -> list[Request]:
     """Make a run with stand-ins for the answers that have no record, and return their requests in order.
 
-    If the run is stopped before a side effect, `stops` gets its description.
+    If the run is stopped before a side effect, such as writing a file, `blocked_actions` gets its description.
     """
     stand_ins = _Rehearsal(records)
     # a run that fails here fails again in the sweep, which records the error
-    with using(stand_ins), answered_by(_stand_in), suppress(Exception, SystemExit), interrupt_on_quit():
+    with using(stand_ins), answered_by(_make_stand_in), suppress(Exception, SystemExit), interrupt_on_quit():
         try:
             with plan.guard_repeat(run):
                 plan.start(run).run()
         except SideEffectError as error:
-            stops.add(error.find_action(str(error)))
-    return [_request_of(answer) for answer in stand_ins.answers.values()]
+            blocked_actions.add(error.find_action(str(error)))
+    return [_extract_request(answer) for answer in stand_ins.answers.values()]
 
 
-def _request_of(answer: Answer) -> Request:
+def _extract_request(answer: Answer) -> Request:
     """Return the request of a record with the name of its prompts, which the record of the real answer needs."""
     request = Worded(answer["request"])
     request.prompt_set = answer.get(PROMPT_SET, "")
     return request
 
 
-def _stand_in(request: Request) -> str:
-    """Return a random valid answer, which goes on if it can."""
+def _make_stand_in(request: Request) -> str:
+    """Return a random valid answer. It ends a negotiation only if no other move is allowed."""
     from ...agents.language.scripted import any_valid  # other sweeps start faster without its HTTP server
 
-    def going_on(part: dict[str, Any]) -> dict[str, Any]:
-        if not isinstance(part.get("enum"), list):
-            return part
-        moves = [move for move in part["enum"] if move not in _ENDINGS]
-        return {**part, "enum": moves or part["enum"]}
+    def remove_ending_moves(schema: dict[str, Any]) -> dict[str, Any]:
+        if not isinstance(schema.get("enum"), list):
+            return schema
+        moves = [move for move in schema["enum"] if move not in _ENDING_MOVES]
+        return {**schema, "enum": moves or schema["enum"]}
 
-    return any_valid(json.loads(json.dumps(request), object_hook=going_on))
+    # the hook visits every object in the request, including those in the JSON schema of the answer
+    return any_valid(json.loads(json.dumps(request), object_hook=remove_ending_moves))
 
 
-def _tokens(request: Request) -> int:
+def _estimate_tokens(request: Request) -> int:
     """Return the tokens of a request and its answer, if a token has four characters."""
-    return (sum(len(message["content"]) for message in request["messages"]) + len(_stand_in(request))) // 4
+    return (
+        sum(len(message["content"]) for message in request["messages"]) + len(_make_stand_in(request))
+    ) // 4

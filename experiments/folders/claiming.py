@@ -30,41 +30,36 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
     files = plan.inputs.hash_files()
     if (folder / MANIFEST).exists():
         manifest, _ = read_manifest_and_layout(folder)
-        recorded = manifest["plan"]
+        recorded_plan = manifest["plan"]
         stored = get_stored_files(folder, manifest)
-        # the plan of a moved folder reads the copies
+        # The plan of a moved folder reads the folder's copies of the user's files, and git can convert line ends.
+        # Compare with the paths and checksums that the manifest has recorded.
         identity, description, files = stored.original_text([identity, description, files])
         identity = stored.with_recorded_checksums(identity)
         files = {path: stored.recorded_checksum(path, checksum) for path, checksum in files.items()}
         check_files(folder, stored, files)
 
-        before, after = (dict.fromkeys(sweep["factors"]) for sweep in (recorded, description))
-        change = (
-            describe_identity_difference(*map(fixed, (manifest["identity"], identity)))
-            or difference(before, after, "factors")
-            or describe_identity_difference(manifest["identity"], identity)
-            or difference(recorded["factors"], description["factors"], "factors")
-        )
+        change = _describe_first_change(manifest, identity, description)
         if change:
             raise CannotContinueError(f"{folder} contains another sweep: {change}", ANOTHER_FOLDER, folder)
 
         manifest["files"] = files
-        recorded["model"] = description["model"]  # the file of the model can have moved
+        recorded_plan["model"] = description["model"]  # the file of the model can have moved
         if not plan.origin.is_restored:  # only the user's own call can complete an earlier manifest
-            recorded.update(typed=description["typed"], ambiguous=description["ambiguous"])
+            # these entries describe the levels whose labels do not say everything; see `describe_typed_levels`
+            recorded_plan.update(typed=description["typed"], ambiguous=description["ambiguous"])
         manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
-        # another version of accord may have more frames; further columns come with the first new runs
-        for frame, columns in with_recorded_meanings(description["columns"], recorded["columns"]).items():
-            known = recorded["columns"].setdefault(frame, columns)
-            known.update({name: column for name, column in columns.items() if name in known})
+        _update_columns(recorded_plan["columns"], description["columns"])
         return manifest
 
     if Part.in_folder(folder) or shard_files(folder):
         raise without_manifest(folder)
     names = [path.name for path in folder.iterdir() if not is_left_over(path.name)]
-    strangers = [name for name in {*names}.difference(LOCK_FILES) if not name.endswith(".tmp")]
-    if strangers:
-        raise CannotContinueError(f"{folder} contains {min(strangers)}, but no sweep", ANOTHER_FOLDER, folder)
+    foreign_names = [name for name in {*names}.difference(LOCK_FILES) if not name.endswith(".tmp")]
+    if foreign_names:
+        raise CannotContinueError(
+            f"{folder} contains {min(foreign_names)}, but no sweep", ANOTHER_FOLDER, folder
+        )
     return {
         "format": FORMAT,
         "identity": identity,
@@ -75,12 +70,43 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
     }
 
 
+def _describe_first_change(
+    manifest: Mapping[str, Any], identity: Mapping[str, Any], description: Mapping[str, Any]
+) -> str:
+    """Return how a sweep differs from the one in a manifest; empty if it does not.
+
+    The comparisons are, in this order: the settings that cannot grow, such as the model and the seed; the names of the
+    factors; the whole identity with the exact levels; and the labels of the levels.
+    """
+    recorded_factors = manifest["plan"]["factors"]
+    recorded_names = dict.fromkeys(recorded_factors)
+    present_names = dict.fromkeys(description["factors"])
+    return (
+        describe_identity_difference(fixed(manifest["identity"]), fixed(identity))
+        or difference(recorded_names, present_names, "factors")
+        or describe_identity_difference(manifest["identity"], identity)
+        or difference(recorded_factors, description["factors"], "factors")
+    )
+
+
+def _update_columns(recorded: dict[str, Any], present: Mapping[str, Any]) -> None:
+    """Give the recorded columns the dtypes of this version of accord, and add its further frames.
+
+    Further columns of a recorded frame are added later, with the first new runs.
+    """
+    for frame, columns in with_recorded_meanings(present, recorded).items():
+        recorded_columns = recorded.setdefault(frame, columns)
+        recorded_columns.update(
+            {name: column for name, column in columns.items() if name in recorded_columns}
+        )
+
+
 def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> None:
     """Refuse a folder if a file of the user has changed. `files` has the present checksums, by path."""
     for path, checksum in sorted(files.items()):
-        recorded = stored.find_recorded_path(path)
-        if stored.recorded_checksum(path, checksum) != stored.checksums.get(recorded, checksum):
-            copy = stored.copy(recorded)
+        recorded_path = stored.find_recorded_path(path)
+        if stored.recorded_checksum(path, checksum) != stored.checksums.get(recorded_path, checksum):
+            copy = stored.copy(recorded_path)
             remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
             raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)
 
@@ -88,9 +114,10 @@ def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> 
 def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
     """Return the columns of each frame, with the units and meanings that a manifest has recorded for them."""
     frames: dict[str, Any] = {}
-    for frame, named in columns.items():
+    for frame, frame_columns in columns.items():
         frames[frame] = {}
-        for name, column in named.items():
+        for name, column in frame_columns.items():
             earlier = recorded.get(frame, {}).get(name, column)
-            frames[frame][name] = [column[0], *earlier[1:]]  # only the dtype is that of the present version
+            # a column is [dtype, unit, meaning], and only the dtype is that of the present version
+            frames[frame][name] = [column[0], *earlier[1:]]
     return frames

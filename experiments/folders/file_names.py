@@ -40,8 +40,8 @@ FRAMES: Final = (*(str(detail) for detail in Detail if detail is not Detail.TRAJ
 CHECKSUMS: Final = "checksums.txt"
 """The file with the SHA-256 checksums of the shards, in the format of the program `sha256sum`."""
 
-_NUMBERED: Final = re.compile(r"(?:[a-z]+)-([0-9]{5,18})(?:\.parquet)?")
-_SIMILAR: Final = re.compile(rf"(?:{'|'.join(FRAMES)}|journal)-[0-9]")
+_NUMBERED_NAME: Final = re.compile(r"(?:[a-z]+)-([0-9]{5,18})(?:\.parquet)?")
+_SIMILAR_NAME: Final = re.compile(rf"(?:{'|'.join(FRAMES)}|journal)-[0-9]")
 
 
 def shard_file(frame: str, number: int) -> str:
@@ -64,12 +64,12 @@ def shard_number(name: str) -> int | None:
     >>> shard_number("steps-00012.parquet"), shard_number("steps-00012_1.parquet")
     (12, None)
     """
-    match = _NUMBERED.fullmatch(name)
+    match = _NUMBERED_NAME.fullmatch(name)
     if match is None:
         return None
     number = int(match[1])
-    known = (journal_file(number), *(shard_file(frame, number) for frame in FRAMES))
-    return number if name in known else None
+    valid_names = (journal_file(number), *(shard_file(frame, number) for frame in FRAMES))
+    return number if name in valid_names else None
 
 
 def shard_files(folder: Path) -> dict[int, set[str]]:
@@ -93,7 +93,7 @@ def shard_numbers(folder: Path) -> list[int]:
 
 def foreign_files(folder: Path) -> list[str]:
     """Return the names of files that look like those of a shard or journal, but do not belong to one."""
-    similar = [path.name for path in folder.glob("*-*") if _SIMILAR.search(path.name)]
+    similar = [path.name for path in folder.glob("*-*") if _SIMILAR_NAME.search(path.name)]
     foreign = [name for name in similar if shard_number(name) is None]
     return sorted(name for name in foreign if not _is_temporary(name))
 
@@ -106,19 +106,20 @@ def recorded_checksums(folder: Path) -> Mapping[str, str]:
     """Return the recorded checksum of each file of a shard. Incomplete lines are ignored."""
     path = folder / CHECKSUMS
     try:
-        state = path.stat()
+        status = path.stat()
     except FileNotFoundError:
         return {}
-    return _checksums(path, state.st_ino, state.st_mtime_ns, state.st_size)
+    return _read_checksums(path, status.st_ino, status.st_mtime_ns, status.st_size)
 
 
 @lru_cache(maxsize=16)  # a folder can have thousands of shards, and readers need the checksum of each of them
-def _checksums(path: Path, *_state: int) -> Mapping[str, str]:
+def _read_checksums(path: Path, *_cache_key: int) -> Mapping[str, str]:
+    """Return the checksums by file name. The further arguments make the cache read a changed file again."""
     lines = path.read_text(encoding="utf-8", errors="replace").splitlines()
-    sums = {}
+    checksums = {}
     for line in lines:
         fields = line.split("  ")
-        if len(fields) == 2 and len(fields[0]) == 64:
+        if len(fields) == 2 and len(fields[0]) == 64:  # a SHA-256 checksum has 64 hexadecimal digits
             checksum, name = fields
-            sums[name] = checksum
-    return {name: checksum for name, checksum in sums.items() if shard_number(name) is not None}
+            checksums[name] = checksum
+    return {name: checksum for name, checksum in checksums.items() if shard_number(name) is not None}

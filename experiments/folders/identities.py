@@ -19,9 +19,12 @@ __all__ = [
     "with_former_defaults",
 ]
 
-_LONG = 120  # a message shows an old and a new value only if they have at most this many characters together
-_ARCS_ARE_EDGES = ("undirected", "either")  # how versions without this parameter read the file of a network
-_FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}  # now None
+# A message shows an old and a new value only if they have at most this many characters together.
+_MAX_SHOWN_LENGTH = 120
+# A parameter of network files, and the value that equals the behaviour of versions without this parameter.
+_ARCS_ARE_EDGES = ("undirected", "either")
+# The defaults that earlier versions recorded, by entry. Now they are None, which stands for a derived value.
+_FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}
 
 
 def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, Any]) -> str:
@@ -33,11 +36,11 @@ def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, An
         before, now = (quote_value(get_seed_argument(identity)) for identity in (there, here))
         return f"seed was {before} and is now {now}" if before != now else "the list of seeds has changed"
 
-    factors, others = there["factors"], here["factors"]
-    apart = {"code": None, "versions": None}
+    factors_there, factors_here = there["factors"], here["factors"]
+    ignored = {"code": None, "versions": None}
     change = difference(
-        {**there, "factors": common(factors, others), **apart},
-        {**here, "factors": common(others, factors), **apart},
+        {**there, "factors": common(factors_there, factors_here), **ignored},
+        {**here, "factors": common(factors_here, factors_there), **ignored},
     )
     if change and there.get("model") == here.get("model") and list_edited_user_code_names([there, here]):
         return f"{change}, and the source code of the model has changed"
@@ -51,8 +54,8 @@ def get_seed_argument(recorded: Mapping[str, Any]) -> Any:
 
 def fixed(identity: Mapping[str, Any]) -> dict[str, Any]:
     """Return what must not change if a sweep gets more levels or replicates, in the form of an identity."""
-    changing = ("where", "side_by_side", "control", "replicates", "listed_seeds")
-    constant = {name: value for name, value in identity.items() if name not in changing}
+    growable = ("where", "side_by_side", "control", "replicates", "listed_seeds")
+    constant = {name: value for name, value in identity.items() if name not in growable}
     return {**constant, "factors": {}}
 
 
@@ -67,6 +70,7 @@ def common(level: Any, other: Any) -> Any:
         level = with_former_defaults(level)
         shared = {}
         for name in sorted(level):
+            # `is_changed` says whether the parameter differs from its default
             if name in other or (is_changed(level, name) and (name, level[name]) != _ARCS_ARE_EDGES):
                 shared[name] = common(level[name], other.get(name))
         return shared
@@ -95,20 +99,25 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
     if name.startswith("code."):
         return f"the code of {'accord' if name == 'code.accord' else 'the model'} has changed"
 
-    before, now = _short(recorded), _short(current)
-    if name.startswith("level ") and len(before + now) > _LONG:  # a list inside a level has no levels
+    before, now = _format_briefly(recorded), _format_briefly(current)
+    are_too_long = len(before + now) > _MAX_SHOWN_LENGTH
+    # the call below gives a name such as "level 2 of rule", and the entries of a list inside a level are no levels
+    if name.startswith("level ") and are_too_long:
         return f"{name} has changed"
+
+    # If the brief texts of two lists do not show the difference, name the first level that differs.
     are_lists = isinstance(recorded, list) and isinstance(current, list)
-    hides_difference = before == now or " levels" in before + now or len(before + now) > _LONG
+    is_only_counted = " levels" in before + now  # the brief text of a long list is "12 levels"
+    hides_difference = before == now or is_only_counted or are_too_long
     if are_lists and hides_difference:
-        for place, (old, new) in enumerate(zip(recorded, current, strict=False)):
+        for index, (old, new) in enumerate(zip(recorded, current, strict=False)):
             if level_text(common(old, new)) != level_text(common(new, old)):
                 sizes = "" if len(recorded) == len(current) else f" (of {len(recorded)}, now {len(current)})"
-                return difference(old, new, f"level {place + 1}{sizes} of {name}")
+                return difference(old, new, f"level {index + 1}{sizes} of {name}")
 
     if before == now:
         before, now = level_text(recorded), level_text(current)
-    if len(before + now) <= _LONG:
+    if len(before + now) <= _MAX_SHOWN_LENGTH:
         return f"{name} was {before} and is now {now}"
     if are_lists and len(recorded) != len(current):
         return f"{name} had {len(recorded)} levels and now has {len(current)}"
@@ -118,12 +127,12 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
 def _describe_differing_key(recorded: Mapping[Any, Any], current: Mapping[Any, Any], name: str) -> str:
     """Return a text with the first difference between two mappings; empty if they are equal."""
     for key in dict.fromkeys([*current, *recorded]):
-        inner = f"{name}.{key}" if name else key
+        dotted_name = f"{name}.{key}" if name else key
         if key not in recorded:
-            return f"{inner} is set now, but not in the recorded runs"
+            return f"{dotted_name} is set now, but not in the recorded runs"
         if key not in current:
-            return f"{inner} is set in the recorded runs, but not now"
-        if change := difference(recorded[key], current[key], inner):
+            return f"{dotted_name} is set in the recorded runs, but not now"
+        if change := difference(recorded[key], current[key], dotted_name):
             return change
 
     if list(recorded) != list(current) and name.startswith("factors"):
@@ -139,7 +148,7 @@ def level_text(level: Any) -> str:
     return make_repr_stable(json.dumps(level, sort_keys=True))
 
 
-def _short(value: Any) -> str:
+def _format_briefly(value: Any) -> str:
     if isinstance(value, list):
-        return f"[{', '.join(map(_short, value))}]" if len(value) <= 8 else f"{len(value)} levels"
+        return f"[{', '.join(map(_format_briefly, value))}]" if len(value) <= 8 else f"{len(value)} levels"
     return str(level_to_label(value))

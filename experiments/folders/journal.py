@@ -27,7 +27,7 @@ from ...core.shell import format_shell_command
 
 __all__ = ["Journal", "entry", "examined", "read_journal"]
 
-_HEAD = struct.Struct("<4sQI")
+_HEAD = struct.Struct("<4sQI")  # the mark, the length of the payload, and its CRC-32 checksum
 _MARK = b"acc1"
 
 
@@ -92,13 +92,16 @@ def examined(path: Path) -> Iterator[tuple[bytes, bool]]:
         size = path.stat().st_size
         start = 0
         while start < size:
-            payload = _payload(file, start)
+            payload = _read_payload(file, start)
             if payload is not None:
                 yield payload, True
                 start += _HEAD.size + len(payload)
                 continue
 
-            intact_starts = (place for place in _marks(file, start + 1) if _payload(file, place) is not None)
+            # the damaged piece ends at the next intact entry, or at the end of the file
+            intact_starts = (
+                offset for offset in _find_marks(file, start + 1) if _read_payload(file, offset) is not None
+            )
             end = next(intact_starts, size)
             file.seek(start)
             piece = file.read(end - start)
@@ -107,8 +110,8 @@ def examined(path: Path) -> Iterator[tuple[bytes, bool]]:
             start = end
 
 
-def _payload(file: IO[bytes], start: int) -> bytes | None:
-    """Return the payload of the entry at a place in a file; None if there is no intact entry."""
+def _read_payload(file: IO[bytes], start: int) -> bytes | None:
+    """Return the payload of the entry at the offset `start`; None if there is no intact entry."""
     file.seek(start)
     head = file.read(_HEAD.size)
     if len(head) < _HEAD.size:
@@ -120,8 +123,8 @@ def _payload(file: IO[bytes], start: int) -> bytes | None:
     return payload if len(payload) == length and crc32(payload) == checksum else None
 
 
-def _marks(file: IO[bytes], start: int) -> Iterator[int]:
-    """Yield the places of all marks from a place in a file on."""
+def _find_marks(file: IO[bytes], start: int) -> Iterator[int]:
+    """Yield the offsets of all marks from the offset `start` on."""
     file.seek(start)
     yield from (start + match.start() for match in re.finditer(_MARK, file.read()))
 
@@ -134,12 +137,15 @@ def _is_incomplete(piece: bytes) -> bool:
     if mark != _MARK or length <= len(piece) - _HEAD.size:
         return False
 
-    # If a complete payload with the right checksum ends at the next entry or at the end, its length is damaged.
-    start = _HEAD.size
+    # The head promises more bytes than there are. If the bytes up to a mark or up to the end have the right checksum,
+    # the payload is complete, and the length in the head is damaged.
+    body = piece[_HEAD.size :]
+    mark_offsets = [match.start() for match in re.finditer(_MARK, body)]
+    start = 0
     running_checksum = 0
-    for end in [*(match.start() for match in re.finditer(_MARK, piece[start:])), len(piece) - start]:
-        running_checksum = crc32(piece[start : _HEAD.size + end], running_checksum)
+    for end in [*mark_offsets, len(body)]:
+        running_checksum = crc32(body[start:end], running_checksum)
         if running_checksum == checksum:
             return False
-        start = _HEAD.size + end
+        start = end
     return True

@@ -104,22 +104,30 @@ class Layout:
     def settings_of(self, runs: NDArray[np.int64]) -> dict[str, Any]:
         """Return the columns that the numbers of the runs determine: run, factors, replicate and seed."""
         columns: dict[str, Any] = {"run": pa.array(runs)}
-        for factor, places in self.design.find_level_indices(runs // self.replicates).items():
-            kind = ARROW[self.columns["runs"][factor].dtype]
-            used, places = np.unique(places, return_inverse=True)  # a shard has few of a million levels
-            labels = [
-                level_to_label(self.shown(self.design.levels[factor][place])) for place in used.tolist()
-            ]
-            levels = pa.array([str(label) for label in labels] if kind == pa.string() else labels, kind)
-            columns[factor] = levels.take(pa.array(places))
+        # the number of a run is point * replicates + replicate
+        points = runs // self.replicates
+        replicate_numbers = runs % self.replicates
+        for factor, level_indices in self.design.find_level_indices(points).items():
+            columns[factor] = self._build_factor_column(factor, level_indices)
 
         if self.design.control:
-            controls = self.design.find_control_points(runs // self.replicates)
-            columns["control"] = pa.array(controls * self.replicates + runs % self.replicates)
-        columns["replicate"] = pa.array(runs % self.replicates)
+            control_points = self.design.find_control_points(points)
+            columns["control"] = pa.array(control_points * self.replicates + replicate_numbers)
+        columns["replicate"] = pa.array(replicate_numbers)
         if self.listed_seeds:
-            columns["seed"] = pa.array(np.array(self.listed_seeds, dtype=np.int64)[runs % self.replicates])
+            columns["seed"] = pa.array(np.array(self.listed_seeds, dtype=np.int64)[replicate_numbers])
             columns["origin_of_seed"] = pa.array(["list"] * len(runs), pa.string())
         else:
-            columns["seed"] = pa.array(self.design.derive_point_seeds(runs // self.replicates, self.seed))
+            columns["seed"] = pa.array(self.design.derive_point_seeds(points, self.seed))
         return columns
+
+    def _build_factor_column(self, factor: str, level_indices: NDArray[Any]) -> pa.Array:
+        """Return the labels of a factor's levels with these indices."""
+        arrow_type = ARROW[self.columns["runs"][factor].dtype]
+        # label only the levels in use, because a shard can have a few of a million levels
+        used_indices, positions = np.unique(level_indices, return_inverse=True)
+        levels = self.design.levels[factor]
+        labels = [level_to_label(self.shown(levels[index])) for index in used_indices.tolist()]
+        if arrow_type == pa.string():
+            labels = [str(label) for label in labels]
+        return pa.array(labels, arrow_type).take(pa.array(positions))

@@ -23,24 +23,26 @@ def links(folder: Path) -> Iterator[Path]:
 
 def refuse_symbolic_links(folder: Path) -> None:
     """Raise InputError if a results folder contains a link."""
-    _refuse(next(links(folder), None))
+    _refuse_link(next(links(folder), None))
 
 
 def check_destination(path: Path) -> None:
     """Raise InputError if a results folder has a link on the way to a new file or folder, or inside this folder."""
     path = path.absolute()
-    above = [path, *path.parents]
-    depth = next((depth for depth, place in enumerate(above) if _has_results(place)), None)
-    if depth is not None:
-        _refuse(next((place for place in above[:depth] if place.is_symlink()), None))
-        refuse_symbolic_links(path)
+    upwards = [path, *path.parents]
+    for depth, folder in enumerate(upwards):
+        if _has_results(folder):
+            inside_results = upwards[:depth]  # the results folder itself may be a link
+            _refuse_link(next(filter(Path.is_symlink, inside_results), None))
+            refuse_symbolic_links(path)
+            return
 
 
 def _has_results(folder: Path) -> bool:
     return (folder / MANIFEST).is_file() or (folder / QUESTION).is_file()
 
 
-def _refuse(link: Path | None) -> None:
+def _refuse_link(link: Path | None) -> None:
     if link is not None:
         raise InputError(
             f"{link} is a link, and accord does not follow links in a results folder, because they can lead to any "

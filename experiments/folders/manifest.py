@@ -76,19 +76,19 @@ def write_manifest(folder: Path, manifest: Mapping[str, Any], draft: Path | None
         write_file_atomically(
             (draft or folder) / MANIFEST_COPY, lambda file: file.write(content), synced=False
         )
-    protect(folder)
+    protect(folder)  # keeps git from converting line ends
 
 
 def manifest_text(manifest: Mapping[str, Any]) -> str:
     """Return the text of a manifest, with its checksum."""
     plain = json.loads(json.dumps(manifest, default=str))
-    return json.dumps({**plain, "checksum": _checksum(plain)}, indent=1)
+    return json.dumps({**plain, "checksum": _compute_checksum(plain)}, indent=1)
 
 
-def _checksum(manifest: Mapping[str, Any]) -> str:
+def _compute_checksum(manifest: Mapping[str, Any]) -> str:
     """Return the SHA-256 checksum of a manifest. Line breaks and blanks between its values do not matter."""
-    others = {name: value for name, value in manifest.items() if name != "checksum"}
-    return sha256(json.dumps(others).encode()).hexdigest()
+    content = {name: value for name, value in manifest.items() if name != "checksum"}
+    return sha256(json.dumps(content).encode()).hexdigest()
 
 
 def _try_parse_manifest(path: Path) -> dict[str, Any]:
@@ -103,7 +103,7 @@ def _try_parse_manifest(path: Path) -> dict[str, Any]:
 def copy_is_damaged(folder: Path) -> bool:
     """Return whether the copy of the manifest is damaged. Folders of earlier versions have no copy."""
     copy = _try_parse_manifest(folder / MANIFEST_COPY)
-    return (folder / MANIFEST_COPY).exists() and copy.get("checksum") != _checksum(copy)
+    return (folder / MANIFEST_COPY).exists() and copy.get("checksum") != _compute_checksum(copy)
 
 
 def _is_damaged(folder: Path) -> bool:
@@ -116,7 +116,9 @@ def _is_damaged(folder: Path) -> bool:
     if not manifest:
         return True
     # an edited manifest usually has another length, but damage to a disk does not change the length
-    return manifest.get("checksum") != _checksum(manifest) and path.stat().st_size == copy.stat().st_size
+    return (
+        manifest.get("checksum") != _compute_checksum(manifest) and path.stat().st_size == copy.stat().st_size
+    )
 
 
 def restore_manifest(folder: Path) -> None:
@@ -136,7 +138,8 @@ def recover_folder(folder: Path) -> None:
 
 
 @lru_cache(maxsize=64)  # one message is enough
-def _report_edit(path: Path, _checksum: str) -> None:
+def _report_edit(path: Path, _cache_key: str) -> None:
+    """Warn of an edited manifest. The second argument is its checksum, so that a further edit gets a new warning."""
     _LOG.warning("%s is not as accord wrote it; if you did not edit it, restore it from a backup", path)
 
 
@@ -172,18 +175,18 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
     """
     path = folder / MANIFEST
     check_complete(folder)
-    search_in(folder.absolute() / NETWORKS)
+    search_in(folder.absolute() / NETWORKS)  # from now on, stored networks are looked up in this folder first
     try:
         recorded = json.loads(path.read_text(encoding="utf-8"))
         checksum = recorded.pop("checksum", None)
-        if checksum is not None and checksum != _checksum(recorded):
+        if checksum is not None and checksum != _compute_checksum(recorded):
             if _is_damaged(folder):
-                raise ValueError("damaged")
-            _report_edit(path, _checksum(recorded))
+                raise ValueError("damaged")  # the handler below advises restoring the copy
+            _report_edit(path, _compute_checksum(recorded))
         manifest = with_absolute_paths(recorded, folder)
         plan = manifest["plan"]
-        number = manifest["format"]
-        if number == FORMAT:
+        format_number = manifest["format"]
+        if format_number == FORMAT:
             plan["model"] = make_address_absolute(str(plan["model"]), folder)
             plan["model_name"] = name_model_for_results(plan["model"], plan.get("model_name"))
             return manifest, _build_layout(folder, manifest)
@@ -198,10 +201,10 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
             resume = format_shell_command("accord", "resume", folder)
             raise InputError(f"{reason}; restore it from its copy with {resume}") from error
         # a fault of the disk or the network can pass, and is no reason to start afresh
-        refused = None if isinstance(error, OSError) else folder
-        raise CannotContinueError(reason, "check that a sweep wrote this file", refused) from error
+        refused_folder = None if isinstance(error, OSError) else folder
+        raise CannotContinueError(reason, "check that a sweep wrote this file", refused_folder) from error
     raise CannotContinueError(
-        f"{path} has format {number}, and this version of accord reads format {FORMAT}",
+        f"{path} has format {format_number}, and this version of accord reads format {FORMAT}",
         "use the version that wrote it",
         folder,
     )
@@ -211,9 +214,10 @@ def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
     """Return the layout that a manifest describes. The caller reports the errors that an invalid one causes."""
     plan = manifest["plan"]
     columns = {
-        frame: {name: Column(*fields) for name, fields in named.items()}
-        for frame, named in plan["columns"].items()
+        frame: {name: Column(*fields) for name, fields in frame_columns.items()}
+        for frame, frame_columns in plan["columns"].items()
     }
+    # `operator.index`, which is used below, raises a TypeError for anything but a whole number
     levels = {factor: tuple(labels) for factor, labels in plan["factors"].items()}
     design = Design(
         levels,
@@ -265,14 +269,16 @@ def get_stored_files(folder: Path, manifest: Mapping[str, Any]) -> StoredFiles:
 
 
 @lru_cache(maxsize=16)
-def _files_in(folder: str, _changed: int) -> StoredFiles:
-    return get_stored_files(Path(folder), read_manifest_and_layout(Path(folder))[0])
+def _read_stored_files(folder: str, _modified_at: int) -> StoredFiles:
+    """Return the user's files. The second argument makes the cache read a changed manifest again."""
+    manifest, _ = read_manifest_and_layout(Path(folder))
+    return get_stored_files(Path(folder), manifest)
 
 
 def files_in(folder: str) -> StoredFiles:
     """Return the user's files that the runs in a folder read. If the folder is missing, the result names no files."""
     try:
-        return _files_in(folder, (Path(folder) / MANIFEST).stat().st_mtime_ns)
+        return _read_stored_files(folder, (Path(folder) / MANIFEST).stat().st_mtime_ns)
     except OSError:
         return NO_FILES
 
@@ -284,12 +290,15 @@ def get_original_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
     result omits parameters that are factors, or whose defaults are unknown or have not changed.
     """
     plan = manifest["plan"]
+    # the manifest has the JSON schema of the scenario, with the defaults of the first session
     fields = plan.get("scenario", {}).get("properties", {})
-    first = {}
+    defaults = {}
     if "default" in fields.get("max_steps", {}):
-        first["max_steps"] = fields["max_steps"]["default"]
-    if "scheduler" in fields and fields.get("max_events", {}).get("default"):  # before it grew with a relay
-        first["max_events"] = fields["max_events"]["default"]
-    if "clients" in fields and "warmup" not in fields:  # servers, before `f` had another default
-        first["f"] = "traitors"
-    return {name: value for name, value in first.items() if name not in plan["factors"]}
+        defaults["max_steps"] = fields["max_steps"]["default"]
+    # earlier versions had a fixed default, whereas the present one grows if messages are relayed
+    if "scheduler" in fields and fields.get("max_events", {}).get("default"):
+        defaults["max_events"] = fields["max_events"]["default"]
+    # the model `servers` without the parameter `warmup` is from the time when `f` defaulted to the traitors
+    if "clients" in fields and "warmup" not in fields:
+        defaults["f"] = "traitors"
+    return {name: value for name, value in defaults.items() if name not in plan["factors"]}

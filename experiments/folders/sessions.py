@@ -35,19 +35,21 @@ def list_sessions_with_their_runs(
     """
     # sessions in old folders have neither `runs` nor `code`; their code is in the manifest's identity
     sessions = [{"code": manifest["identity"]["code"], **session} for session in manifest["sessions"]]
-    left = np.ones(len(runs), dtype=bool)
+    is_unlisted = np.ones(len(runs), dtype=bool)
     for session in sessions:
         if "runs" in session:
-            entered = np.zeros(len(runs), dtype=bool)
+            is_listed = np.zeros(len(runs), dtype=bool)
             for first, last in session["runs"]:
-                entered |= (first <= runs) & (runs <= last)
-            session["runs"] = join_into_ranges(runs[entered])  # leaves out runs whose file was deleted
-            left &= ~entered
+                is_listed |= (first <= runs) & (runs <= last)
+            session["runs"] = join_into_ranges(runs[is_listed])  # leaves out runs whose file was deleted
+            is_unlisted &= ~is_listed
 
-    silent = [session for session in sessions if "runs" not in session]
-    starts = [session["found"] - silent[0]["found"] for session in silent[1:]]
-    for session, part in zip(silent, np.split(runs[left], starts), strict=False):
-        session["runs"] = join_into_ranges(part)
+    # The sessions without a list computed the other runs, one after the other. The entry "found" is the number of
+    # runs that the folder had when a session began, so it shows where the runs of this session start.
+    without_list = [session for session in sessions if "runs" not in session]
+    starts = [session["found"] - without_list[0]["found"] for session in without_list[1:]]
+    for session, session_runs in zip(without_list, np.split(runs[is_unlisted], starts), strict=False):
+        session["runs"] = join_into_ranges(session_runs)
     return sessions
 
 
@@ -56,8 +58,10 @@ def has_same_first_session(earlier: Mapping[str, Any], later: Mapping[str, Any])
 
     The start of a session never changes, and its microseconds tell a sweep from the one that it has replaced.
     """
-    then, now = (next(iter(manifest["sessions"]), dict[str, Any]()) for manifest in (earlier, later))
-    return "started" not in then or then["started"] == now.get("started")
+    earlier_session, later_session = (
+        next(iter(manifest["sessions"]), dict[str, Any]()) for manifest in (earlier, later)
+    )
+    return "started" not in earlier_session or earlier_session["started"] == later_session.get("started")
 
 
 def count_finished(manifest: Mapping[str, Any]) -> int:
@@ -74,15 +78,15 @@ def get_doubts(session: Mapping[str, Any]) -> dict[str, Any]:
 
 def describe_differing_repeat(manifest: Mapping[str, Any]) -> str:
     """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else an empty text."""
-    # a session that was killed has not listed its runs
-    adding = [session for session in manifest["sessions"] if session.get("runs") != []]
-    if any(session.get("repeat_differed") for session in adding):
+    # a killed session has no list of runs, and may have added some
+    adding_sessions = [session for session in manifest["sessions"] if session.get("runs") != []]
+    if any(session.get("repeat_differed") for session in adding_sessions):
         return (
             "Runs were added although a repeat of an earlier run gave different results, as it can after a change of a "
             "data file. Earlier and later runs may not be comparable, so repeat the sweep in another folder."
         )
 
-    for session in [*adding, *manifest["sessions"][-1:]]:
+    for session in [*adding_sessions, *manifest["sessions"][-1:]]:
         if inputs := session.get("changed_inputs"):
             return f"{describe_changed_inputs(inputs)}; if the runs read this input, repeat the sweep in another folder"
         if session.get("repeat_differed"):
@@ -118,5 +122,5 @@ def join_into_ranges(runs: NDArray[np.int64]) -> list[list[int]]:
     [[1, 3], [7, 7]]
     """
     runs = np.sort(runs)
-    parts = np.split(runs, np.flatnonzero(np.diff(runs) > 1) + 1)
-    return [[int(part[0]), int(part[-1])] for part in parts if len(part)]
+    ranges = np.split(runs, np.flatnonzero(np.diff(runs) > 1) + 1)
+    return [[int(numbers[0]), int(numbers[-1])] for numbers in ranges if len(numbers)]

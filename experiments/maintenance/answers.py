@@ -24,13 +24,13 @@ def find_lost_answers(folder: Path, manifest: Mapping[str, Any]) -> list[tuple[s
         if line is None:
             damaged[name] += 1
         else:
-            keys.add(line.partition(b" ")[0])
+            keys.add(line.partition(b" ")[0])  # a line begins with the checksum of its request
 
     lost = [(f"{ANSWERS}/{name}", "damaged", number) for name, number in damaged.items()]
-    listed = manifest.get("answers")
-    if not lost and isinstance(listed, int) and listed > len(keys):
+    expected_count = manifest.get("answers")
+    if not lost and isinstance(expected_count, int) and expected_count > len(keys):
         name = f"{ANSWERS}/{PACKED}"
-        return [(name, "damaged" if (folder / name).exists() else "missing", listed - len(keys))]
+        return [(name, "damaged" if (folder / name).exists() else "missing", expected_count - len(keys))]
     return lost
 
 
@@ -50,31 +50,32 @@ def check_same_answers(folders: Sequence[Path]) -> None:
     The first folder is the whole sweep.
     """
     _check_same_prompts(folders)
-    seen: dict[str, tuple[Path, int]] = {}
+    first_answers: dict[str, tuple[Path, int]] = {}
     for folder in folders:
         for key, line in AnswerFiles(folder).intact():
-            content = content_of(line)
-            other, earlier = seen.setdefault(key, (folder, content))
-            if earlier != content:
+            answer_hash = content_of(line)
+            first_folder, first_hash = first_answers.setdefault(key, (folder, answer_hash))
+            if first_hash != answer_hash:
                 raise InputError(
-                    f"{other} and {folder} have different answers to the request {key[:12]}, so one folder cannot "
-                    f"repeat the runs of both; merge without {folder}, and compute its runs with "
+                    f"{first_folder} and {folder} have different answers to the request {key[:12]}, so one folder "
+                    f"cannot repeat the runs of both; merge without {folder}, and compute its runs with "
                     f"{format_shell_command('accord', 'resume', folders[0])}"
                 )
 
 
 def _check_same_prompts(folders: Sequence[Path]) -> None:
     """Raise InputError if one folder has an earlier set of prompts as its default, and another used a later set."""
+    # `SETS` names accord's sets of prompts, the oldest first. The edition of a folder is the number of its default set.
     earliest = min(folders, key=lambda folder: AnswerFiles(folder).edition)
-    known = SETS[: AnswerFiles(earliest).edition]
+    allowed_sets = SETS[: AnswerFiles(earliest).edition]
     for folder in folders:
         answers = AnswerFiles(folder)
-        if answers.edition <= len(known):
+        if answers.edition <= len(allowed_sets):
             continue
-        sets = {(answers.find(key) or {}).get(PROMPT_SET) for key, _ in answers.intact()}
-        if sets - {*known, ""}:  # the speaker of a user names no set
+        used_sets = {(answers.find(key) or {}).get(PROMPT_SET) for key, _ in answers.intact()}
+        if used_sets - {*allowed_sets, ""}:  # the speaker of a user names no set
             raise InputError(
-                f"{earliest} has answers to the {known[-1]} set of prompts, and {folder} to another set, so their "
-                f"runs are not comparable; merge without {folder}, and compute its runs with "
+                f"{earliest} has answers to the {allowed_sets[-1]} set of prompts, and {folder} to another set, so "
+                f"their runs are not comparable; merge without {folder}, and compute its runs with "
                 f"{format_shell_command('accord', 'resume', folders[0])}"
             )

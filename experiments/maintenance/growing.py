@@ -49,8 +49,8 @@ def grow(folder: Path, plan: Plan) -> bool:
     Faulty shards are removed first, so that their runs are repeated. Nothing changes if the folder contains the same
     sweep, or runs that the given sweep lacks. The function returns whether the results have changed.
     """
-    places = locate_points_in_larger_plan(folder, plan)
-    if places is None:
+    new_points = locate_points_in_larger_plan(folder, plan)
+    if new_points is None:
         return False
 
     manifest, layout = read_manifest_and_layout(folder)
@@ -60,8 +60,9 @@ def grow(folder: Path, plan: Plan) -> bool:
     checksums = plan.inputs.hash_files()
     files = {path: stored.recorded_checksum(path, checksum) for path, checksum in checksums.items()}
 
-    numbers = np.arange(layout.total)
-    numbers = places[numbers // layout.replicates] * plan.replicates + numbers % layout.replicates
+    # the number of a run is point * replicates + replicate
+    old_points, replicates = np.divmod(np.arange(layout.total), layout.replicates)
+    new_numbers = new_points[old_points] * plan.replicates + replicates
     mend(folder, manifest, layout)
     finished, _ = read_run_numbers_and_statuses(folder, layout)
     if plan.until is None and plan.layout.total > layout.total:
@@ -73,36 +74,37 @@ def grow(folder: Path, plan: Plan) -> bool:
         )
 
     sessions = [
-        {**session, "runs": renumbered(session["runs"], numbers)}
+        {**session, "runs": renumbered(session["runs"], new_numbers)}
         for session in list_sessions_with_their_runs(manifest, finished)
     ]
-    described = json.loads(json.dumps(plan.description(), default=str))
+    description = json.loads(json.dumps(plan.description(), default=str))
     # other versions of accord can have other defaults, and all runs use those of the first session
-    described["scenario"] = manifest["plan"].get("scenario")
-    described["columns"] = with_recorded_meanings(described["columns"], manifest["plan"]["columns"])
-    if plan.origin.is_restored:  # it has gained only replicates, and knows no more than the manifest
-        del described["typed"], described["ambiguous"]
-    first = {"code": with_current_code(recorded, identity), "versions": recorded["versions"]}
-    larger = {
+    description["scenario"] = manifest["plan"].get("scenario")
+    description["columns"] = with_recorded_meanings(description["columns"], manifest["plan"]["columns"])
+    # a plan that was restored from the folder has gained only replicates, so the manifest keeps its forms of the levels
+    if plan.origin.is_restored:
+        del description["typed"], description["ambiguous"]
+    code_and_versions = {"code": with_current_code(recorded, identity), "versions": recorded["versions"]}
+    new_manifest = {
         **manifest,
-        "identity": {**identity, **first},
+        "identity": {**identity, **code_and_versions},
         "files": stored.original_text(files),
-        "plan": {**manifest["plan"], **described},
+        "plan": {**manifest["plan"], **description},
         "sessions": sessions,
     }
-    if not np.array_equal(places, np.arange(len(plan.design))):
-        larger.pop("cautions", None)  # the store writes those of the new points
-    larger.pop(EXPECTED_CAUTIONS_KEY, None)  # the larger sweep needs its own study to declare them
+    if not np.array_equal(new_points, np.arange(len(plan.design))):
+        new_manifest.pop("cautions", None)  # the store writes those of the new points
+    new_manifest.pop(EXPECTED_CAUTIONS_KEY, None)  # the larger sweep needs its own study to declare them
 
-    old = shard_numbers(folder)
-    named = replace(
-        plan.layout,
-        names=get_stored_files(folder, larger).name_levels_without_absolute_paths(plan.layout.design),
+    old_shards = shard_numbers(folder)
+    level_names = get_stored_files(folder, new_manifest).name_levels_without_absolute_paths(
+        plan.layout.design
     )
-    with rewritten(folder, old) as shards:
-        for tables in read_shards(folder, old, layout):
-            shards.add(_with_new_numbers(tables, numbers, layout, named))
-        write_manifest(folder, larger, shards.folder)
+    new_layout = replace(plan.layout, names=level_names)
+    with rewritten(folder, old_shards) as shards:
+        for tables in read_shards(folder, old_shards, layout):
+            shards.add(_renumber_tables(tables, new_numbers, layout, new_layout))
+        write_manifest(folder, new_manifest, shards.folder)
     return True
 
 
@@ -128,18 +130,20 @@ def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] 
 
     paths = set(find_path_objects(plan.design.levels.values()))
     levels = unify_paths([recorded["factors"], identity["factors"]], paths)
-    if "trade-range" not in manifest.get("corrections", ()):  # such runs never derived a range or a k
+    # in runs from before this correction, the price range of `trade` and the k of `chatterjee-samuelson` were fixed
+    if "trade-range" not in manifest.get("corrections", ()):
         levels = with_former_defaults(levels)
-    places = _places(layout.design, levels[0], plan.layout.design, levels[1])
-    if places is None:
+    old_levels, new_levels = levels
+    new_points = _match_points(layout.design, old_levels, plan.layout.design, new_levels)
+    if new_points is None:
         return None
     if plan.design.own_seeds and not np.array_equal(
         layout.design.derive_point_seeds(np.arange(len(layout.design)), layout.seed),
-        plan.design.derive_point_seeds(places, plan.seed),
+        plan.design.derive_point_seeds(new_points, plan.seed),
     ):
         return None  # other points of the sample have these seeds now
     check_files(folder, stored, stored.original_text(plan.inputs.hash_files()))
-    return places
+    return new_points
 
 
 def keeps_run_numbers(
@@ -153,15 +157,19 @@ def keeps_run_numbers(
     if len(points) > 1 and old.replicates != new.replicates:
         return False
 
-    places = _places(old.design, old_levels, new.design, new_levels)
-    if places is None or not np.array_equal(places, points) or old.design.control != new.design.control:
+    new_points = _match_points(old.design, old_levels, new.design, new_levels)
+    if (
+        new_points is None
+        or not np.array_equal(new_points, points)
+        or old.design.control != new.design.control
+    ):
         return False
     if not old.design.control:
         return True
     return np.array_equal(old.design.find_control_points(points), new.design.find_control_points(points))
 
 
-def _places(
+def _match_points(
     old: Design, old_levels: Mapping[str, Any], new: Design, new_levels: Mapping[str, Any]
 ) -> NDArray[np.int64] | None:
     """Return the number that each point of a design has in a larger design; None if a point is missing there.
@@ -170,88 +178,119 @@ def _places(
     """
     if list(old_levels) != list(new_levels):
         return None
-    among = {factor: [*zip(levels, new.levels[factor], strict=True)] for factor, levels in new_levels.items()}
-    before = {
-        factor: _same_levels([*zip(levels, old.levels[factor], strict=True)], among[factor])
-        for factor, levels in old_levels.items()
-    }
-    after = {factor: _same_levels(levels, levels) for factor, levels in among.items()}
-    if "institution" in before and None not in old_levels.get("network", [None]):
-        chosen = [_place_of_pairs(level, new_levels["institution"]) for level in old_levels["institution"]]
-        before["institution"] = np.where(before["institution"] < 0, chosen, before["institution"])
-    if any((indices < 0).any() for indices in before.values()):
+
+    # Identify each level of both designs by the index of the first equal level in the new design.
+    old_indices = {}
+    new_indices = {}
+    for factor in old_levels:
+        old_pairs = [*zip(old_levels[factor], old.levels[factor], strict=True)]
+        new_pairs = [*zip(new_levels[factor], new.levels[factor], strict=True)]
+        old_indices[factor] = _match_levels(old_pairs, new_pairs)
+        new_indices[factor] = _match_levels(new_pairs, new_pairs)
+
+    is_market_on_network = "institution" in old_indices and None not in old_levels.get("network", [None])
+    if is_market_on_network:
+        auctions = [
+            _find_auction_with_pairs(level, new_levels["institution"]) for level in old_levels["institution"]
+        ]
+        is_unmatched = old_indices["institution"] < 0
+        old_indices["institution"] = np.where(is_unmatched, auctions, old_indices["institution"])
+    if any((indices < 0).any() for indices in old_indices.values()):
         return None
-
-    points = np.concatenate([_points(old, before), _points(new, after)], axis=1)
-    _, codes = np.unique(points, axis=1, return_inverse=True)
-    parts = np.split(codes.ravel(), [len(old)])
-    # paired levels can have the same point several times
-    wanted, known = (part * len(codes) + _occurrence(part) for part in parts)
-    order = np.argsort(known)
-    places = order[np.minimum(np.searchsorted(known, wanted, sorter=order), len(known) - 1)]
-    return places if np.array_equal(known[places], wanted) else None
+    return _match_columns(
+        _index_levels_at_points(old, old_indices), _index_levels_at_points(new, new_indices)
+    )
 
 
-def _place_of_pairs(level: Any, among: Sequence[Any]) -> int:
-    """Return the place of the call auction that names the price rule which a level has on a network; -1 without one."""
+def _match_columns(old: NDArray[np.int64], new: NDArray[np.int64]) -> NDArray[np.int64] | None:
+    """Return the index that each column of `old` has in `new`; None if one is missing there.
+
+    Paired levels can have the same point several times. Its second occurrence then matches the second one, and so on.
+    """
+    # equal columns get equal codes
+    _, codes = np.unique(np.concatenate([old, new], axis=1), axis=1, return_inverse=True)
+    old_codes, new_codes = np.split(codes.ravel(), [old.shape[1]])
+    # a key combines the code with the number of its occurrence
+    old_keys = old_codes * len(codes) + _count_earlier_equals(old_codes)
+    new_keys = new_codes * len(codes) + _count_earlier_equals(new_codes)
+
+    order = np.argsort(new_keys)
+    ranks = np.searchsorted(new_keys, old_keys, sorter=order)
+    indices = order[np.minimum(ranks, len(new_keys) - 1)]
+    return indices if np.array_equal(new_keys[indices], old_keys) else None
+
+
+def _find_auction_with_pairs(level: Any, new_levels: Sequence[Any]) -> int:
+    """Return the index of the level that equals a call auction, but states its price rule; -1 if there is none.
+
+    On a network, a call auction without a price rule uses the rule "pairs".
+    """
     if not isinstance(level, Mapping) or level.get("name") != "call-auction" or level.get("price_rule"):
         return -1
-    named = {**level, "price_rule": "pairs"}
-    return among.index(named) if named in among else -1
+    with_rule = {**level, "price_rule": "pairs"}
+    return new_levels.index(with_rule) if with_rule in new_levels else -1
 
 
-def _points(design: Design, same: Mapping[str, NDArray[np.int64]]) -> NDArray[np.int64]:
-    """Return the place of each factor's level at each point. `same` has the first of several equal levels."""
-    places = design.find_level_indices(np.arange(len(design)))
+def _index_levels_at_points(design: Design, level_ids: Mapping[str, NDArray[np.int64]]) -> NDArray[np.int64]:
+    """Return an array with a row for each factor and a column for each point, which identifies the levels.
+
+    For each factor, `level_ids` has the number that identifies each of its levels.
+    """
+    level_indices = design.find_level_indices(np.arange(len(design)))
     constant = np.zeros(len(design), dtype=np.int64)  # for a design without factors
-    return np.stack([constant, *(same[factor][indices] for factor, indices in places.items())])
+    return np.stack([constant, *(level_ids[factor][indices] for factor, indices in level_indices.items())])
 
 
-def _same_levels(levels: Sequence[tuple[Any, Any]], among: Sequence[tuple[Any, Any]]) -> NDArray[np.int64]:
-    """Return for each level the place of the first equal level among others; -1 if there is none.
+def _match_levels(
+    levels: Sequence[tuple[Any, Any]], candidates: Sequence[tuple[Any, Any]]
+) -> NDArray[np.int64]:
+    """Return for each level the index of the first equal level among the candidates; -1 if there is none.
 
     Each level is a pair of its exact value and its label.
     """
-    known: dict[str, int] = {}
-    for place, (value, _) in enumerate(among):
-        known.setdefault(level_text(value), place)
-    places = [known.get(level_text(value), -1) for value, _ in levels]
-    for place, (value, label) in enumerate(levels):
+    first_by_text: dict[str, int] = {}
+    for index, (value, _) in enumerate(candidates):
+        first_by_text.setdefault(level_text(value), index)
+    matches = [first_by_text.get(level_text(value), -1) for value, _ in levels]
+    for index, (value, label) in enumerate(levels):
         # another version of accord can have more parameters
-        if places[place] < 0 and isinstance(value, Mapping):
-            for number, (other, name) in enumerate(among):
-                has_same_label = unify_label(label) == unify_label(name)
-                if has_same_label and not difference(common(value, other), common(other, value)):
-                    places[place] = number
+        if matches[index] < 0 and isinstance(value, Mapping):
+            for candidate_index, (other_value, other_label) in enumerate(candidates):
+                has_same_label = unify_label(label) == unify_label(other_label)
+                if has_same_label and not difference(common(value, other_value), common(other_value, value)):
+                    matches[index] = candidate_index
                     break
-    return np.array(places, dtype=np.int64)
+    return np.array(matches, dtype=np.int64)
 
 
-def _occurrence(codes: NDArray[np.int64]) -> NDArray[np.int64]:
+def _count_earlier_equals(codes: NDArray[np.int64]) -> NDArray[np.int64]:
     """Return how many equal codes come before each code.
 
-    >>> _occurrence(np.array([4, 7, 4, 4])).tolist()
+    >>> _count_earlier_equals(np.array([4, 7, 4, 4])).tolist()
     [0, 0, 1, 2]
     """
     order = np.argsort(codes, kind="stable")
     _, starts, counts = np.unique(codes[order], return_index=True, return_counts=True)
-    places = np.empty_like(codes)
-    places[order] = np.arange(len(codes)) - np.repeat(starts, counts)
-    return places
+    earlier_equals = np.empty_like(codes)
+    earlier_equals[order] = np.arange(len(codes)) - np.repeat(starts, counts)
+    return earlier_equals
 
 
-def _with_new_numbers(
-    tables: Tables, numbers: NDArray[np.int64], old: Layout, new: Layout
+def _renumber_tables(
+    tables: Tables, new_numbers: NDArray[np.int64], old: Layout, new: Layout
 ) -> dict[str, pa.Table]:
     """Return the tables of some runs with other run numbers, and with the settings that belong to these numbers."""
-    renamed = {}
+    renumbered_tables = {}
     for frame, table in tables.items():
-        runs = numbers[table["run"].to_numpy()]
+        runs = new_numbers[table["run"].to_numpy()]
         if frame != "runs":
-            renamed[frame] = table.set_column(table.column_names.index("run"), "run", pa.array(runs))
+            renumbered_tables[frame] = table.set_column(
+                table.column_names.index("run"), "run", pa.array(runs)
+            )
             continue
+        # `settings_of` without runs gives just the names of the columns
         old_settings = [name for name in old.settings_of(runs[:0]) if name in table.column_names]
         results = table.drop_columns(old_settings)
         columns = {name: results[name] for name in results.column_names}
-        renamed[frame] = pa.table({**new.settings_of(runs), **columns})
-    return renamed
+        renumbered_tables[frame] = pa.table({**new.settings_of(runs), **columns})
+    return renumbered_tables

@@ -22,8 +22,8 @@ from ..folders.shards import read_frame
 
 __all__ = ["are_read_differently"]
 
-_MOST = 20  # largest number of runs that are repeated
-_CLOSE = 1e-6  # other versions of numpy can round differently
+_MAX_REPEATED_RUNS = 20  # largest number of runs that are repeated
+_TOLERANCE = 1e-6  # other versions of numpy can round differently
 
 
 def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
@@ -31,19 +31,21 @@ def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
     if not plan.inputs.factors:
         return False
     recorded = layout.columns["runs"]
-    # a column can have got another meaning for other reasons
-    known = {name: column for name, column in plan.model.outcomes.items() if name in recorded}
-    names = [name for name, column in known.items() if recorded[name].meaning == column.meaning]
+    # a column whose meaning has changed can differ for other reasons, so it is not compared
+    shared_columns = {name: column for name, column in plan.model.outcomes.items() if name in recorded}
+    comparable_names = [
+        name for name, column in shared_columns.items() if recorded[name].meaning == column.meaning
+    ]
 
-    for row, values in _samples(folder, layout, plan):
+    for row, levels in _select_first_runs(folder, layout, plan):
         with suppress(InputError):  # the sweep reports such errors itself
-            scenario = plan.model.Scenario(**plan.constants, **values)
+            scenario = plan.model.Scenario(**plan.constants, **levels)
             if find_language_model_parts(scenario):  # their answers cost money, and differ anyway
                 continue
             seed = read_seed_of_row(row)
             try:
                 with guard_repeat(plan.model, scenario):
-                    now = plan.model(scenario, rng=seed, record=()).run().outcome()
+                    repeated = plan.model(scenario, rng=seed, record=()).run().outcome()
             except SideEffectError as error:
                 getLogger(__name__).warning(
                     "%s has runs from before a correction of how tables are read, which accord cannot repeat because "
@@ -51,33 +53,39 @@ def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
                     *(folder, error.find_action(str(error))),
                 )
                 continue
-            if any(_differ(row[name], now[name]) for name in names):
+            if any(_are_different_numbers(row[name], repeated[name]) for name in comparable_names):
                 return True
     return False
 
 
-def _samples(folder: Path, layout: Layout, plan: Plan) -> Iterator[tuple[Mapping[Any, Any], dict[str, Any]]]:
+def _select_first_runs(
+    folder: Path, layout: Layout, plan: Plan
+) -> Iterator[tuple[Mapping[Any, Any], dict[str, Any]]]:
     """Yield the first finished run with each input, and its levels as objects."""
     with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
         runs = read_frame(folder, "runs", layout)
         factors = [factor for factor in plan.design.levels if factor in layout.design.levels]
         labels = plan.layout.design.levels
-        levels = {}
+        levels_by_label = {}
         for factor in factors:
-            levels[factor] = dict(zip(map(str, labels[factor]), plan.design.levels[factor], strict=True))
+            levels_by_label[factor] = dict(
+                zip(map(str, labels[factor]), plan.design.levels[factor], strict=True)
+            )
 
-        inputs = [factor for factor in plan.inputs.factors if factor in factors]
-        firsts = runs[runs["status"] == "ok"].drop_duplicates(inputs or ["status"]).head(_MOST)
-        for row in firsts.to_dict("records"):
+        input_factors = [factor for factor in plan.inputs.factors if factor in factors]
+        successful = runs[runs["status"] == "ok"]
+        # if no input is a column, the constant column "status" leaves exactly one run
+        first_runs = successful.drop_duplicates(input_factors or ["status"]).head(_MAX_REPEATED_RUNS)
+        for row in first_runs.to_dict("records"):
             point = layout.design.point(row["run"] // layout.replicates)
-            if all(str(point[factor]) in levels[factor] for factor in factors):
-                yield row, {factor: levels[factor][str(point[factor])] for factor in factors}
+            if all(str(point[factor]) in levels_by_label[factor] for factor in factors):
+                yield row, {factor: levels_by_label[factor][str(point[factor])] for factor in factors}
 
 
-def _differ(recorded: Any, repeated: Any) -> bool:
+def _are_different_numbers(recorded: Any, repeated: Any) -> bool:
     """Return whether two values are different numbers."""
     if not (isinstance(recorded, Real) and isinstance(repeated, Real)):
         return False
     if math.isnan(recorded) or math.isnan(repeated):
         return math.isnan(recorded) != math.isnan(repeated)
-    return not math.isclose(recorded, repeated, rel_tol=_CLOSE, abs_tol=_CLOSE)
+    return not math.isclose(recorded, repeated, rel_tol=_TOLERANCE, abs_tol=_TOLERANCE)

@@ -29,14 +29,16 @@ def read_column_meanings(folder: Path) -> dict[str, str]:
     if not (folder / MANIFEST).exists():
         return {}
     try:
-        columns = read_manifest_and_layout(folder)[1].columns
+        _, layout = read_manifest_and_layout(folder)
     except InputError:
         return {}
+    columns = layout.columns
     return {name: column.meaning for frame in ("runs", "steps") for name, column in columns[frame].items()}
 
 
 def describe_changed_meanings(recorded: Mapping[str, str], plan: Plan) -> Iterator[str]:
     """Yield how the values in a folder differ from those of new runs. `recorded` has the meanings in the folder."""
+    # The wording of a recorded meaning shows which version wrote the column. In the sentences, "they" are the old runs.
     records_mesa_data = issubclass(plan.model, MesaModel) and plan.record
     if records_mesa_data and "between two steps" not in recorded.get("step", ""):
         yield (
@@ -47,20 +49,20 @@ def describe_changed_meanings(recorded: Mapping[str, str], plan: Plan) -> Iterat
         yield "their traders estimated excess demand and did not exchange bids, so the prices differ if traders lie"
 
     is_negotiation = "outcome_count" in recorded
-    deals_lack_issues = "issue_NAME" not in recorded.get("deal", "issue_NAME")
+    deals_lack_issues = "deal" in recorded and "issue_NAME" not in recorded["deal"]
     if is_negotiation and "deals" in plan.record and deals_lack_issues:
         yield "their deals have the issues only in the column outcome, and not in the columns issue_NAME"
     if is_negotiation and "first_party_gain" not in recorded:
         yield "they lack first_party_gain, other_parties_gain and issue_NAME, so the means of these leave them out"
 
-    columns = (plan.model.witness_column if name == "witnesses" else name for name in PARTIES)
-    stored = [name for name in columns if name in recorded]
-    lists = [name for name in stored if "names" not in recorded[name]]
+    party_columns = (plan.model.witness_column if name == "witnesses" else name for name in PARTIES)
+    recorded_columns = [name for name in party_columns if name in recorded]
+    with_node_ids = [name for name in recorded_columns if "names" not in recorded[name]]
     is_old_settlement = "caught_quorum" in recorded and "buyer 1" not in recorded["traitor_nodes"]
     if is_old_settlement and _has_names(plan, "buyer 1"):
-        lists = ["traitor_nodes", "witnesses"]  # the traders of a settlement got their names later
-    if lists and _has_names(plan):
-        yield f"they have node ids instead of names in {', '.join(lists)}"
+        with_node_ids = ["traitor_nodes", "witnesses"]  # the traders of a settlement got their names later
+    if with_node_ids and _has_names(plan):
+        yield f"they have node ids instead of names in {', '.join(with_node_ids)}"
 
 
 def _has_names(plan: Plan, example: str | None = None) -> bool:
@@ -68,11 +70,12 @@ def _has_names(plan: Plan, example: str | None = None) -> bool:
 
     This looks at one point for each object that is a level.
     """
-    places = plan.design.find_level_indices(np.arange(len(plan.design)))
+    level_indices = plan.design.find_level_indices(np.arange(len(plan.design)))
     points = {0}
     for factor, levels in plan.design.levels.items():
         if any(isinstance(level, Parameters) for level in levels):
-            points |= {*np.unique(places[factor], return_index=True)[1].tolist()}
+            _, first_points = np.unique(level_indices[factor], return_index=True)
+            points.update(first_points.tolist())
     with suppress(Exception):  # a run that cannot start has no names
         for point in sorted(points):
             with plan.guard_repeat(point * plan.replicates):

@@ -70,73 +70,90 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
         different answers of a language model to one request. Nothing has changed then.
     """
     folder = Path(folder)
-    sources = [Path(part) for part in parts] or _started_parts(folder)
+    sources = [Path(part) for part in parts] or _list_started_parts(folder)
     if not sources:
         raise InputError(
             f"{folder} has no parts of a sweep, such as {Part(1, 2).folder}; name their folders, or run a part first"
         )
 
     recover_folder(folder)
-    known = [folder] if (folder / MANIFEST).exists() or shard_files(folder) else []
-    contents = {source: read_manifest_and_layout(source) for source in known + sources}
-    (first, (manifest, layout)), *others = contents.items()
-    for source, (other, _) in others:
-        _check_same_sweep(first, manifest, source, other)
-        warn_of_retyped_part(first, manifest, source, other)
+    has_results = (folder / MANIFEST).exists() or bool(shard_files(folder))
+    folders = [folder, *sources] if has_results else sources
+    contents = {source: read_manifest_and_layout(source) for source in folders}
+
+    # the manifest of the first folder becomes that of the whole sweep
+    first, *others = contents
+    manifest, layout = contents[first]
+    for source in others:
+        other_manifest, _ = contents[source]
+        _check_same_sweep(first, manifest, source, other_manifest)
+        warn_of_retyped_part(first, manifest, source, other_manifest)
     for source in sources:
         refuse_symbolic_links(source)  # their files are copied
         check_intact(source, *contents[source])
 
-    lost = find_lost_answers(folder, manifest if known else {})
-    if lost:
-        name, problem, _ = lost[0]
-        raise InputError(
-            f"{folder / name} is {problem}; "
-            f"restore it, or repair it with {format_shell_command('accord', 'resume', folder)}"
-        )
+    _check_no_lost_answers(folder, manifest if has_results else {})
     check_same_answers([folder, *sources])
 
     names = get_stored_files(first, manifest).name_levels_without_absolute_paths(layout.design)
     layout = replace(layout, names=names)
     folder.mkdir(parents=True, exist_ok=True)
     with Lock(folder):
-        if known:
+        if has_results:
             mend(folder, manifest, layout)
 
         finished = np.zeros(layout.total, dtype=np.bool_)
         sessions: list[dict[str, Any]] = []
         counts: Counter[str] = Counter()
-        with rewritten(folder, ()) as shards:
-            for source, (other, _) in contents.items():
-                numbers = np.where(finished, -1, np.arange(layout.total))
+        with rewritten(folder, replaced=()) as shards:
+            for source, (source_manifest, _) in contents.items():
                 if source == folder:
                     runs, statuses = read_run_numbers_and_statuses(source, layout)
                 else:
                     runs, statuses = _add_runs(source, layout, finished, shards)
                     _add_files(source, folder)
-                of_source = [
-                    {**session, "runs": renumbered(session["runs"], numbers)}
-                    for session in list_sessions_with_their_runs(other, runs)
-                ]
+
+                source_sessions = _list_sessions_with_new_runs(source_manifest, runs, finished)
                 if source != first:
-                    of_source = [session for session in of_source if session["runs"]]
-                sessions += of_source
+                    source_sessions = [session for session in source_sessions if session["runs"]]
+                sessions += source_sessions
                 counts.update(
                     status for status, is_new in zip(statuses, ~finished[runs], strict=True) if is_new
                 )
                 finished[runs] = True
 
-            whole = {name: value for name, value in manifest.items() if name != "part"}
-            whole |= packed(folder, sources)
+            merged = {name: value for name, value in manifest.items() if name != "part"}
+            merged |= packed(folder, sources)  # combines the recorded answers, and returns their number
             if classes := read_given_classes(manifest, first):
-                whole["classes"] = [given.to_json(folder) for given in classes]
-            whole["corrections"] = _list_shared_corrections([other for other, _ in contents.values()])
-            write_manifest(folder, {**whole, "sessions": sessions, "counts": dict(counts)}, shards.folder)
+                merged["classes"] = [given_class.to_json(folder) for given_class in classes]
+            merged["corrections"] = _list_shared_corrections([other for other, _ in contents.values()])
+            write_manifest(folder, {**merged, "sessions": sessions, "counts": dict(counts)}, shards.folder)
 
-    parts_of_sweep = [of_folder.part for _, of_folder in contents.values()]
-    sizes = {part.of_how_many for part in parts_of_sweep if isinstance(part, Part)}
-    _report_missing(layout, finished, sizes)
+    parts_of_sweep = [source_layout.part for _, source_layout in contents.values()]
+    part_counts = {part.of_how_many for part in parts_of_sweep if isinstance(part, Part)}
+    _report_missing(layout, finished, part_counts)
     return Result(folder)
+
+
+def _check_no_lost_answers(folder: Path, manifest: Any) -> None:
+    lost = find_lost_answers(folder, manifest)
+    if lost:
+        name, problem, _ = lost[0]
+        raise InputError(
+            f"{folder / name} is {problem}; "
+            f"restore it, or repair it with {format_shell_command('accord', 'resume', folder)}"
+        )
+
+
+def _list_sessions_with_new_runs(
+    manifest: Any, runs: NDArray[np.int64], finished: NDArray[np.bool_]
+) -> list[dict[str, Any]]:
+    """Return the sessions of a folder with these `runs`. Each lists only those that are not `finished` yet."""
+    numbers = np.where(finished, -1, np.arange(len(finished)))  # `renumbered` leaves out negative numbers
+    return [
+        {**session, "runs": renumbered(session["runs"], numbers)}
+        for session in list_sessions_with_their_runs(manifest, runs)
+    ]
 
 
 def _list_shared_corrections(manifests: list[Any]) -> list[str]:
@@ -147,7 +164,7 @@ def _list_shared_corrections(manifests: list[Any]) -> list[str]:
     return shared
 
 
-def _started_parts(folder: Path) -> list[Path]:
+def _list_started_parts(folder: Path) -> list[Path]:
     """Return the folders with parts in the folder of a sweep. Parts without results are named and left out."""
     started = []
     parts = list(Part.in_folder(folder).values())
@@ -161,31 +178,38 @@ def _started_parts(folder: Path) -> list[Path]:
     return started
 
 
-def _check_same_sweep(first: Path, manifest: Any, source: Path, other: Any) -> None:
+def _check_same_sweep(first: Path, manifest: Any, source: Path, other_manifest: Any) -> None:
     """Raise InputError if two folders have runs of different sweeps."""
-    pairs = (first, manifest), (source, other)
+    pairs = (first, manifest), (source, other_manifest)
     identities = [
         get_stored_files(folder, recorded).with_unix_checksums(recorded["identity"])
         for folder, recorded in pairs
     ]
     identities = unify_paths(identities)
-    other_run = describe_identity_difference(*identities)
+    change = describe_identity_difference(*identities)
     levels = [identity["factors"] for identity in identities]
-    can_derive = all("trade-range" in recorded.get("corrections", ()) for recorded in (manifest, other))
-    if can_derive and not other_run and not difference(*with_former_defaults(levels)):
-        other_run = difference(levels[0], levels[1], "factors")  # a given value differs from a derived one
+    # The comparison above treats a derived value like its former default, such as the price range of `trade`. Since the
+    # correction "trade-range", the two can give different runs.
+    can_derive = all(
+        "trade-range" in recorded.get("corrections", ()) for recorded in (manifest, other_manifest)
+    )
+    if can_derive and not change and not difference(*with_former_defaults(levels)):
+        change = difference(levels[0], levels[1], "factors")
 
     # without comparable checksums of the loaded code, the files decide
-    files = [_list_code_checksums(manifest), _list_code_checksums(other)]
-    is_script = manifest["plan"]["model"].startswith("__main__:")  # its other code can change
-    are_files_edited = not (have_comparable_code_checksums(*identities) or is_script) and files[0] != files[1]
-    if not other_run and (list_edited_user_code_names(identities) or are_files_edited):
-        other_run = "the code of the model differs"
-    if not other_run and (names := list_changed_names(identities, VALUE)):
-        other_run = f"{names[0]} differs, and your code reads it"
-    if other_run:
+    file_checksums = [_list_code_checksums(manifest), _list_code_checksums(other_manifest)]
+    is_script = manifest["plan"]["model"].startswith("__main__:")  # the code around its model may change
+    are_files_edited = (
+        not (have_comparable_code_checksums(*identities) or is_script)
+        and file_checksums[0] != file_checksums[1]
+    )
+    if not change and (list_edited_user_code_names(identities) or are_files_edited):
+        change = "the code of the model differs"
+    if not change and (names := list_changed_names(identities, VALUE)):
+        change = f"{names[0]} differs, and your code reads it"
+    if change:
         raise InputError(
-            f"{source} has runs of another sweep than {first}: {other_run}; merge the parts of one sweep"
+            f"{source} has runs of another sweep than {first}: {change}; merge the parts of one sweep"
         )
 
 
@@ -204,13 +228,13 @@ def _add_runs(
         if "runs" in tables:
             runs.append(tables["runs"]["run"].to_numpy())
             statuses += tables["runs"]["status"].to_pylist()
-        chosen = {
+        new_rows = {
             frame: table.filter(pa.array(~finished[table["run"].to_numpy()]))
             for frame, table in tables.items()
         }
-        if "runs" in chosen:  # a part from another system can have other separators in its paths
-            chosen["runs"] = layout.replace_levels(chosen["runs"])
-        shards.add({frame: table for frame, table in chosen.items() if len(table)})
+        if "runs" in new_rows:  # a part from another system can have other separators in its paths
+            new_rows["runs"] = layout.replace_levels(new_rows["runs"])
+        shards.add({frame: table for frame, table in new_rows.items() if len(table)})
     return np.concatenate(runs), statuses
 
 
@@ -225,19 +249,19 @@ def _add_files(source: Path, folder: Path) -> None:
                 write_file_atomically(copy, lambda file, content=content: file.write(content))  # type: ignore[misc]
 
 
-def _report_missing(layout: Layout, finished: NDArray[np.bool_], sizes: set[int]) -> None:
+def _report_missing(layout: Layout, finished: NDArray[np.bool_], part_counts: set[int]) -> None:
     """Name the parts whose runs are missing, if all parts are of the same division of the sweep."""
     if finished.all():
         return
-    missing = f"{int((~finished).sum())} of {layout.total} runs are missing"
-    if len(sizes) == 1:
-        (total,) = sizes
-        parts = [Part(number, total) for number in range(1, total + 1)]
+    message = f"{int((~finished).sum())} of {layout.total} runs are missing"
+    if len(part_counts) == 1:
+        (part_count,) = part_counts
+        parts = [Part(number, part_count) for number in range(1, part_count + 1)]
         unfinished = [
             str(part)
             for part in parts
             if not finished[part.runs(len(layout.design), layout.replicates)].all()
         ]
         noun = "part" if len(unfinished) == 1 else "the parts"
-        missing += f"; they belong to {noun} {', '.join(unfinished)}"
-    _LOG.warning(missing)
+        message += f"; they belong to {noun} {', '.join(unfinished)}"
+    _LOG.warning(message)

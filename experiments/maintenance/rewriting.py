@@ -58,11 +58,13 @@ _LOG = getLogger(__name__)
 SHARD_RUNS: Final = 10_000
 """Largest number of runs in a shard."""
 _SHARD_BYTES: Final = 64 * 2**20  # of the tables in memory; the files are much smaller
-_SMALL: Final = 2**20  # bytes of a small shard
-_MANY: Final = 50  # small shards, which are then combined
-_DRAFT: Final = ".draft"
-_READY: Final = ".ready"
-_REPLACED: Final = ("replaced.txt", "replaced-copy.txt")  # the second file replaces a damaged first one
+_SMALL_SHARD_BYTES: Final = 2**20
+_MANY: Final = 50  # from this number on, small shards are combined
+_DRAFT: Final = ".draft"  # the subfolder while the new shards are written
+_READY: Final = ".ready"  # its name when they are complete
+# The listing of a replacement has a line "CHECKSUM  NAME" for each new file, and then the name of each file to delete.
+# Its file begins with a line that has the checksum of the listing. The copy is read if the first file is damaged.
+_LISTING_FILES: Final = ("replaced.txt", "replaced-copy.txt")
 
 
 class NewShards:
@@ -71,30 +73,30 @@ class NewShards:
     def __init__(self, folder: Path, number: int) -> None:
         self.folder = folder
         self._number = number
-        self._waiting: list[Tables] = []
+        self._unwritten: list[Tables] = []
 
     def add(self, tables: "Tables") -> None:
         """Add some runs: one table for each frame."""
         if "runs" not in tables:
             return
-        self._waiting.append(tables)
-        runs = sum(len(added["runs"]) for added in self._waiting)
-        size = sum(table.nbytes for added in self._waiting for table in added.values())
+        self._unwritten.append(tables)
+        runs = sum(len(added["runs"]) for added in self._unwritten)
+        size = sum(table.nbytes for added in self._unwritten for table in added.values())
         if runs >= SHARD_RUNS or size >= _SHARD_BYTES:
             self.write()
 
     def write(self) -> None:
         """Write a shard with the runs that were added since the last one."""
-        if not self._waiting:
+        if not self._unwritten:
             return
         tables = {}
         for frame in FRAMES:
-            pieces = [added[frame] for added in self._waiting if frame in added]
+            pieces = [added[frame] for added in self._unwritten if frame in added]
             if pieces:
                 tables[frame] = joined(pieces)
         write_tables(self.folder, self._number, tables)
         self._number += 1
-        self._waiting = []
+        self._unwritten = []
 
 
 @contextmanager
@@ -113,16 +115,16 @@ def rewritten(folder: Path, replaced: Collection[int]) -> Iterator[NewShards]:
         yield shards
         shards.write()
 
-        names = [journal_file(number) for number in replaced]
-        names += [shard_file(frame, number) for frame in FRAMES for number in replaced]
+        replaced_names = [journal_file(number) for number in replaced]
+        replaced_names += [shard_file(frame, number) for frame in FRAMES for number in replaced]
         recorded = recorded_checksums(folder)
-        remaining = {name: checksum for name, checksum in recorded.items() if name not in names}
+        remaining = {name: checksum for name, checksum in recorded.items() if name not in replaced_names}
         write_checksums(draft, {**remaining, **recorded_checksums(draft)})
 
-        new_files = [f"{_digest(path)}  {path.name}" for path in _new_files(draft)]
-        order = "\n".join([*new_files, *names])
-        text = f"{_checksum(order)}\n{order}"
-        for name in _REPLACED:
+        new_file_lines = [f"{_hash_file(path)}  {path.name}" for path in _list_new_files(draft)]
+        listing = "\n".join([*new_file_lines, *replaced_names])
+        text = f"{_hash_text(listing)}\n{listing}"
+        for name in _LISTING_FILES:
             write_file_atomically(draft / name, lambda file: file.write(text.encode()))
         retry_while_in_use(draft.replace, folder / _READY)
     except BaseException:
@@ -142,38 +144,41 @@ def compact(folder: Path, layout: "Layout") -> None:
 
     Programs such as DuckDB can then read all files of a frame at once. The caller has the lock of the folder.
     """
-    files: dict[str, dict[int, pq.FileMetaData]] = defaultdict(dict)
-    sizes: Counter[int] = Counter()
+    metadata_by_frame: dict[str, dict[int, pq.FileMetaData]] = defaultdict(dict)
+    shard_bytes: Counter[int] = Counter()
     for number, names in shard_files(folder).items():
         if shard_file("runs", number) in names:
             for name in names - {journal_file(number)}:
-                files[name.partition("-")[0]][number] = pq.read_metadata(folder / name)
-                sizes[number] += (folder / name).stat().st_size
+                frame = name.partition("-")[0]
+                metadata_by_frame[frame][number] = pq.read_metadata(folder / name)
+                shard_bytes[number] += (folder / name).stat().st_size
 
     small = set()
-    for number, metadata in files["runs"].items():
-        if sizes[number] < _SMALL and metadata.num_rows < SHARD_RUNS // 2:
+    for number, metadata in metadata_by_frame["runs"].items():
+        if shard_bytes[number] < _SMALL_SHARD_BYTES and metadata.num_rows < SHARD_RUNS // 2:
             small.add(number)
-    chosen = small if len(small) >= _MANY else set()
-    empty = {}
-    for frame, by_number in files.items():
-        schemas = {number: metadata.schema.to_arrow_schema() for number, metadata in by_number.items()}
-        empty[frame] = joined([schema.empty_table() for schema in schemas.values()])
-        chosen |= {number for number, schema in schemas.items() if schema != empty[frame].schema}
+    to_rewrite = small if len(small) >= _MANY else set()
 
-    if chosen:
-        with rewritten(folder, chosen) as shards:
-            for tables in read_shards(folder, sorted(chosen), layout):
-                shards.add({frame: joined([empty[frame], table]) for frame, table in tables.items()})
+    # The empty table of a frame has the columns of all its shards. Joining it to a table adds the missing ones.
+    empty_tables = {}
+    for frame, by_number in metadata_by_frame.items():
+        schemas = {number: metadata.schema.to_arrow_schema() for number, metadata in by_number.items()}
+        empty_tables[frame] = joined([schema.empty_table() for schema in schemas.values()])
+        to_rewrite |= {number for number, schema in schemas.items() if schema != empty_tables[frame].schema}
+
+    if to_rewrite:
+        with rewritten(folder, to_rewrite) as shards:
+            for tables in read_shards(folder, sorted(to_rewrite), layout):
+                shards.add({frame: joined([empty_tables[frame], table]) for frame, table in tables.items()})
 
 
 def forget_runs(folder: Path, statuses: Collection[str], layout: "Layout") -> None:
     """Remove the runs with the given statuses, so that they are repeated. The caller has the lock of the folder."""
-    numbers = [
-        number
-        for number in shard_numbers(folder)
-        if not set(statuses).isdisjoint(read_runs(folder, number, layout)[1])
-    ]
+    numbers = []
+    for number in shard_numbers(folder):
+        _, shard_statuses = read_runs(folder, number, layout)
+        if not set(statuses).isdisjoint(shard_statuses):
+            numbers.append(number)
     if not numbers:
         return
     with rewritten(folder, numbers) as shards:
@@ -203,8 +208,8 @@ def complete(folder: Path) -> None:
 def _replace(folder: Path) -> None:
     """Move the new shards to the folder, and delete those that they replace."""
     ready = folder / _READY
-    checksums, replaced = _order(ready) or ({}, [])
-    for path in _new_files(ready):
+    checksums, replaced = _read_listing(ready) or ({}, [])
+    for path in _list_new_files(ready):
         retry_while_in_use(path.replace, folder / path.name)
     for name in checksums.keys() & {MANIFEST, MANIFEST_COPY}:
         if (folder / name).exists() and not _is_unchanged(folder / name, checksums[name]):
@@ -215,7 +220,7 @@ def _replace(folder: Path) -> None:
     retry_while_in_use(rmtree, ready)
 
 
-def _new_files(draft: Path) -> list[Path]:
+def _list_new_files(draft: Path) -> list[Path]:
     """Return the files that replace others, with the checksums first. Files of other names are never moved."""
     paths = sorted(draft.iterdir(), key=lambda path: (path.name != CHECKSUMS, path.name))
     return [path for path in paths if _is_replaceable(path.name)]
@@ -225,45 +230,55 @@ def _is_replaceable(name: str) -> bool:
     return name in (CHECKSUMS, MANIFEST, MANIFEST_COPY) or shard_number(name) is not None
 
 
-def _order(ready: Path) -> tuple[dict[str, str], list[str]] | None:
+def _read_listing(ready: Path) -> tuple[dict[str, str], list[str]] | None:
     """Return the checksum of each new file, and the names of the files that they replace; None if they are damaged."""
     texts = [
         (ready / name).read_text(encoding="utf-8", errors="replace")
-        for name in _REPLACED
+        for name in _LISTING_FILES
         if (ready / name).is_file()
     ]
-    parts = [text.partition("\n") for text in texts]
-    order = next((rest for checksum, _, rest in parts if checksum == _checksum(rest)), None)
-    if order is None:
-        if len(texts) != 1 or len(parts[0][0]) == len(_checksum("")):
-            return None
-        order = texts[0]  # earlier versions wrote one file without a checksum
+    listing = _find_intact_listing(texts)
+    if listing is None:
+        return None
 
-    lines = order.split("\n")
+    lines = listing.split("\n")
     pairs = (line.split("  ", 1) for line in lines if "  " in line)
     # the folder may be of unknown origin, so only names of shards are deleted
     replaced = [line for line in lines if shard_number(line) is not None]
     return {name: checksum for checksum, name in pairs if _is_replaceable(name)}, replaced
 
 
+def _find_intact_listing(texts: list[str]) -> str | None:
+    """Return the listing from the first of its files that is intact; None if all are damaged."""
+    for text in texts:
+        first_line, _, listing = text.partition("\n")
+        if first_line == _hash_text(listing):
+            return listing
+        # earlier versions wrote one file, whose first line is not a checksum
+        if len(texts) == 1 and len(first_line) != len(_hash_text("")):
+            return text
+    return None
+
+
 def _is_intact(ready: Path) -> bool:
     """Return whether all new files are complete and unchanged."""
-    order = _order(ready)
-    if order is None:
+    listing = _read_listing(ready)
+    if listing is None:
         return False
-    checksums, _ = order
+    checksums, _ = listing
     return all(_is_unchanged(ready / name, checksum) for name, checksum in checksums.items())
 
 
 def _is_unchanged(path: Path, checksum: str) -> bool:
+    """Return whether a file has a checksum, perhaps with other line ends."""
     return path.is_file() and as_recorded(path.read_bytes(), checksum) is not None
 
 
-def _checksum(text: str) -> str:
+def _hash_text(text: str) -> str:
     return sha256(text.encode()).hexdigest()
 
 
-def _digest(path: Path) -> str:
+def _hash_file(path: Path) -> str:
     with path.open("rb") as file:
         return file_digest(file, "sha256").hexdigest()
 

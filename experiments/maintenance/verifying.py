@@ -70,7 +70,9 @@ __all__ = [
 ]
 
 _LOG = getLogger(__name__)
-_STAGES = ("catalogue", "search", "selection", "check", "curve")  # only `incentives` has the last one
+# A question is an attack, a fit or a threshold, and its folder has several sweeps. These are the stages of an attack,
+# in their order. Only `incentives` has the last one.
+_STAGES = ("catalogue", "search", "selection", "check", "curve")
 
 
 @dataclass(frozen=True)
@@ -116,21 +118,23 @@ def verify(folder: Path | str) -> list[Fault]:
         If the folder does not contain the results of a sweep, or no finished runs.
     """
     folder = Path(folder)
-    is_many = is_question(folder)
-    problems, has_runs = _verify_question(folder) if is_many else _verify_sweep(folder)
+    has_question = is_question(folder)
+    problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
     if not problems and not has_runs:
         way_out = (
-            "the call that made this folder" if is_many else format_shell_command("accord", "resume", folder)
+            "the call that made this folder"
+            if has_question
+            else format_shell_command("accord", "resume", folder)
         )
         raise InputError(
             f"{folder} has no finished runs, so there is nothing to verify; compute them with {way_out}"
         )
 
-    if without := unchecked_files(folder):
-        more = f" and {len(without) - 3} more files" if len(without) > 3 else ""
+    if unchecked := unchecked_files(folder):
+        more = f" and {len(unchecked) - 3} more files" if len(unchecked) > 3 else ""
         _LOG.warning(
             "%s: accord can read %s%s, but cannot check the values, because earlier versions wrote no checksums",
-            *(folder, ", ".join(without[:3]), more),
+            *(folder, ", ".join(unchecked[:3]), more),
         )
     return problems
 
@@ -140,32 +144,35 @@ def _verify_sweep(folder: Path) -> tuple[list[Fault], bool]:
     manifest, layout = read_manifest_and_layout(folder)
     problems = [
         *faults(folder, manifest, layout),
-        *_faulty_answers(folder, manifest),
-        *_faulty_copies(folder, manifest),
+        *_find_faulty_answers(folder, manifest),
+        *_find_faulty_copies(folder, manifest),
     ]
     report_stray_shard_files(folder)
-    return problems, not problems and len(read_run_numbers_and_statuses(folder, layout)[0]) > 0
+    if problems:
+        return problems, False
+    runs, _ = read_run_numbers_and_statuses(folder, layout)
+    return problems, len(runs) > 0
 
 
 def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
     """Return the faults of a question and of its sweeps, and whether one of them has finished runs."""
-    problems = _faults_of_question(folder)
+    problems = _find_question_faults(folder)
     has_runs = False
     for name in sweeps_in(folder):
         try:
-            of_sweep, is_started = _verify_sweep(folder / name)
+            sweep_faults, sweep_has_runs = _verify_sweep(folder / name)
         except InputError as error:  # the other sweeps are still checked
             _LOG.warning("%s", error)
-            is_started = False
-            of_sweep = [Fault(-1, "", "damaged")]
+            sweep_has_runs = False
+            sweep_faults = [Fault(-1, "", "damaged")]
             if not (folder / name / MANIFEST).exists():
-                of_sweep = [Fault(-1, MANIFEST, "missing")]
-        problems += [replace(fault, file=f"{name}/{fault.file}", sweep=name) for fault in of_sweep]
-        has_runs |= is_started
+                sweep_faults = [Fault(-1, MANIFEST, "missing")]
+        problems += [replace(fault, file=f"{name}/{fault.file}", sweep=name) for fault in sweep_faults]
+        has_runs |= sweep_has_runs
     return problems, has_runs
 
 
-def _faults_of_question(folder: Path) -> list[Fault]:
+def _find_question_faults(folder: Path) -> list[Fault]:
     """Return the faulty JSON files of a question, and the sweeps that are missing before later ones."""
     problems = [] if (folder / QUESTION).exists() else [Fault(-1, QUESTION, "missing")]
     proposals = sorted(
@@ -179,7 +186,13 @@ def _faults_of_question(folder: Path) -> list[Fault]:
         if not is_intact:
             problems.append(Fault(-1, path.relative_to(folder).as_posix(), "damaged"))
 
-    names = sweeps_in(folder)
+    missing = _list_missing_sweeps(sweeps_in(folder), proposals)
+    return problems + [Fault(-1, name, "missing") for name in missing]
+
+
+def _list_missing_sweeps(names: Collection[str], proposals: Iterable[Path]) -> list[str]:
+    """Return the sweeps that must have existed, given the names of the present ones and the files with proposals."""
+    # rounds have consecutive numbers from 0
     matches = (re.match(r"rounds/(\d+)", name) for name in names)
     rounds = {int(match[1]) for match in matches if match}
     previous = {number - 1 for number in rounds if number}
@@ -193,16 +206,16 @@ def _faults_of_question(folder: Path) -> list[Fault]:
     for stage, later in pairwise(_STAGES):
         if later in stages and stage not in stages:
             missing.append(f"{stage}*")
-    return problems + [Fault(-1, name, "missing") for name in missing]
+    return missing
 
 
 def check_question(folder: Path) -> None:
     """Raise InputError if the folder of a question has no sweeps, or has lost some, or if its own files are faulty."""
-    fault = next(iter(_faults_of_question(folder)), None)
+    fault = next(iter(_find_question_faults(folder)), None)
     if fault is not None:
-        first = "delete it, and " if fault.problem == "damaged" else ""
+        first_step = "delete it, and " if fault.problem == "damaged" else ""
         raise InputError(
-            f"{folder / fault.file} is {fault.problem}; {first}repeat the call that made this folder"
+            f"{folder / fault.file} is {fault.problem}; {first_step}repeat the call that made this folder"
         )
     if not sweeps_in(folder):
         raise InputError(f"{folder} has no finished runs; compute them with the call that made this folder")
@@ -212,23 +225,25 @@ def unchecked_files(folder: Path) -> list[str]:
     """Return the files of shards that have no recorded checksum, also those in the sweeps of a question."""
     if is_question(folder):
         return [f"{name}/{file}" for name in sweeps_in(folder) for file in unchecked_files(folder / name)]
-    files = (name for of_shard in shard_files(folder).values() for name in of_shard)
+    files = (name for shard_names in shard_files(folder).values() for name in shard_names)
     names = {name for name in files if name.endswith(".parquet")}
     return sorted(names - recorded_checksums(folder).keys())
 
 
 def check_runs(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     """Raise InputError if a shard, a journal or a recorded answer is damaged, missing or duplicated."""
-    _refuse(folder, [*faults(folder, manifest, layout), *_faulty_answers(folder, manifest)])
+    _refuse_faults(folder, [*faults(folder, manifest, layout), *_find_faulty_answers(folder, manifest)])
 
 
 def check_intact(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     """Raise InputError if a shard or journal is faulty, or if a copy of a user's file is damaged."""
     check_runs(folder, manifest, layout)
-    _refuse(folder, [fault for fault in _faulty_copies(folder, manifest) if fault.problem == "damaged"])
+    _refuse_faults(
+        folder, [fault for fault in _find_faulty_copies(folder, manifest) if fault.problem == "damaged"]
+    )
 
 
-def _refuse(folder: Path, problems: Sequence[Fault]) -> None:
+def _refuse_faults(folder: Path, problems: Sequence[Fault]) -> None:
     if problems:
         more = f", and {len(problems) - 1} more files are faulty" if len(problems) > 1 else ""
         raise InputError(
@@ -245,27 +260,27 @@ def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     report_stray_shard_files(folder)
     problems = faults(folder, manifest, layout)
     for fault in problems:
-        what = fault.lost or "the runs of this shard"
-        _LOG.warning("%s is %s; %s must be repeated", folder / fault.file, fault.problem, what)
+        lost = fault.lost or "the runs of this shard"
+        _LOG.warning("%s is %s; %s must be repeated", folder / fault.file, fault.problem, lost)
 
-    removed = set()
+    faulty_shards = set()
     for fault in problems:
         journal = folder / journal_file(fault.number)
         if fault.problem == "duplicated":
             retry_while_in_use(journal.unlink, missing_ok=True)
         if fault.file != journal.name:
-            removed.add(fault.number)
+            faulty_shards.add(fault.number)
         elif fault.problem == "damaged":
             content = b"".join(entry(payload) for payload, is_intact in examined(journal) if is_intact)
             write_file_atomically(journal, lambda file, content=content: file.write(content))  # type: ignore[misc]
-    if removed:
-        _remove(folder, removed)
+    if faulty_shards:
+        _remove(folder, faulty_shards)
 
 
 def _remove(folder: Path, numbers: Collection[int]) -> None:
     """Delete the files of shards, and their checksums."""
-    shards = [of_shard for number, of_shard in shard_files(folder).items() if number in numbers]
-    names = [name for of_shard in shards for name in of_shard]
+    shards = [shard_names for number, shard_names in shard_files(folder).items() if number in numbers]
+    names = [name for shard_names in shards for name in shard_names]
     # a shard without its file of runs is not valid, so delete this file first
     for name in sorted(names, key=lambda name: not name.startswith("runs-")):
         if name.endswith(".parquet"):  # if the journal still exists, it has the runs
@@ -279,8 +294,10 @@ def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fa
     """Return the faulty shards and journals of a folder."""
     recorded = recorded_checksums(folder)
     files = shard_files(folder)
+    # a file with a checksum counts even if it is missing
     for name in recorded:
         files.setdefault(shard_number(name) or 0, set()).add(name)
+    # trajectories have no frame of their own; their rows are in the frame "parties"
     frames = sorted({frame if frame in FRAMES else "parties" for frame in manifest["plan"]["record"]})
 
     seen = np.zeros(layout.total, dtype=np.bool_)  # for each run, whether a shard or journal has it
@@ -293,16 +310,14 @@ def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fa
             pieces = list(examined(folder / name))
             damaged = [piece for piece, is_intact in pieces if not is_intact]
             if damaged:
-                problems.append(Fault(number, name, "damaged", _lost_runs(damaged)))
+                problems.append(Fault(number, name, "damaged", _describe_lost_runs(damaged)))
             runs, _ = runs_in([piece for piece, is_intact in pieces if is_intact], folder / name, layout)
-        elif fault := _fault(folder, number, files[number]):
+        elif fault := _find_shard_fault(folder, number, files[number]):
             problems.append(fault)
             continue
         else:
             runs, _ = read_runs(folder, number, layout)
-            with_rows = (frame for frame in frames if has_rows(folder, frame, number, layout))
-            needed = (shard_file(frame, number) for frame in with_rows)
-            missing = next((file for file in needed if not (folder / file).exists()), None)
+            missing = _find_missing_frame_file(folder, number, frames, layout)
             if missing and not seen[runs].any():
                 problems.append(Fault(number, missing, "missing"))
                 continue
@@ -310,26 +325,35 @@ def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fa
             problems.append(Fault(number, name, "duplicated"))
         seen[runs] = True
     if not problems:
-        problems += _lost(folder, manifest, int(seen.sum()))
+        problems += _find_vanished_runs(folder, manifest, int(seen.sum()))
     return sorted(problems, key=lambda fault: fault.number)
 
 
-def _lost(folder: Path, manifest: Mapping[str, Any], number: int) -> Iterator[Fault]:
-    """Yield a fault if finished runs have disappeared without a trace. `number` is the number of runs in the folder."""
-    listed = count_finished(manifest)
-    if listed > number:
-        yield Fault(-1, "runs-*.parquet", "missing", f"{listed - number} finished runs")
+def _find_missing_frame_file(folder: Path, number: int, frames: Iterable[str], layout: Layout) -> str | None:
+    """Return the first file that a shard lacks although its runs have rows in this frame; None if there is none."""
+    for frame in frames:
+        name = shard_file(frame, number)
+        if has_rows(folder, frame, number, layout) and not (folder / name).exists():
+            return name
+    return None
+
+
+def _find_vanished_runs(folder: Path, manifest: Mapping[str, Any], run_count: int) -> Iterator[Fault]:
+    """Yield a fault if finished runs have disappeared without a trace. The folder now has `run_count` runs."""
+    listed_count = count_finished(manifest)
+    if listed_count > run_count:
+        yield Fault(-1, "runs-*.parquet", "missing", f"{listed_count - run_count} finished runs")
     # a session has a journal until it ends, and the next session lists the runs of a killed one
-    last = manifest["sessions"][-1] if manifest["sessions"] else {"runs": ()}
+    last_session = manifest["sessions"][-1] if manifest["sessions"] else {"runs": ()}
     has_journal = any(journal_file(shard) in names for shard, names in shard_files(folder).items())
-    if last.get("finished") is None and "runs" not in last and not has_journal:
+    if last_session.get("finished") is None and "runs" not in last_session and not has_journal:
         yield Fault(-1, "journal-*", "missing", "an unknown number of runs")
 
 
-def _fault(folder: Path, number: int, names: Collection[str]) -> Fault | None:
+def _find_shard_fault(folder: Path, number: int, names: Collection[str]) -> Fault | None:
     """Return the first damaged or missing file of a shard. `names` has those that exist or have a checksum."""
-    runs = shard_file("runs", number)
-    for name in [runs, *sorted({*names} - {runs, journal_file(number)})]:
+    runs_file = shard_file("runs", number)
+    for name in [runs_file, *sorted({*names} - {runs_file, journal_file(number)})]:
         try:
             check_file(folder / name)
         except DamageError:
@@ -337,7 +361,7 @@ def _fault(folder: Path, number: int, names: Collection[str]) -> Fault | None:
     return None
 
 
-def _lost_runs(pieces: Iterable[bytes]) -> str:
+def _describe_lost_runs(pieces: Iterable[bytes]) -> str:
     """Return how many runs were in the damaged pieces of a journal, if their headers show it."""
     counts = [count_runs(piece) for piece in pieces]
     number = sum(count or 0 for count in counts)
@@ -346,31 +370,31 @@ def _lost_runs(pieces: Iterable[bytes]) -> str:
     return "1 run" if number == 1 else f"{number} runs"
 
 
-def _faulty_answers(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
+def _find_faulty_answers(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
     for name, problem, number in find_lost_answers(folder, manifest):
         yield Fault(-1, name, problem, "1 answer" if number == 1 else f"{number} answers")
 
 
-def _faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
+def _find_faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
     """Yield the faulty copies of the manifest, and of the user's files, code and networks."""
     if copy_is_damaged(folder):
         yield Fault(-1, MANIFEST_COPY, "damaged")
     stored = get_stored_files(folder, manifest)
-    expected = {}
-    if "files" in manifest:  # 4da5140 made no copies
+    expected_checksums = {}
+    if "files" in manifest:  # version 0.1.0-A wrote no such key, and made no copies
         for path, checksum in stored.checksums.items():
             copy = stored.copy(path)
-            # large files have no copy
+            # a file of more than `LIMIT` bytes has no copy, which is no fault as long as the original is unchanged
             needs_copy = copy.exists() or not has_checksum(path, checksum)
             if needs_copy or Path(path).expanduser().stat().st_size <= LIMIT:
-                expected[copy] = checksum
+                expected_checksums[copy] = checksum
 
-    parts = [*manifest.get("parts", {}).values(), *manifest.get("classes", ())]
-    for source in (manifest.get("source") or {}, *(part["source"] for part in parts)):
+    user_classes = [*manifest.get("parts", {}).values(), *manifest.get("classes", ())]
+    for source in (manifest.get("source") or {}, *(user_class["source"] for user_class in user_classes)):
         for key, checksum in source.items():
-            expected[locate_source_copies(folder.absolute(), source) / key] = checksum
+            expected_checksums[locate_source_copies(folder.absolute(), source) / key] = checksum
 
-    for copy, checksum in sorted(expected.items()):
+    for copy, checksum in sorted(expected_checksums.items()):
         if not has_checksum(str(copy), checksum):
             name = copy.relative_to(folder.absolute()).as_posix()
             yield Fault(-1, name, "damaged" if copy.exists() else "missing")
@@ -394,7 +418,7 @@ def report_lost_runs(folder: Path, manifest: Mapping[str, Any], number: int) -> 
             _report(
                 f"{folder / name} is missing; {format_shell_command('accord', 'resume', folder)} repeats its runs"
             )
-    for fault in _lost(folder, manifest, number):
+    for fault in _find_vanished_runs(folder, manifest, number):
         _report(
             f"{folder} has lost {fault.lost}; {format_shell_command('accord', 'resume', folder)} repeats them"
         )

@@ -42,9 +42,9 @@ from .exploration import Answer, Exploration
 
 __all__ = ["Answer", "Exploration", "explore"]
 
-_NAMES = tuple(promise.name for promise in PROPERTIES)
-_LIVE = "termination"
-_OF_LOCKS = ("agreement", "progress", "fairness")
+_PROTOCOL_PROPERTIES = tuple(promise.name for promise in PROPERTIES)
+_TERMINATION = "termination"
+_LOCK_PROPERTIES = ("agreement", "progress", "fairness")
 _MOST_PARTIES = 100
 _MOST_THREADS = 64
 _STATES = 50_000  # largest number of states that the explorer visits to include further vectors of inputs
@@ -114,11 +114,7 @@ def explore(
 
     budget = Budget(max_states, inf if time_limit is None else time_limit)
     protocol, conduct, placement = import_classes_and_rename_levels((protocol, conduct, placement))
-    entry: Any = protocol
-    if isinstance(protocol, str):
-        name = parse_text_form(protocol)[0]
-        entry = OWN.get(name, locks.get(name))
-    if isinstance(entry, type) and issubclass(entry, Lock):
+    if _names_lock_class(protocol):
         protocol = locks.choose(protocol)
     if isinstance(protocol, Lock):
         if inputs is not None or crashes or traitors or f is not None:
@@ -126,30 +122,15 @@ def explore(
                 f"{protocol} is a lock, and its threads have no inputs and no faults; give only the number of threads"
             )
         threads = 2 if n is None else n
-        return _by_operations(protocol, threads, _choose_properties(properties, _OF_LOCKS), budget)
+        return _explore_lock(protocol, threads, _choose_properties(properties, _LOCK_PROPERTIES), budget)
 
-    chosen = _choose_properties(properties, _NAMES)
-    named = inputs if isinstance(inputs, str) else None
-    if named not in (None, "all"):
+    property_names = _choose_properties(properties, _PROTOCOL_PROPERTIES)
+    if isinstance(inputs, str) and inputs != "all":
         raise InputError(f"inputs={quote_value(inputs)} must be one number for each party, or all")
     given_inputs = None if inputs is None or isinstance(inputs, str) else tuple(inputs)
     if n is None:
         n = 3 if given_inputs is None else len(given_inputs)
-    if not 1 <= n <= _MOST_PARTIES:
-        bound = "at least 1" if n < 1 else f"at most {_MOST_PARTIES}"
-        raise InputError(f"n={n} must be {bound}; use a small number of parties, such as n=3")
-    if given_inputs is not None and len(given_inputs) != n:
-        raise InputError(
-            f"inputs={list(given_inputs)}: there are {len(given_inputs)} inputs for n={n} parties; give {n} inputs"
-        )
-    if not 0 <= crashes < n:
-        raise InputError(
-            f"crashes={crashes} must be from 0 to {n - 1}, because one of {n} parties must survive"
-        )
-    if crashes and traitors:
-        raise InputError(
-            f"crashes={crashes}, traitors={traitors}: a traitor can also stop; use only traitors"
-        )
+    _check_parties(n, given_inputs, crashes, traitors)
 
     algorithm: Protocol = protocols.choose(protocol)
     if isinstance(algorithm, Agents):
@@ -158,12 +139,12 @@ def explore(
             "derive a class from accord.agents.Protocol"
         )
 
-    set_up = max(crashes, traitors) if f is None else f
+    configured_f = max(crashes, traitors) if f is None else f
     faults = _describe_faults(crashes, traitors, conduct, placement)
     timing = "within a round" if algorithm.timing is Timing.SYNCHRONOUS else "at any time"
-    conditions = f"{n} parties, {faults}, f={set_up}, messages arrive {timing}"
+    conditions = f"{n} parties, {faults}, f={configured_f}, messages arrive {timing}"
 
-    def explored(vector: tuple[Value, ...], budget: Budget) -> Exploration:
+    def explore_inputs(vector: tuple[Value, ...], budget: Budget) -> Exploration:
         model = Generals(
             network=f"complete(n={n})",
             protocol=algorithm,
@@ -171,7 +152,7 @@ def explore(
             traitors=traitors,
             conduct=conduct if traitors else "crash(at=1)",
             placement=placement,
-            f=set_up,
+            f=configured_f,
             # if only liveness relies on a bound for delays, safety is explored without a bound
             channel="exponential" if algorithm.timing is Timing.EVENTUAL else "constant",
             allow_below_bound=True,
@@ -182,9 +163,9 @@ def explore(
                 f"conduct={conduct}: the explorer needs traitors from the start; use another conduct"
             )
         if has_rounds(algorithm) and not traitors and crashes <= model.scenario.tolerated(n):
-            exploration = _by_rounds(model, chosen, budget)
+            exploration = _explore_by_rounds(model, property_names, budget)
         else:
-            exploration = _by_events(model, chosen, crashes, budget)
+            exploration = _explore_by_events(model, property_names, crashes, budget)
         answers = {
             name: replace(answer, inputs=() if answer.result == "proved" else vector)
             for name, answer in exploration.items()
@@ -192,48 +173,81 @@ def explore(
         return replace(exploration, answers=answers, inputs=(vector,), conditions=conditions)
 
     if given_inputs is not None:
-        return explored(given_inputs, budget)
+        return explore_inputs(given_inputs, budget)
     # in a broadcast, only the input of party 0 matters
-    count = 1 if algorithm.problem is Problem.BROADCAST else n
-    vectors = ((*bits, *(1,) * (n - count)) for bits in product((0, 1), repeat=count))
+    varied_count = 1 if algorithm.problem is Problem.BROADCAST else n
+    fixed_inputs = (1,) * (n - varied_count)
+    vectors = ((*bits, *fixed_inputs) for bits in product((0, 1), repeat=varied_count))
+    first_vector = (0,) + (1,) * (n - 1)
     with catch_warnings():
         filterwarnings("ignore", "initial=", NoEffectWarning)  # the user did not choose these inputs
-        return _with_many_inputs((0, *(1,) * (n - 1)), vectors, explored, budget, whole=bool(named))
+        return _explore_many_inputs(first_vector, vectors, explore_inputs, budget, wants_all=inputs == "all")
 
 
-def _with_many_inputs(
+def _names_lock_class(protocol: object) -> bool:
+    """Return whether the argument is a class of locks, or the text form of a lock from accord or from a user's file."""
+    entry = protocol
+    if isinstance(protocol, str):
+        name, _, _ = parse_text_form(protocol)
+        entry = OWN.get(name, locks.get(name))
+    return isinstance(entry, type) and issubclass(entry, Lock)
+
+
+def _check_parties(n: int, inputs: tuple[Value, ...] | None, crashes: int, traitors: int) -> None:
+    """Raise InputError unless the number of parties fits the inputs and the faults."""
+    if not 1 <= n <= _MOST_PARTIES:
+        bound = "at least 1" if n < 1 else f"at most {_MOST_PARTIES}"
+        raise InputError(f"n={n} must be {bound}; use a small number of parties, such as n=3")
+    if inputs is not None and len(inputs) != n:
+        raise InputError(
+            f"inputs={list(inputs)}: there are {len(inputs)} inputs for n={n} parties; give {n} inputs"
+        )
+    if not 0 <= crashes < n:
+        raise InputError(
+            f"crashes={crashes} must be from 0 to {n - 1}, because one of {n} parties must survive"
+        )
+    if crashes and traitors:
+        raise InputError(
+            f"crashes={crashes}, traitors={traitors}: a traitor can also stop; use only traitors"
+        )
+
+
+def _explore_many_inputs(
     first: tuple[Value, ...],
     vectors: Iterable[tuple[Value, ...]],
-    explored: Callable[[tuple[Value, ...], Budget], Exploration],
+    explore_inputs: Callable[[tuple[Value, ...], Budget], Exploration],
     budget: Budget,
     *,
-    whole: bool,
+    wants_all: bool,
 ) -> Exploration:
     """Explore one vector of inputs, and then the others until the budget ends.
 
-    If not `whole`, the other vectors only count if the search visits all their states within `_STATES` states.
+    Without `wants_all`, a further vector only counts if its search is complete within a total of `_STATES` states.
     """
-    end = monotonic() + budget.seconds
-    parts = [explored(first, budget)]
+    deadline = monotonic() + budget.seconds
+    explorations = [explore_inputs(first, budget)]
 
     def has_failed(name: str) -> bool:
-        return any(part[name].result in ("violated", "infinite run") for part in parts)
+        return any(done[name].result in ("violated", "infinite run") for done in explorations)
 
     for vector in vectors:
-        if all(map(has_failed, parts[0])) or parts[-1].stopped:
+        property_names = explorations[0]  # an exploration maps the name of each property to its answer
+        if all(map(has_failed, property_names)) or explorations[-1].stopped:
             break  # other inputs can change no answer, or there is no budget
         if vector == first:
             continue
-        most_states = budget.states if whole else min(budget.states, _STATES)
-        left = most_states - sum(part.states for part in parts)
-        seconds = end - monotonic()
-        exploration = explored(vector, Budget(left, seconds)) if min(left, seconds) > 0 else None
-        if exploration is None or (exploration.stopped and not whole):
+        most_states = budget.states if wants_all else min(budget.states, _STATES)
+        states_left = most_states - sum(done.states for done in explorations)
+        seconds_left = deadline - monotonic()
+        if min(states_left, seconds_left) <= 0:
             break
-        parts.append(exploration)
+        exploration = explore_inputs(vector, Budget(states_left, seconds_left))
+        if exploration.stopped and not wants_all:
+            break
+        explorations.append(exploration)
     else:
-        return Exploration.joined(parts, all_inputs=True)
-    return Exploration.joined(parts, all_inputs=False)
+        return Exploration.joined(explorations, all_inputs=True)
+    return Exploration.joined(explorations, all_inputs=False)
 
 
 def _choose_properties(properties: Collection[str] | str | None, known: tuple[str, ...]) -> tuple[str, ...]:
@@ -250,7 +264,9 @@ def _choose_properties(properties: Collection[str] | str | None, known: tuple[st
 # By events ----------------------------------------------------------------------------------------------
 
 
-def _by_events(model: Generals, properties: tuple[str, ...], crashes: int, budget: Budget) -> Exploration:
+def _explore_by_events(
+    model: Generals, properties: tuple[str, ...], crashes: int, budget: Budget
+) -> Exploration:
     setup = model.party_setup
     scenario = model.scenario
     system = System(
@@ -258,45 +274,53 @@ def _by_events(model: Generals, properties: tuple[str, ...], crashes: int, budge
         setup.traitors,
         crashes=crashes,
         bound=Promise.of(scenario.channel, scenario.protocol.timing).bound,
-        # a traitor that is no set of honest copies may react to the order of its messages
+        # unless a traitor only runs copies of the honest protocol, it may react to the order of its messages
         lockstep=isinstance(setup.machine(setup.seat(0)), Lockstep) and setup.honest_copies() is not None,
     )
     judge = StateJudge(system, setup, properties)
-    first: dict[str, int] = {}
+    first_violations: dict[str, int] = {}
 
     def is_enough(state: int) -> bool:
         """Record the first state that violates each property, and return whether all properties are violated."""
         for name in judge.violated(state):
-            first.setdefault(name, state)
-        return len(first) == len(properties)
+            first_violations.setdefault(name, state)
+        return len(first_violations) == len(properties)
 
-    done = search(system, is_enough, is_enough, budget)
+    visited = search(system, is_enough, is_enough, budget)
 
     answers = {}
     for name in properties:
-        if name in first:
-            answers[name] = Answer("violated", _run(model, system, done.path(first[name]), name))
+        if name in first_violations:
+            answers[name] = Answer(
+                "violated", _replay_events(model, system, visited.path(first_violations[name]), name)
+            )
         else:
-            answers[name] = Answer("incomplete" if done.stopped else "proved")
-    if _LIVE in properties and _LIVE not in first:
-        lasso = endless(system, done, judge.is_undecided)
+            answers[name] = Answer("incomplete" if visited.stopped else "proved")
+    if _TERMINATION in properties and _TERMINATION not in first_violations:
+        # a lasso is a path that leads into a cycle
+        lasso = endless(system, visited, judge.is_undecided)
         if lasso is not None:
             beginning, cycle = lasso
-            run = _run(model, system, [*beginning, *cycle[1:] * _CYCLES], None)
-            answers[_LIVE] = Answer("infinite run", run)
-    states = len(done.numbers)
+            run = _replay_events(model, system, [*beginning, *cycle[1:] * _CYCLES], None)
+            answers[_TERMINATION] = Answer("infinite run", run)
+    states = len(visited.numbers)
     return Exploration(
         answers,
         states,
-        done.stopped,
-        max(expected_states(done.widths), states) if done.stopped else states,
+        visited.stopped,
+        max(expected_states(visited.widths), states) if visited.stopped else states,
         frozenset(judge.decisions),
-        graph=lambda: event_graph(system, done),
+        graph=lambda: event_graph(system, visited),
     )
 
 
-def _run(model: Generals, system: System, path: Sequence[int], until: str | None) -> Generals | None:
-    """Return the finished run through the given states; None if fewer than two parties survive, as `Generals` needs."""
+def _replay_events(
+    model: Generals, system: System, path: Sequence[int], until: str | None
+) -> Generals | None:
+    """Return the finished run through the given states; None if fewer than two parties survive, as `Generals` needs.
+
+    `until` names the property that the path violates. It is None for an infinite run, which is cut off after the path.
+    """
     if len(system.crashed(path[-1])) > system.n - 2:
         return None
     moves = []
@@ -307,14 +331,15 @@ def _run(model: Generals, system: System, path: Sequence[int], until: str | None
     scenario = model.scenario
     if crashed:
         scenario = scenario.but(traitors=len(crashed), placement=f"given(nodes={list(crashed)})")
-    crashing = Generals(scenario, rng=model.seed)
+    model_with_crashes = Generals(scenario, rng=model.seed)
 
     choices: list[Choice | Coin] = []
     for move in moves:
         if move.choice is not None:
             choices += [move.choice, *move.coins]
+        # in a run, a party crashes when its timer "crash" expires
         if move.crashed is not None and _has_started(choices, move):
-            machine = crashing.party_setup.machines()[move.crashed]
+            machine = model_with_crashes.party_setup.machines()[move.crashed]
             assert isinstance(machine, Puppet)
             timer = machine.own("crash")
             now = max(choice.time for choice in choices if isinstance(choice, Choice))
@@ -323,10 +348,10 @@ def _run(model: Generals, system: System, path: Sequence[int], until: str | None
     acting = {choice.node for choice in choices}
     starts = [Choice(node, START, None) for node in system.early if node in acting]
     schedule = Schedule((*starts, *choices), prompt=system.prompt, until=until, cut=until is None)
-    run = schedule.replay(crashing)
+    run = schedule.replay(model_with_crashes)
     # the crash is only shown if no other timer must expire before
     if run.script is not None and run.script.skipped:
-        run = replace(schedule, choices=tuple(run.script.made)).replay(crashing)
+        run = replace(schedule, choices=tuple(run.script.made)).replay(model_with_crashes)
     return run
 
 
@@ -337,7 +362,7 @@ def _has_started(choices: Sequence[Choice | Coin], move: Move) -> bool:
 # By rounds ----------------------------------------------------------------------------------------------
 
 
-def _by_rounds(model: Generals, properties: tuple[str, ...], budget: Budget) -> Exploration:
+def _explore_by_rounds(model: Generals, properties: tuple[str, ...], budget: Budget) -> Exploration:
     """Explore a protocol phase by phase.
 
     Crashes are not separate events. In each phase, a party may miss the messages of f others, as if they had crashed.
@@ -348,30 +373,31 @@ def _by_rounds(model: Generals, properties: tuple[str, ...], budget: Budget) -> 
         scenario.protocol, [inputs], scenario.tolerated(len(inputs)), alike=True, budget=budget
     )
     start = graph.initial(inputs)
-    by_state = {state: [party.decisions for party in state] for state in graph.phases}
+    decisions_by_state = {state: [party.decisions for party in state] for state in graph.phases}
 
     answers = {}
     for name in properties:
-        bad = (
+        violating_states = (
             state
-            for state, decisions in by_state.items()
+            for state, decisions in decisions_by_state.items()
             if name in violations(model.party_setup, decisions, (), over=graph.is_over(state))
         )
-        state = next(bad, None)
+        state = next(violating_states, None)
         if state is not None:
-            answers[name] = Answer("violated", _replay_path(model, graph, graph.path(start, state), name))
+            answers[name] = Answer("violated", _replay_rounds(model, graph, graph.path(start, state), name))
         else:
             answers[name] = Answer("incomplete" if graph.stopped else "proved")
 
-    if _LIVE in properties and not graph.stopped and answers[_LIVE].run is None:
+    if _TERMINATION in properties and not graph.stopped and answers[_TERMINATION].run is None:
         endless_path = graph.endless(start)
         if endless_path is not None:
+            # the last state of the path also occurs earlier, and the cycle is what follows this first occurrence
             cycle = endless_path[endless_path.index(endless_path[-1]) + 1 :]
-            run = _replay_path(model, graph, [*endless_path, *cycle * (_CYCLES - 1)], None)
-            answers[_LIVE] = Answer("infinite run", run)
+            run = _replay_rounds(model, graph, [*endless_path, *cycle * (_CYCLES - 1)], None)
+            answers[_TERMINATION] = Answer("infinite run", run)
 
-    of_parties = (of_party for decisions in by_state.values() for of_party in decisions)
-    decided = frozenset(value for of_party in of_parties for value in of_party)
+    party_decisions = (values for decisions in decisions_by_state.values() for values in decisions)
+    decided = frozenset(value for values in party_decisions for value in values)
     rounds = None if graph.stopped else graph.expected_rounds()[start]
     return Exploration(
         answers,
@@ -384,7 +410,7 @@ def _by_rounds(model: Generals, properties: tuple[str, ...], budget: Budget) -> 
     )
 
 
-def _replay_path(model: Generals, graph: RoundGraph, path: Sequence[Any], until: str | None) -> Generals:
+def _replay_rounds(model: Generals, graph: RoundGraph, path: Sequence[Any], until: str | None) -> Generals:
     schedule = Schedule(tuple(graph.choices(path)), prompt=graph.prompt, until=until, cut=until is None)
     return schedule.replay(model)
 
@@ -392,37 +418,40 @@ def _replay_path(model: Generals, graph: RoundGraph, path: Sequence[Any], until:
 # Locks --------------------------------------------------------------------------------------------------
 
 
-def _by_operations(lock: Lock, threads: int, properties: tuple[str, ...], budget: Budget) -> Exploration:
+def _explore_lock(lock: Lock, threads: int, properties: tuple[str, ...], budget: Budget) -> Exploration:
     if not 1 <= threads <= _MOST_THREADS:
         raise InputError(
             f"n={threads} must be from 1 to {_MOST_THREADS}; use a small number of threads, such as n=2"
         )
-    done = LockSearch(lock, threads, budget)
-    unknown = "incomplete" if done.stopped else "proved"
+    lock_search = LockSearch(lock, threads, budget)
+    no_violation = "incomplete" if lock_search.stopped else "proved"
     answers = {}
-    for name, find in (("agreement", done.overlapping), ("progress", done.stuck)):
+    for name, find in (("agreement", lock_search.overlapping), ("progress", lock_search.stuck)):
         if name in properties:
             state = find()
             answers[name] = (
-                Answer(unknown) if state is None else Answer("violated", operations=done.path(state))
+                Answer(no_violation)
+                if state is None
+                else Answer("violated", operations=lock_search.path(state))
             )
     if "fairness" in properties:
-        starvation = done.starving()
+        starvation = lock_search.starving()
         if starvation is None:
-            answers["fairness"] = Answer("incomplete" if lock.counts else unknown, promised=lock.fair)
+            # the runs of a lock with growing counters end after some turns, so the search proves nothing about fairness
+            answers["fairness"] = Answer("incomplete" if lock.counts else no_violation, promised=lock.fair)
         else:
-            first, repeated = starvation
-            answers["fairness"] = Answer("infinite run", None, done.path(first), repeated, lock.fair)
-    states = len(done.numbers)
+            start, cycle = starvation
+            answers["fairness"] = Answer("infinite run", None, lock_search.path(start), cycle, lock.fair)
+    states = len(lock_search.numbers)
     conditions = f"{threads} threads"
     if lock.counts:
         conditions += f"; each run ends after {TURNS} turns of a thread"
     return Exploration(
         answers,
         states,
-        done.stopped,
-        inf if done.stopped else states,
-        graph=done.graph,
+        lock_search.stopped,
+        inf if lock_search.stopped else states,
+        graph=lock_search.graph,
         conditions=conditions,
     )
 

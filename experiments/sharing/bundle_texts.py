@@ -149,7 +149,7 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
     `manifest` is the one in the archive. `packages` are those that the authors' code needs.
     """
     title = (manifest.get("study") or {}).get("question") or result.folder.resolve().name
-    text = _beginning(
+    text = _format_common_sections(
         {".": result}, manifest, packages, title=title, what="a sweep", settings="`manifest.json`"
     )
     options = _list_code_options(result, manifest, Path())
@@ -163,6 +163,7 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
     if not toml:
         return text
     consent = ""
+    # the study has the line with the model as a comment if it runs code of the authors
     if "\n# model" in toml:
         consent = ".\nIt runs code of the authors, so first remove the `#` before `model`"
     return text + _EXTEND.format(consent=consent)
@@ -173,22 +174,26 @@ def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
     omitted: set[str] = set()
     for result in results:
         manifest = result.manifest
-        packed = {Path(path).name for path in (*manifest.get("files", ()), *manifest.get("source", ()))}
-        omitted |= set(list_data_files(manifest["identity"])) - packed
+        included = {Path(path).name for path in (*manifest.get("files", ()), *manifest.get("source", ()))}
+        omitted |= set(list_data_files(manifest["identity"])) - included
     return sorted(omitted)
 
 
 def _list_code_options(result: Result, manifest: Mapping[str, Any], sweep: Path) -> list[str] | None:
-    """Return the options that name the authors' scripts; None if the files of the archive cannot repeat the runs."""
+    """Return the options that name the authors' scripts; None if the files of the archive cannot repeat the runs.
+
+    A given class is one that the sweep got as a Python object. Its `obstacle` says why accord does not import it by
+    itself, and is empty otherwise.
+    """
     classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
     if list_unlisted_code(manifest):
         return None
     if not all(_is_in_guarded_script(given_class, result) for given_class in classes):
         return None
-    return _name_files(classes, sweep)
+    return _format_code_options(classes, sweep)
 
 
-def _name_files(classes: Iterable[GivenClass], sweep: Path) -> list[str]:
+def _format_code_options(classes: Iterable[GivenClass], sweep: Path) -> list[str]:
     files = dict.fromkeys((sweep / given_class.file).as_posix() for given_class in classes)
     return [word for file in files for word in ("--code", file)]
 
@@ -207,8 +212,8 @@ def _explain_obstacles(manifest: Mapping[str, Any], sweep: Path, *, has_commands
     classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
     reasons = [f"- The code of `{name}` is missing." for name in list_unlisted_code(manifest)]
     for given_class in classes:
-        place = f"in `{(sweep / given_class.file).as_posix()}`" if given_class.source else "missing"
-        reasons.append(f"- `{given_class.name}` {given_class.obstacle}. Its code is {place}.")
+        location = f"in `{(sweep / given_class.file).as_posix()}`" if given_class.source else "missing"
+        reasons.append(f"- `{given_class.name}` {given_class.obstacle}. Its code is {location}.")
     if not reasons:
         return ""
 
@@ -231,8 +236,8 @@ def question_readme(
 
     `sweeps` has the results by their paths in the archive, and `manifest` is that of the first one in the archive.
     """
-    place, first = next(iter(sweeps.items()))
-    text = _beginning(
+    sweep_path, first = next(iter(sweeps.items()))
+    text = _format_common_sections(
         sweeps,
         manifest,
         packages,
@@ -240,38 +245,38 @@ def question_readme(
         what="a search in several sweeps",
         settings="`search.json` has the question, and the `manifest.json` of each sweep has its settings",
     )
-    options = _list_code_options(first, manifest, Path(place))
+    options = _list_code_options(first, manifest, Path(sweep_path))
     replay = ""
     if options is not None:
-        command = format_shell_command("accord", "replay", place, _choose_run(first), *options)
+        command = format_shell_command("accord", "replay", sweep_path, _choose_run(first), *options)
         replay = _REPLAY.format(command=command)
-    return text + _CONTINUE_QUESTION.format(sweep=place, replay=replay)
+    return text + _CONTINUE_QUESTION.format(sweep=sweep_path, replay=replay)
 
 
-def _beginning(
+def _format_common_sections(
     sweeps: Mapping[str, Result], manifest: Mapping[str, Any], packages: Iterable[str], **words: str
 ) -> str:
     """Return the sections that all READMEs have. `words` fill the gaps of the first section."""
-    place, first = next(iter(sweeps.items()))
+    sweep_path, first = next(iter(sweeps.items()))
     counts = sum((Counter(result.counts) for result in sweeps.values()), Counter[str]())
     text = _README.format(
         **words,
         runs=", ".join(f"{count:,} {status}" for status, count in counts.items()),
         model=manifest["identity"]["model"],
-        origin="\n".join(_origin(first)),
+        origin="\n".join(_describe_versions(first)),
         install=format_shell_command(
             "python", "-m", "pip", "install", "--constraint", "constraints.txt", ".", *packages
         ),
     )
-    has_commands = _list_code_options(first, manifest, Path(place)) is not None
-    text += _explain_naming(first, manifest, place, has_commands=has_commands)
-    text += _explain_obstacles(manifest, Path(place), has_commands=has_commands)
+    has_commands = _list_code_options(first, manifest, Path(sweep_path)) is not None
+    text += _explain_naming(first, manifest, sweep_path, has_commands=has_commands)
+    text += _explain_obstacles(manifest, Path(sweep_path), has_commands=has_commands)
     if omitted := list_omitted_data_files(sweeps.values()):
         text += _OMITTED_DATA.format(files="\n".join(f"- `{name}`" for name in omitted))
     return text + (_ANSWERS if manifest.get("answers") else "")
 
 
-def _from_above(address: str, sweep: Path) -> str:
+def _prefix_address(address: str, sweep: Path) -> str:
     """Return an address in the manifest of a sweep, as seen from the folder of the archive."""
     return f"{sweep.as_posix()}/{address}" if ".py:" in address and sweep.parts else address
 
@@ -285,47 +290,56 @@ def _choose_run(result: Result) -> int:
         return int(next(iter(runs), 0))
 
     points = runs // result.replicates
-    uses = np.zeros(len(runs), dtype=int)
-    for factor, places in result._layout.design.find_level_indices(points).items():
+    own_part_counts = np.zeros(len(runs), dtype=int)
+    for factor, level_indices in result._layout.design.find_level_indices(points).items():
         levels = result.manifest["identity"]["factors"][factor]
-        of_files = [place for place, level in enumerate(levels) if select_named_parts(parts, {factor: level})]
-        of_objects = [place for given_class in classes for place in given_class.levels.get(factor, ())]
-        uses += np.isin(places, [*of_files, *of_objects])
+        levels_from_files = [
+            index for index, level in enumerate(levels) if select_named_parts(parts, {factor: level})
+        ]
+        levels_from_objects = [
+            index for given_class in classes for index in given_class.levels.get(factor, ())
+        ]
+        own_part_counts += np.isin(level_indices, [*levels_from_files, *levels_from_objects])
 
-    uses[result.runs["status"] != "ok"] = -1
-    return int(runs[uses.argmax()])
+    own_part_counts[result.runs["status"] != "ok"] = -1  # prefer any successful run
+    return int(runs[own_part_counts.argmax()])
 
 
 def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, has_commands: bool) -> str:
     """Return the section that says how to name the authors' code; empty if there is nothing to name."""
-    inside = Path(sweep)
-    model = _from_above(manifest["plan"]["model"], inside)
-    addresses = [_from_above(part["address"], inside) for part in manifest.get("parts", {}).values()]
+    sweep_folder = Path(sweep)
+    # The address of a user's model is "file.py:Class", "module:Class" or "__main__:Class". Built-in ones have no colon.
+    model = _prefix_address(manifest["plan"]["model"], sweep_folder)
+    addresses = [
+        _prefix_address(part["address"], sweep_folder) for part in manifest.get("parts", {}).values()
+    ]
     commands = [format_shell_command("accord", "show", address) for address in addresses]
     classes = read_given_classes(manifest)
     run = _choose_run(result)
 
     text = ""
     if has_commands and not all(given_class.obstacle for given_class in classes):
-        named = ["--model", model] if ".py:" in model else []
-        named += _name_files(classes, inside)
-        commands.append(format_shell_command("accord", "replay", sweep, run, *named))
+        options = ["--model", model] if ".py:" in model else []
+        options += _format_code_options(classes, sweep_folder)
+        commands.append(format_shell_command("accord", "replay", sweep, run, *options))
     elif ":" in model and not any(given_class.form == "model" for given_class in classes):
-        code = locate_source_copies(inside, manifest.get("source", {})).as_posix()
+        code_folder = locate_source_copies(sweep_folder, manifest.get("source", {})).as_posix()
         command = format_shell_command("accord", "replay", sweep, run, "--model", model)
         if ".py:" in model:
             commands.append(command)
         elif model.startswith("__main__:"):
-            text = _MODEL_IN_SCRIPT.format(code=code, name=model.partition(":")[2], sweep=sweep, run=run)
+            text = _MODEL_IN_SCRIPT.format(
+                code=code_folder, name=model.partition(":")[2], sweep=sweep, run=run
+            )
         else:
-            text = _MODEL_IN_MODULE.format(code=code, command=command)
+            text = _MODEL_IN_MODULE.format(code=code_folder, command=command)
 
     if commands:
         text = _NAMING.format(commands="\n".join(commands)) + text
     return _CODE + text if text else ""
 
 
-def _origin(result: Result) -> Iterator[str]:
+def _describe_versions(result: Result) -> Iterator[str]:
     """Yield the lines of a list that says which versions computed the runs."""
     session = find_main_session(result)
     versions = session["versions"]
@@ -335,6 +349,6 @@ def _origin(result: Result) -> Iterator[str]:
     yield f"- **accord**: {versions['accord']}" + (f", commit `{commit['commit']}`{dirty}" if commit else "")
 
     with_runs = [other for other in result.sessions if other["runs"]]
-    others = dict.fromkeys(describe_differing_versions(with_runs or [session]))
-    if len(others) > 1:
-        yield f"- **Different versions** computed the runs: {'; '.join(others)}"
+    descriptions = dict.fromkeys(describe_differing_versions(with_runs or [session]))
+    if len(descriptions) > 1:
+        yield f"- **Different versions** computed the runs: {'; '.join(descriptions)}"

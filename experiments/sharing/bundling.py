@@ -51,8 +51,8 @@ from .run_file import run_text
 __all__ = ["bundle"]
 
 _LOG = getLogger(__name__)
-_TEXTS = (".md", ".csv", ".tex", ".bib", ".svg")
-_REPORTS = (
+_TEXT_SUFFIXES = (".md", ".csv", ".tex", ".bib", ".svg")
+_REPORT_PATTERNS = (
     *("report.md", "odd.md", "sensitivity-*.md", "*.bib", "strategies.csv", "worst-run.json"),
     *("tables/*", "figures/*", "shrunk/*"),
 )
@@ -87,8 +87,8 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
     out = folder.resolve().with_name(f"{name}.zip") if out is None else Path(out)
 
     refuse_symbolic_links(folder)
-    is_many = is_question(folder)
-    if is_many:
+    has_question = is_question(folder)
+    if has_question:
         check_question(folder)
         results = [Result.open(folder / sweep) for sweep in sweeps_in(folder)]
     else:
@@ -101,22 +101,22 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
         check_runs(result.folder, *read_manifest_and_layout(result.folder))
 
     contents = [_Content(result, folder) for result in results]
-    files = _question_files(folder, contents) if is_many else _sweep_files(contents[0])
+    files = _generate_question_files(folder, contents) if has_question else _generate_sweep_files(contents[0])
     out.parent.mkdir(parents=True, exist_ok=True)
-    write_file_atomically(out, lambda file: _write(file, file_name(name), files))
+    write_file_atomically(out, lambda file: _write_zip(file, file_name(name), files))
 
-    _warn_of_names(contents[0].code)
+    _warn_of_windows_names(contents[0].code)
     _warn_of_missing_code(results)
     if omitted := list_omitted_data_files(results):
         _LOG.warning(
             "the archive lacks these data files of your code: %s; send them separately", ", ".join(omitted)
         )
-    if not is_many:
+    if not has_question:
         _warn_of_old_report(results[0])
-    if answers := sum(len(content.answers) for content in contents):
+    if answer_count := sum(len(content.answers) for content in contents):
         _LOG.warning(
             "the archive publishes %s recorded answers with their prompts and roles; read %s/%s before you share it",
-            *(f"{answers:,}", ANSWERS, PACKED),
+            *(f"{answer_count:,}", ANSWERS, PACKED),
         )
     return out
 
@@ -126,14 +126,16 @@ def _warn_of_missing_code(results: Iterable[Result]) -> None:
     messages = []
     for result in results:
         messages.append(describe_unlisted_code(result.manifest))
-        for given in read_given_classes(result.manifest):
-            if not given.source:
+        for given_class in read_given_classes(result.manifest):
+            if not given_class.source:
                 messages.append(
-                    f"the archive lacks the code of {given.name}, which {given.obstacle}; send it separately"
+                    f"the archive lacks the code of {given_class.name}, which {given_class.obstacle}; "
+                    "send it separately"
                 )
-            elif given.obstacle:
+            elif given_class.obstacle:
                 messages.append(
-                    f"{given.name} {given.obstacle}; the archive has this file, and its README says how to use it"
+                    f"{given_class.name} {given_class.obstacle}; "
+                    "the archive has this file, and its README says how to use it"
                 )
     for message in dict.fromkeys(filter(None, messages)):
         _LOG.warning("%s", message)
@@ -141,12 +143,12 @@ def _warn_of_missing_code(results: Iterable[Result]) -> None:
 
 def _warn_of_old_report(result: Result) -> None:
     """Warn if the sweep has grown since its report was written. The command in this report makes too few runs."""
-    if old := old_report(result.folder, sum(result.counts.values())):
+    if warning := old_report(result.folder, sum(result.counts.values())):
         plot = format_shell_command("accord", "plot", result.folder)
-        _LOG.warning("%s; update it with %s, and make the archive again", old, plot)
+        _LOG.warning("%s; update it with %s, and make the archive again", warning, plot)
 
 
-def _sweep_files(content: "_Content") -> Files:
+def _generate_sweep_files(content: "_Content") -> Files:
     """Yield the files of the archive of a sweep."""
     manifest = content.new_manifest()
     packages = list_imported_packages(content.code)
@@ -158,28 +160,32 @@ def _sweep_files(content: "_Content") -> Files:
     yield from content.files()
 
 
-def _question_files(folder: Path, contents: "list[_Content]") -> Files:
+def _generate_question_files(folder: Path, contents: "list[_Content]") -> Files:
     """Yield the files of the archive of an attack, a fit or a threshold."""
-    places = [content.result.folder.relative_to(folder).as_posix() for content in contents]
-    code = {path: text for content in contents for path, text in content.code.items()}
+    sweep_paths = [content.result.folder.relative_to(folder).as_posix() for content in contents]
+    code = {path: source for content in contents for path, source in content.code.items()}
     packages = list_imported_packages(code)
     first = contents[0]
-    sweeps = {place: content.result for place, content in zip(places, contents, strict=True)}
+    sweeps = {sweep_path: content.result for sweep_path, content in zip(sweep_paths, contents, strict=True)}
     yield "README.md", question_readme(folder, sweeps, first.new_manifest(), packages).encode()
     yield "constraints.txt", format_constraints(first.result, packages).encode()
     yield ATTRIBUTES, UNCONVERTED
 
-    for name, path in _found(folder, (QUESTION, "search/*.json")).items():
+    for name, path in _find_files(folder, (QUESTION, "search/*.json")).items():
         yield name, json.dumps(first.without_paths(read_search_file(path)), indent=2).encode()
-    for place, content in zip(places, contents, strict=True):
-        yield from ((f"{place}/{name}", file) for name, file in content.files())
+    for sweep_path, content in zip(sweep_paths, contents, strict=True):
+        yield from ((f"{sweep_path}/{name}", file) for name, file in content.files())
     # the run file of an attack is a run of its sweep "check", which can have code that the first sweep lacks
-    place, content = max(zip(places, contents, strict=True), key=lambda pair: pair[0].startswith("check"))
-    yield from content.reports(folder, f"{place}/")
+    checks = (index for index, sweep_path in enumerate(sweep_paths) if sweep_path.startswith("check"))
+    index = next(checks, 0)
+    yield from contents[index].reports(folder, f"{sweep_paths[index]}/")
 
 
-def _found(folder: Path, patterns: Iterable[str]) -> dict[str, Path]:
-    """Return the files of a folder that match patterns, by their paths in an archive. All systems allow these."""
+def _find_files(folder: Path, patterns: Iterable[str]) -> dict[str, Path]:
+    """Return the files of a folder that match patterns, by their paths in an archive.
+
+    A file gets another name there if some operating system would not allow its name.
+    """
     taken: dict[Path, list[str]] = defaultdict(list)
     files = {}
     for pattern in patterns:
@@ -191,24 +197,24 @@ def _found(folder: Path, patterns: Iterable[str]) -> dict[str, Path]:
     return files
 
 
-def _warn_of_names(code: Iterable[str]) -> None:
+def _warn_of_windows_names(code_paths: Iterable[str]) -> None:
     """Name the files with code that Windows cannot unpack. They keep their names, because imports depend on them."""
     taken: dict[str, list[str]] = defaultdict(list)
-    for path in code:
-        place, _, name = path.rpartition("/")
-        is_legal = all(file_name(folder) == folder for folder in place.split("/"))
-        if not is_legal or with_same_suffix(name, taken[place]) != name:
+    for path in code_paths:
+        parent, _, name = path.rpartition("/")
+        is_legal = all(file_name(folder) == folder for folder in parent.split("/"))
+        if not is_legal or with_same_suffix(name, taken[parent]) != name:
             _LOG.warning("Windows cannot unpack %s; rename this file of your code, and repeat the runs", path)
-        taken[place].append(name)
+        taken[parent].append(name)
 
 
-def _write(file: IO[bytes], name: str, files: Files) -> None:
+def _write_zip(file: IO[bytes], name: str, files: Files) -> None:
     """Write files to an archive. All files have the same date, so that the same content gives the same archive."""
     with ZipFile(file, "w") as archive:
         for path, content in files:
             entry = ZipInfo(f"{name}/{path}")
             entry.compress_type = ZIP_DEFLATED
-            entry.external_attr = 0o644 << 16
+            entry.external_attr = 0o644 << 16  # the upper 16 bits are the Unix permissions
             source = content.open("rb") if isinstance(content, Path) else BytesIO(content)
             with source, archive.open(entry, "w", force_zip64=True) as target:
                 shutil.copyfileobj(source, target)
@@ -240,24 +246,9 @@ class _Content:
         self.result = result
         self._folder = folder = result.folder
         self._manifest, self._layout = read_manifest_and_layout(folder)
-        stored = get_stored_files(folder, self._manifest)
         self.inputs: dict[str, str] = {}
-        self._sources: dict[str, bytes | Path] = {}
-        for path, checksum in stored.checksums.items():
-            place = stored.place(path)
-            file = stored.intact(path)
-            if place not in self._sources:  # two files with the same content can differ only in capitals
-                inside = f"{place.rpartition('/')[0]}/"
-                place = stored.place(path, [taken.removeprefix(inside) for taken in self._sources])
-            if file is None:
-                raise InputError(
-                    f"{path} has changed or is missing, and {folder} has no copy of it; restore the file with the "
-                    f"SHA-256 checksum {checksum}"
-                )
-            self.inputs[path] = place
-            is_converted = digest(file) != checksum
-            original = as_recorded(file.read_bytes(), checksum) if is_converted else None
-            self._sources[place] = original or file
+        self._input_contents: dict[str, bytes | Path] = {}  # by the new path
+        self._add_inputs()
 
         self.answers = dict(AnswerFiles(folder).intact())
         self.code: dict[str, bytes] = {}
@@ -266,26 +257,52 @@ class _Content:
             self._add_code(self._layout.model, self._manifest.get("source"))
         for part in self._manifest.get("parts", {}).values():
             self._add_code(make_address_absolute(part["address"], folder), part["source"])
-        for given in read_given_classes(self._manifest, folder):
-            if given.source:
-                self._add_given_class(given)
+        for given_class in read_given_classes(self._manifest, folder):
+            if given_class.source:
+                self._add_given_class(given_class)
 
-        # the names of these folders can contain blanks, so that no pattern finds where they end
-        known = [Path.home(), Path.cwd(), packed.resolve().parent]
-        known += [Path(address.rpartition(":")[0]).parent for address in self.addresses if ".py:" in address]
-        places = sorted({str(place) for place in known if place.name}, key=len, reverse=True)
-        self._places = [build_folder_pattern(place) for place in places]
+        # The author's folders are removed from all texts. Their names can contain blanks, so a general pattern cannot
+        # find where they end. Each gets its own pattern, and the longest comes first.
+        folders = [Path.home(), Path.cwd(), packed.resolve().parent]
+        folders += [
+            Path(address.rpartition(":")[0]).parent for address in self.addresses if ".py:" in address
+        ]
+        paths = sorted({str(path) for path in folders if path.name}, key=len, reverse=True)
+        self._folder_patterns = [build_folder_pattern(path) for path in paths]
+
+    def _add_inputs(self) -> None:
+        """Add the user's files that the runs read, each under a path such as ``files/CHECKSUM/net.csv``."""
+        stored = get_stored_files(self._folder, self._manifest)
+        for path, checksum in stored.checksums.items():
+            new_path = stored.place(path)
+            file = stored.intact(path)
+            # files with the same content share a folder, where their names must differ in more than capitals
+            if new_path not in self._input_contents:
+                prefix = f"{new_path.rpartition('/')[0]}/"
+                taken_names = [taken.removeprefix(prefix) for taken in self._input_contents]
+                new_path = stored.place(path, taken_names)
+            if file is None:
+                raise InputError(
+                    f"{path} has changed or is missing, and {self._folder} has no copy of it; restore the file with "
+                    f"the SHA-256 checksum {checksum}"
+                )
+
+            self.inputs[path] = new_path
+            # the archive gets the recorded line ends
+            has_other_line_ends = digest(file) != checksum
+            original = as_recorded(file.read_bytes(), checksum) if has_other_line_ends else None
+            self._input_contents[new_path] = original or file
 
     def files(self) -> Files:
         """Yield the path and the content of each file, relative to the folder."""
         yield "manifest.json", json.dumps(self.new_manifest(), indent=1, default=str).encode()
         yield from self.code.items()
-        yield from self._sources.items()
-        yield from _found(self._folder, [f"{NETWORKS}/*.npz"]).items()
+        yield from self._input_contents.items()
+        yield from _find_files(self._folder, [f"{NETWORKS}/*.npz"]).items()
         if self.answers:
             yield f"{ANSWERS}/{PACKED}", b"".join(self.answers.values())
         lines = []
-        for name, content in self._shards():
+        for name, content in self._generate_shard_files():
             lines.append(f"{sha256(content).hexdigest()}  {name}\n")
             yield name, content
         yield CHECKSUMS, "".join(lines).encode()
@@ -293,14 +310,17 @@ class _Content:
 
     def reports(self, folder: Path, down: str = "") -> Files:
         """Yield the reports and run files in a folder, without the paths of the author. `down` leads to the sweep."""
-        files = _found(folder, _REPORTS)
-        names = {path.relative_to(folder).as_posix(): name for name, path in files.items()}
-        links = {old: new for old, new in names.items() if old != new}
+        files = _find_files(folder, _REPORT_PATTERNS)
+        new_names = {path.relative_to(folder).as_posix(): name for name, path in files.items()}
+        changed_names = {old: new for old, new in new_names.items() if old != new}
         for name, path in files.items():
             if path.suffix == ".json":
-                yield name, self._run_file(path, "../" * name.count("/") + down).encode()
-            elif path.suffix in _TEXTS:
-                text = self._text(renamed(path.read_bytes().decode(errors="surrogateescape"), links))
+                to_sweep = "../" * name.count("/") + down
+                yield name, self._move_run_file(path, to_sweep).encode()
+            elif path.suffix in _TEXT_SUFFIXES:
+                text = self._shorten_paths(
+                    renamed(path.read_bytes().decode(errors="surrogateescape"), changed_names)
+                )
                 yield name, text.encode(errors="surrogateescape")
             else:
                 yield name, path
@@ -311,129 +331,145 @@ class _Content:
             return {key: self.without_paths(value) for key, value in content.items()}
         if isinstance(content, list):
             return [self.without_paths(value) for value in content]
-        return self._text(content) if isinstance(content, str) else content
+        return self._shorten_paths(content) if isinstance(content, str) else content
 
     def _add_code(self, address: str, checksums: Mapping[str, str] | None) -> None:
         """Add the code of a class, from the copies in the folder or from the original files."""
-        place, _, name = address.rpartition(":")
-        sums = ModelSource.of(address).checksums if checksums is None else checksums
-        code = locate_source_copies(self._folder, sums)
+        file_or_module, _, class_name = address.rpartition(":")
+        expected = ModelSource.of(address).checksums if checksums is None else checksums
+        copies = locate_source_copies(self._folder, expected)
         # the results can be of unknown origin, so no other file may get into the archive under the name of a copy
-        inside = [key for key in filter(is_folder_name, sums) if has_checksum(str(code / key), sums[key])]
-        contents = {key: as_recorded((code / key).read_bytes(), sums[key]) or b"" for key in inside}
-        if len(contents) < len(sums):
-            contents = dict(ModelSource.of(address).like(sums).contents)
+        intact_keys = [
+            key for key in filter(is_folder_name, expected) if has_checksum(str(copies / key), expected[key])
+        ]
+        contents = {
+            key: as_recorded((copies / key).read_bytes(), expected[key]) or b"" for key in intact_keys
+        }
+        if len(contents) < len(expected):
+            contents = dict(ModelSource.of(address).like(expected).contents)
 
-        same = {key: sha256(content).hexdigest() for key, content in contents.items()} == sums
-        if not same or (place.endswith(".py") and not contents):
+        is_unchanged = {key: sha256(content).hexdigest() for key, content in contents.items()} == expected
+        if not is_unchanged or (file_or_module.endswith(".py") and not contents):
             raise InputError(
                 f"{address} has changed or is missing, and {self._folder} has no copy of it; restore the file"
             )
-        here = code.relative_to(self._folder).as_posix()
-        self.code |= {f"{here}/{key}": content for key, content in contents.items()}
-        self.addresses[address] = f"{here}/{Path(place).name}:{name}" if place.endswith(".py") else address
+        copies_path = copies.relative_to(self._folder).as_posix()
+        self.code |= {f"{copies_path}/{key}": content for key, content in contents.items()}
+        self.addresses[address] = (
+            f"{copies_path}/{Path(file_or_module).name}:{class_name}"
+            if file_or_module.endswith(".py")
+            else address
+        )
 
-    def _add_given_class(self, given: GivenClass) -> None:
+    def _add_given_class(self, given_class: GivenClass) -> None:
         """Add the code of a class that the sweep got as an object. Its file can be inside a package."""
-        self._add_code(given.address, given.source)
-        copy = locate_source_copies(Path(), given.source) / given.key
-        self.addresses[given.address] = f"{copy.as_posix()}:{given.address.rpartition(':')[2]}"
+        self._add_code(given_class.address, given_class.source)
+        copy = locate_source_copies(Path(), given_class.source) / given_class.key
+        self.addresses[given_class.address] = f"{copy.as_posix()}:{given_class.address.rpartition(':')[2]}"
 
     def _move_classes(self, content: Mapping[str, Any], folder: Path, up: str) -> list[dict[str, Any]]:
         """Return the entry `classes` of a manifest or run file in a folder. `up` leads from there to the results."""
         entries = []
-        for given in read_given_classes(content, folder):
-            copy = self.addresses.get(given.address)
-            entries.append({**vars(given), "address": up + copy if copy else Path(given.address).name})
+        for given_class in read_given_classes(content, folder):
+            copy = self.addresses.get(given_class.address)
+            entries.append(
+                {**vars(given_class), "address": up + copy if copy else Path(given_class.address).name}
+            )
         return entries
 
     def new_manifest(self) -> dict[str, Any]:
         """Return the manifest with the new paths."""
         old = self._manifest
-        names = {path: HERE + new for path, new in self.inputs.items()}
+        # `HERE` marks a path as relative to the folder of the manifest
+        new_paths = {path: HERE + new for path, new in self.inputs.items()}
         plan = old["plan"]
         identity = old["identity"]
         # earlier versions recorded commands with absolute paths
         sessions = [
-            {**session, "command": self._without_folders(session["command"])} for session in old["sessions"]
+            {**session, "command": self._remove_folders(session["command"])} for session in old["sessions"]
         ]
 
         new = {
             **old,
-            "identity": {**identity, "factors": renamed(identity["factors"], names)},
-            "files": renamed(get_stored_files(self._folder, old).checksums, names),
+            "identity": {**identity, "factors": renamed(identity["factors"], new_paths)},
+            "files": renamed(get_stored_files(self._folder, old).checksums, new_paths),
             "sessions": sessions,
             "plan": {
                 **plan,
                 "model": self.addresses.get(plan["model"], plan["model"]),
                 "model_name": Path(plan["model_name"]).name,
-                "factors": self._move_levels(plan["factors"], names),
+                "factors": self._move_levels(plan["factors"], new_paths),
             },
         }
 
         if "typed" in plan:
-            new["plan"]["typed"] = self._move_levels(plan["typed"], names)
+            new["plan"]["typed"] = self._move_levels(plan["typed"], new_paths)
         if self.answers:
             new["answers"] = len(self.answers)
         if "wording" in old:
             new["wording"] = {
-                factor: self._move_wording(words, names) for factor, words in old["wording"].items()
+                factor: self._move_wording(words, new_paths) for factor, words in old["wording"].items()
             }
         if "classes" in old:
             new["classes"] = self._move_classes(old, self._folder, "")
         if "parts" in old:
-            new["parts"] = self._new_parts(old["parts"], self._folder, "")
+            new["parts"] = self._move_parts(old["parts"], self._folder, "")
         return new
 
-    def _move_levels(self, factors: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, list[Any]]:
+    def _move_levels(self, factors: Mapping[str, Any], new_paths: Mapping[str, str]) -> dict[str, list[Any]]:
         """Return the levels of each factor with the new paths."""
         return {
-            factor: [self._new_level(level, names) for level in levels] for factor, levels in factors.items()
+            factor: [self._move_level(level, new_paths) for level in levels]
+            for factor, levels in factors.items()
         }
 
-    def _move_wording(self, wording: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
+    def _move_wording(self, wording: Mapping[str, Any], new_paths: Mapping[str, str]) -> dict[str, Any]:
         """Return the user's words for the levels of a factor, with the new paths and without the user's folders."""
         moved = {}
         for kind, pairs in wording.items():
-            words = {self._new_level(cell, names): self._text(text) for cell, text in pairs}
+            words = {self._move_level(cell, new_paths): self._shorten_paths(text) for cell, text in pairs}
             is_distinct = len({*words.values()}) == len(words)  # files in two folders can have the same name
             moved[kind] = [*map(list, words.items())] if is_distinct else []
         return moved
 
-    def _new_level(self, level: Any, names: Mapping[str, str]) -> Any:
+    def _move_level(self, level: Any, new_paths: Mapping[str, str]) -> Any:
         """Return a level with the new paths. The path in the text of an object has quotes if it needs them."""
-        inside = isinstance(level, str) and "(" in level and level not in names
-        return renamed(level, {written(old): written(new) for old, new in names.items()} if inside else names)
+        is_text_form = isinstance(level, str) and "(" in level and level not in new_paths
+        if is_text_form:
+            return renamed(level, {written(old): written(new) for old, new in new_paths.items()})
+        return renamed(level, new_paths)
 
-    def _new_parts(self, parts: Mapping[str, Any], folder: Path, up: str) -> dict[str, Any]:
+    def _move_parts(self, parts: Mapping[str, Any], folder: Path, up: str) -> dict[str, Any]:
         """Return the entry `parts` of a manifest or run file in a folder. `up` leads from there to the results."""
         return {
             name: {**part, "address": up + self.addresses[make_address_absolute(part["address"], folder)]}
             for name, part in parts.items()
         }
 
-    def _shards(self) -> Iterator[tuple[str, bytes]]:
+    def _generate_shard_files(self) -> Iterator[tuple[str, bytes]]:
         """Yield the name and the content of each file of a shard. Journals become shards."""
-        with TemporaryDirectory(prefix="accord-") as place:
+        with TemporaryDirectory(prefix="accord-") as temporary:
             for number, names in shard_files(self._folder).items():
                 if shard_file("runs", number) not in names and journal_file(number) in names:
-                    shutil.copyfile(self._folder / journal_file(number), Path(place) / journal_file(number))
-                    write_shards(Path(place), number, self._layout)
-            for folder in (self._folder, Path(place)):
+                    shutil.copyfile(
+                        self._folder / journal_file(number), Path(temporary) / journal_file(number)
+                    )
+                    write_shards(Path(temporary), number, self._layout)
+            for folder in (self._folder, Path(temporary)):
                 for number, names in shard_files(folder).items():
                     for name in sorted(names - {journal_file(number)}):
                         if shard_file("runs", number) in names:
-                            yield name, self._shard(folder / name)
+                            yield name, self._clean_shard_file(folder / name)
 
-    def _shard(self, path: Path) -> bytes:
+    def _clean_shard_file(self, path: Path) -> bytes:
         """Return a file of a shard without the folders of the author in levels and errors."""
         table = pq.read_table(path)
         changed = False
         for name in {*self._layout.design.levels, "error", "traceback"} & {*table.column_names}:
             texts = table[name].unique().to_pylist() if pa.types.is_string(table[name].type) else []
-            new = {text: text and self._text(text) for text in texts}
-            if any(text != shortened for text, shortened in new.items()):
-                column = pa.array([new[text] for text in table[name].to_pylist()], pa.string())
+            new_texts = {text: text and self._shorten_paths(text) for text in texts}  # a missing text is None
+            if any(text != shortened for text, shortened in new_texts.items()):
+                column = pa.array([new_texts[text] for text in table[name].to_pylist()], pa.string())
                 table = table.set_column(table.column_names.index(name), name, column)
                 changed = True
         if not changed:
@@ -442,13 +478,13 @@ class _Content:
         pq.write_table(table, buffer, compression="zstd", write_page_checksum=True)
         return buffer.getvalue()
 
-    def _run_file(self, path: Path, up: str) -> str:
+    def _move_run_file(self, path: Path, up: str) -> str:
         """Return the text of a run file with the new paths. `up` leads from its folder to that of the sweep."""
         try:
             content = with_absolute_paths(json.loads(path.read_text(encoding="utf-8")), path.parent)
-            names = {old: f"{HERE}{up}{new}" for old, new in self.inputs.items()}
+            new_paths = {old: f"{HERE}{up}{new}" for old, new in self.inputs.items()}
             content |= {
-                key: renamed(content[key], names)
+                key: renamed(content[key], new_paths)
                 for key in ("scenario", "made_by", "files")
                 if key in content
             }
@@ -458,18 +494,18 @@ class _Content:
             if "classes" in content:
                 content["classes"] = self._move_classes(content, path.parent, up)
             if "parts" in content:
-                content["parts"] = self._new_parts(content["parts"], path.parent, up)
+                content["parts"] = self._move_parts(content["parts"], path.parent, up)
             return run_text(content)
         except (ValueError, KeyError, TypeError, AttributeError):
             raise InputError(
                 f"{path} is not a run file of these results; move it to another folder"
             ) from None
 
-    def _text(self, text: str) -> str:
+    def _shorten_paths(self, text: str) -> str:
         """Return a text in which the user's files have no folders."""
-        return self._without_folders(str(renamed(text, {path: Path(path).name for path in self.inputs})))
+        return self._remove_folders(str(renamed(text, {path: Path(path).name for path in self.inputs})))
 
-    def _without_folders(self, text: str) -> str:
-        for place in self._places:
-            text = place.sub("", text)
+    def _remove_folders(self, text: str) -> str:
+        for pattern in self._folder_patterns:
+            text = pattern.sub("", text)
         return without_folders(text)
