@@ -20,7 +20,7 @@ from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
 from ..statistics.ending_notes import RANGE_NOTE
 from ..statistics.excerpts import select_excerpt
-from ..statistics.misleading_means import describe_misleading_mean
+from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.of_result import (
     describe_versus,
     has_built_in_covered_column,
@@ -66,7 +66,7 @@ def format_latex_summary(
     with use_interval(interval):
         table = summarise_result(result, names, against, versus)
 
-    shown_names = names or find_headlines(result).names  # by default, the model's main results
+    shown_names = names or find_headlines(result, against).names  # by default, the model's main results
     return format_latex_table(
         result, table, shown_names, title=caption or "", label=label, across=across, wide=wide
     )
@@ -122,7 +122,7 @@ def format_latex_table(
     notes += [
         *_explain_bounds(content, is_change=is_change),
         *content.notes,
-        *(describe_misleading_mean(result.runs, name) for name in names),
+        *describe_misleading_means(result.runs, names),
         *state_circumstances(result),
     ]
     content = content._replace(notes=notes, cautions=remove_advice(list_paper_cautions(result, names)))

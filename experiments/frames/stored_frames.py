@@ -102,7 +102,7 @@ class StoredFrames(OpenFolder):
     def _append_gain_changes(self, runs: "pd.DataFrame", hidden: "pd.DataFrame") -> "pd.DataFrame":
         """Return all runs of the folder with the changes of their gains, and note their baselines."""
         if GAINS_COLUMN in hidden:
-            texts = hidden[GAINS_COLUMN].to_numpy(dtype=object, na_value=None).tolist()
+            texts = [text if isinstance(text, str) else None for text in hidden[GAINS_COLUMN].tolist()]
         elif has_gain_changes(self._layout.model, self._layout.columns["runs"]):
             texts = [None] * len(runs)
         else:

@@ -348,7 +348,7 @@ def _describe_versions(result: Result) -> Iterator[str]:
     dirty = ", with uncommitted changes" if commit and commit["dirty"] else ""
     yield f"- **accord**: {versions['accord']}" + (f", commit `{commit['commit']}`{dirty}" if commit else "")
 
-    with_runs = [other for other in result.sessions if other["runs"]]
+    with_runs: list[Mapping[str, Any]] = [other for other in result.sessions if other["runs"]]
     descriptions = dict.fromkeys(describe_differing_versions(with_runs or [session]))
     if len(descriptions) > 1:
         yield f"- **Different versions** computed the runs: {'; '.join(descriptions)}"

@@ -92,7 +92,7 @@ class _Search:
                 break
             has_voted |= begins_to_vote
 
-        stalls = (is_honest & ~has_voted).any(axis=0)
+        stalls = np.count_nonzero(is_honest & ~has_voted, axis=0) > 0
         blocking = np.setdiff1d(np.flatnonzero(stalls), self.spared)
         if stalls[n] or stalls[self.drawn[0]] or not len(blocking):
             return None

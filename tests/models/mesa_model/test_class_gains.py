@@ -49,7 +49,7 @@ def test_the_class_that_gains_replaces_the_mean_of_all(shops):
     assert shops.runs["honest_gain"].tolist() == [30, 30, 30]
     assert shops.runs["honest_gain_Shopper"].tolist() == [50, 45, 30]
     assert shops.runs["honest_gain_Clerk"].tolist() == pytest.approx([0, 0, np.nan], nan_ok=True)
-    assert find_headlines(shops).names == ("honest_gain_Shopper", "traitor_gain")
+    assert find_headlines(shops).names == ("honest_change_Shopper", "traitor_change")
     assert [*shops.to_pandas().filter(like="gain")][:3] == [
         "honest_gain",
         "traitor_gain",
@@ -128,7 +128,7 @@ def test_a_summary_keeps_the_mean_of_all_but_does_not_print_it(shops):
     summary = shops.summary()
     assert summary["honest_gain"].tolist() == [30, 30, 30]
     assert summary["honest_gain_Shopper"].tolist() == [50, 45, 30]
-    assert str(summary).splitlines()[0].split() == ["traitors", "honest_gain_Shopper", "traitor_gain"]
+    assert str(summary).splitlines()[0].split() == ["traitors", "honest_change_Shopper", "traitor_change"]
 
 
 def test_the_browser_shows_the_class_that_gains(shops):
@@ -145,7 +145,6 @@ def test_a_class_hears_both_values_if_each_liar_has_one_neighbour_in_each_class(
     assert [shop.hear(shop.at[liar + 4], shop.at[liar], "price") for liar in (0, 1)] == [80, 0]
 
 
-def test_a_summary_says_that_the_mean_of_all_pools_the_classes_if_it_leads(shops):
+def test_the_change_of_all_leads_if_some_runs_have_only_one_class():
     result = accord.sweep(Shop, clerks=[0, 4], traitors=[0, 1], placement="first", **LIES)
-    assert "pools the classes" in " ".join(str(result.summary()).split())
-    assert "pools" not in str(shops.summary())
+    assert find_headlines(result).names == ("honest_change", "traitor_change", "honest_change_Shopper")
