@@ -36,7 +36,7 @@ def is_folder_name(name: str) -> bool:
     return bool(path.parts) and not path.anchor and ".." not in path.parts and name.isprintable()
 
 
-def _inside(name: str) -> str:
+def _check_folder_name(name: str) -> str:
     if not is_folder_name(name):
         raise ValueError(
             f"{quote_value(name)} cannot be the name of a folder in results/, where the study is stored; "
@@ -75,7 +75,7 @@ class Study(Parameters):
     {'network.n': [8, 16], 'weights': 'metropolis'}
     """
 
-    name: Annotated[str, AfterValidator(_inside)] = Field(description="the name that users type")
+    name: Annotated[str, AfterValidator(_check_folder_name)] = Field(description="the name that users type")
     question: str = Field(description="the question that the study answers, in one sentence")
     model: Any = Field(description="the model: its name, its class, or file.py:Class")
     factors: dict[str, Any] = Field(
@@ -186,7 +186,7 @@ class Study(Parameters):
             where=self.where, control=self.control,
             design=self.design, points=self.points, nested=self.nested, until=self.until, most=self.most,
         )  # fmt: skip
-        record = self.model_dump(include=_DESCRIPTIVE_FIELDS, mode="json")
+        description = self.model_dump(include=_DESCRIPTIVE_FIELDS, mode="json")
         return run_plan(
             plan,
             workers=workers,
@@ -195,7 +195,7 @@ class Study(Parameters):
             time_limit=time_limit,
             progress=progress,
             part=part,
-            study=record,
+            study=description,
             budget=budget,
             overwrite=overwrite,
         )
@@ -241,39 +241,54 @@ def read_study(path: Path | str) -> Study:
     if isinstance(model, str) and ".py:" in model:
         fields["model"] = str(path.parent.resolve() / model)
     if "design" in fields:
-        fields["design"] = _beside(path.parent, fields["design"])
-    nested = fields.get("nested")
-    inner = [(nested, condition) for condition in nested] if isinstance(nested, dict) else []
-    for place, key in ((fields, "factors"), (fields.get("small"), "factors"), *inner):
-        if isinstance(place, dict) and isinstance(place.get(key), dict):
-            place[key] = _beside(path.parent, _flatten_factors(place[key]))
+        fields["design"] = _complete_paths(path.parent, fields["design"])
+    _prepare_factor_tables(fields, path.parent)
     if model is not None and ".py:" in repr(fields):
-        from .user_code.own_parts import (
-            import_classes_and_rename_levels,  # imports pandas and pyarrow, which other studies need only later
-        )
-
-        places = [fields, fields.get("small")]
-        for place in places:
-            if not isinstance(place, dict):
-                continue
-            place |= {
-                key: import_classes_and_rename_levels(place[key], path.parent)
-                for key in ("factors", "control", "nested")
-                if key in place
-            }
+        _import_named_classes(fields, path.parent)
 
     try:
         return Study(**{"name": path.stem, **fields})
     except InputError as error:
-        is_loose = "did you mean" not in str(error) and fields.keys() - Study.model_fields.keys()
-        place = "; write parameters of the model below the line [factors]" if is_loose else ""
-        raise InputError(f"{path}: {error}{place}") from None
+        # an unknown key that is no misspelt field may be a parameter of the model
+        unknown_keys = fields.keys() - Study.model_fields.keys()
+        advice = ""
+        if unknown_keys and "did you mean" not in str(error):
+            advice = "; write parameters of the model below the line [factors]"
+        raise InputError(f"{path}: {error}{advice}") from None
+
+
+def _prepare_factor_tables(fields: dict[str, Any], folder: Path) -> None:
+    """Restore the dotted names and complete the paths in [factors], [small.factors] and [nested.*], in place.
+
+    Values that are not tables stay as they are, because `Study` reports them.
+    """
+    parents_and_keys: list[tuple[Any, str]] = [(fields, "factors"), (fields.get("small"), "factors")]
+    nested = fields.get("nested")
+    if isinstance(nested, dict):
+        parents_and_keys += [(nested, condition) for condition in nested]
+    for parent, key in parents_and_keys:
+        if isinstance(parent, dict) and isinstance(parent.get(key), dict):
+            parent[key] = _complete_paths(folder, _flatten_factors(parent[key]))
+
+
+def _import_named_classes(fields: dict[str, Any], folder: Path) -> None:
+    """Import the classes that levels name as "path/mine.py:Class", and give the levels their names in results."""
+    # this imports pandas and pyarrow, which other studies need only later
+    from .user_code.own_parts import import_classes_and_rename_levels
+
+    for table in (fields, fields.get("small")):
+        if not isinstance(table, dict):
+            continue
+        for key in ("factors", "control", "nested"):
+            if key in table:
+                table[key] = import_classes_and_rename_levels(table[key], folder)
 
 
 def _flatten_factors(factors: Mapping[str, Any]) -> dict[str, Any]:
     """Return the factors with their dotted names, which TOML has converted to nested tables."""
     flat: dict[str, Any] = {}
     for factor, choice in factors.items():
+        # a table with the key "name" is one level, and a table with the key "from" is a range
         if isinstance(choice, Mapping) and not {"name", "from"} & set(choice):
             flat |= {f"{factor}.{parameter}": levels for parameter, levels in choice.items()}
         else:
@@ -281,20 +296,21 @@ def _flatten_factors(factors: Mapping[str, Any]) -> dict[str, Any]:
     return flat
 
 
-def _beside(folder: Path, levels: Any) -> Any:
+def _complete_paths(folder: Path, levels: Any) -> Any:
     """Return the levels. If a level names a file in the folder, put the path of the folder before the name."""
     if isinstance(levels, Mapping):
-        return {name: _beside(folder, level) for name, level in levels.items()}
+        return {name: _complete_paths(folder, level) for name, level in levels.items()}
     if isinstance(levels, list):
-        return [_beside(folder, level) for level in levels]
+        return [_complete_paths(folder, level) for level in levels]
     if isinstance(levels, str) and Path(levels).suffix and is_existing_permitted_file(str(folder / levels)):
         return str(folder / levels)
     if isinstance(levels, str) and levels.startswith("file("):
         with suppress(InputError):  # the sweep reports a wrong text
-            _, values, named = parse_text_form(levels)
-            path = str(named.get("path", values[0] if len(values) == 1 else ""))
-            has_one_path = not values if "path" in named else len(values) == 1
-            is_elsewhere = has_one_path and not is_existing_permitted_file(path)
-            if is_elsewhere and is_existing_permitted_file(str(folder / path)):
-                return {"name": "file", **_beside(folder, named), "path": str(folder / path)}
+            _, positional, keywords = parse_text_form(levels)
+            path = str(keywords.get("path", positional[0] if len(positional) == 1 else ""))
+            has_one_path = not positional if "path" in keywords else len(positional) == 1
+            # a file that is found from the current folder has priority
+            needs_folder = has_one_path and not is_existing_permitted_file(path)
+            if needs_folder and is_existing_permitted_file(str(folder / path)):
+                return {"name": "file", **_complete_paths(folder, keywords), "path": str(folder / path)}
     return levels

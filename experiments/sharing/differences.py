@@ -22,6 +22,10 @@ __all__ = ["exact_differences", "mean_differences", "missing_runs"]
 
 _ROUNDING = 1e-12  # smaller relative differences between replicates are rounding errors
 
+# The arguments `runs`, `points`, `pairs`, `places` and `columns` have two entries: one for result a, and one for b.
+# `points` numbers the setting of each run, with equal numbers for equal settings. `pairs` has the row numbers of the
+# matching runs: row `pairs[0][i]` of a matches row `pairs[1][i]` of b.
+
 
 def missing_runs(
     runs: Sequence["pd.DataFrame"], points: Sequence[Places], pairs: Sequence[Places]
@@ -29,14 +33,17 @@ def missing_runs(
     """Return a row for each setting at which one result lacks runs that the other one has."""
     import pandas as pd
 
-    alone = []
-    for name, frame, point, place in zip(("run_a", "run_b"), runs, points, pairs, strict=True):
-        left = np.delete(np.arange(len(frame)), place)
-        alone.append(pd.DataFrame({"point": point[left], name: frame["run"].to_numpy()[left]}, dtype="Int64"))
-    groups = pd.concat(alone).groupby("point")
+    unmatched = []
+    for run_column, frame, point, matched_rows in zip(("run_a", "run_b"), runs, points, pairs, strict=True):
+        rows = np.delete(np.arange(len(frame)), matched_rows)
+        run_numbers = frame["run"].to_numpy()[rows]
+        unmatched.append(pd.DataFrame({"point": point[rows], run_column: run_numbers}, dtype="Int64"))
+
+    groups = pd.concat(unmatched).groupby("point")
     table = groups[["run_a", "run_b"]].first().assign(column="run", differing=groups.size())
-    matched = pd.Series(points[0][pairs[0]]).value_counts()
-    table["runs"] = table["differing"] + matched.reindex(table.index, fill_value=0)
+    point_of_pair = points[0][pairs[0]]
+    pair_counts = pd.Series(point_of_pair).value_counts()
+    table["runs"] = table["differing"] + pair_counts.reindex(table.index, fill_value=0)
     return table
 
 
@@ -63,22 +70,23 @@ def exact_differences(
         return pd.DataFrame()
 
     gaps = (other.astype(float) - one.astype(float)).abs() if all(numeric) else pd.Series(np.nan, one.index)
-    where = np.flatnonzero(~equal)
-    # the first run of each setting is then the one with the largest difference
-    where = where[np.lexsort((-gaps.fillna(0).to_numpy()[where], point[where]))]
-    points, place, counts = np.unique(point[where], return_index=True, return_counts=True)
-    chosen = where[place]
+    # Each setting shows one example: the pair with the largest difference, which the sorting puts first.
+    unequal = np.flatnonzero(~equal)
+    by_point_and_gap = np.lexsort((-gaps.fillna(0).to_numpy()[unequal], point[unequal]))
+    unequal = unequal[by_point_and_gap]
+    points, first_of_point, counts = np.unique(point[unequal], return_index=True, return_counts=True)
+    examples = unequal[first_of_point]
 
-    compared = np.bincount(point, minlength=1 + max(points, default=0))[points]
-    table = pd.DataFrame({"column": name, "runs": compared, "differing": counts}, index=points)
-    for run, frame, pair in zip(("run_a", "run_b"), runs, pairs, strict=True):
-        table[run] = pd.array(frame["run"].to_numpy()[pair][chosen], "Int64")
-    table["a"] = one.iloc[chosen].astype(object).to_numpy()
-    table["b"] = other.iloc[chosen].astype(object).to_numpy()
-    return table.assign(largest=gaps.iloc[chosen].to_numpy())
+    pair_counts = np.bincount(point, minlength=1 + max(points, default=0))
+    table = pd.DataFrame({"column": name, "runs": pair_counts[points], "differing": counts}, index=points)
+    for run_column, frame, rows in zip(("run_a", "run_b"), runs, pairs, strict=True):
+        table[run_column] = pd.array(frame["run"].to_numpy()[rows][examples], "Int64")
+    table["a"] = one.iloc[examples].astype(object).to_numpy()
+    table["b"] = other.iloc[examples].astype(object).to_numpy()
+    return table.assign(largest=gaps.iloc[examples].to_numpy())
 
 
-def _quantity(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
+def _read_numbers(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
     """Return a column as numbers. For verdicts and the status, they are 1 for success and 0 for failure."""
     try:
         if name == "status":
@@ -106,16 +114,19 @@ def mean_differences(
     import pandas as pd
     from scipy.stats import t
 
-    values = [pd.Series(_quantity(frame, name)[place]) for frame, place in zip(runs, places, strict=True)]
-    points = [point[place] for point, place in zip(points, places, strict=True)]
+    values = [pd.Series(_read_numbers(frame, name)[rows]) for frame, rows in zip(runs, places, strict=True)]
+    points = [point[rows] for point, rows in zip(points, places, strict=True)]
+    # A column without integers or floats has truth values or verdicts, whose mean is the share of successes.
     is_yes_or_no = not any(frame[name].dtype.kind in "iuf" for frame in runs if name in frame)
     is_share = is_yes_or_no or all(has_declared_share(frame, name) for frame in runs)
+    # Padding adds two imaginary, extreme replicates to a sample, so that its interval allows for a rare collapse.
+    # `SHARE` has these two values for shares, and `CHANGE` for their differences.
     can_pad = is_share and allows_padding()
 
     if paired:
         frame = pd.DataFrame({"mean_a": values[0], "mean_b": values[1], "difference": values[1] - values[0]})
-        known = frame.notna().all(axis=1)
-        table = frame[known].groupby(points[0][known]).mean()
+        has_both = frame.notna().all(axis=1)
+        table = frame[has_both].groupby(points[0][has_both]).mean()
         changes = describe_samples(frame["difference"], points[0], CHANGE if can_pad else None)
         changes = changes.loc[table.index]
         is_padded = changes["is_padded"]
@@ -129,23 +140,27 @@ def mean_differences(
         other = describe_samples(values[1], points[1], SHARE if can_pad else None)
         is_padded = one["is_padded"] | other["is_padded"]
         centre = other["mean"] - one["mean"]
-        squares = one["sem"] ** 2, other["sem"] ** 2
-        error = (squares[0] + squares[1]) ** 0.5
-        # the formula of Welch and Satterthwaite
-        freedom = error**4 / (squares[0] ** 2 / (one["count"] - 1) + squares[1] ** 2 / (other["count"] - 1))
+        variance_a, variance_b = one["sem"] ** 2, other["sem"] ** 2  # of the two means
+        error = (variance_a + variance_b) ** 0.5
+        # the degrees of freedom, by the formula of Welch and Satterthwaite
+        freedom = error**4 / (variance_a**2 / (one["count"] - 1) + variance_b**2 / (other["count"] - 1))
 
+    # If the replicates differ only by rounding, the standard error becomes NaN, and there is no interval.
     error = error.where(error > _ROUNDING * table["difference"].abs())
     ends = np.asarray(t.interval(0.95, freedom, centre, error))
-    if is_share:  # some shares can leave their range, as the efficiency does after bad trades
+    if is_share:
+        # Two shares differ by at most 1, so the interval is clipped. The exception is a setting at which a share has
+        # left the range from 0 to 1, as the efficiency does after bad trades.
         is_outside = ~mark_within(pd.concat(values), (0, 1)).to_numpy()
         is_unbounded = table.index.isin(np.concatenate(points)[is_outside])
         ends = np.where(is_unbounded, ends, np.clip(ends, -1, 1))
     table["low"], table["high"] = ends
     table["is_padded"] = is_padded & table["low"].notna()
 
+    # Count the runs without a clear result, in columns such as `untested_a` and `unfinished_b`.
     counts = {
-        f"{gap}_{side}": pd.Series(marks.to_numpy()[place]).groupby(point).sum()
-        for side, frame, point, place in zip("ab", runs, points, places, strict=True)
-        for gap, marks in gaps_of(frame, name).items()
+        f"{reason}_{side}": pd.Series(is_unclear.to_numpy()[rows]).groupby(point).sum()
+        for side, frame, point, rows in zip("ab", runs, points, places, strict=True)
+        for reason, is_unclear in gaps_of(frame, name).items()
     }
     return table.join(pd.DataFrame(counts), how="outer") if counts else table

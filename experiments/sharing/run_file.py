@@ -25,7 +25,7 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...core.typed_text import format_as_typed
 from ...models.agreement import AgreementModel
-from ...models.files import text as decoded
+from ...models.files import text as read_text
 from ...models.messages.simulation import START, TIMER, Choice, Coin
 from ...models.messages.trace import Schedule, spelled
 from ...models.networks import stored
@@ -56,8 +56,9 @@ if TYPE_CHECKING:
 
 __all__ = ["read_run", "run_text", "write_run"]
 
-_LARGEST = 2**30  # bytes; a run file has copies of the user's files and networks
-# the formats of run files; earlier versions can only read the first ones
+_MAX_BYTES = 2**30  # a run file can be large, because it has copies of the user's files and networks
+
+# The formats of run files. A file gets the lowest format that fits it, because earlier versions know only the low ones.
 _PLAIN = 1
 _WITH_FILES = 2
 _WITH_PARTS = 3
@@ -72,32 +73,39 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     InputError
         If the model has no scheduler, or if the file is in a results folder with links.
     """
-    check_destination(Path(path))
+    path = Path(path)
+    check_destination(path)
     schedule = getattr(model, "schedule", None) or Schedule.of(model)
     scenario = model.scenario
-    made_by = _identity(type(model), scenario, model.seed.number)
+    made_by = _build_identity(type(model), scenario, model.seed.number)
 
-    copies = {
-        path: b64encode(content).decode()
-        for path, content in contents(collect_file_checksums(made_by["factors"])).items()
-    }
+    file_contents = contents(collect_file_checksums(made_by["factors"]))
+    copies = {file: b64encode(content).decode() for file, content in file_contents.items()}
     tables = [part.frame for part in find_table_parts(scenario) if isinstance(part, FromFrame)]
     networks = stored.serialise_networks([*list_given_networks(scenario), *tables])
-    parts = collect_part_origins(made_by["factors"], Path(path).parent)
+
+    # `parts` are the classes that the scenario names as "mine.py:Class". `classes` are those that it got as objects.
+    parts = collect_part_origins(made_by["factors"], path.parent)
     levels = {field: [getattr(scenario, field)] for field in scenario.collect_given_parameters()}
     classes = []
     for given_class, source in collect_given_classes(None, levels):
-        classes.append(given_class.to_json(Path(path).parent))
-        source.remember()
+        classes.append(given_class.to_json(path.parent))
+        source.remember()  # the user has run this code, so a replay may import it
 
     answers = model.recorded_answers
-    without_answers = _WITH_FILES if copies or networks else _PLAIN
-    if parts:
-        without_answers = _WITH_PARTS
+    if answers:
+        file_format = _WITH_ANSWERS
+    elif parts:
+        file_format = _WITH_PARTS
+    elif copies or networks:
+        file_format = _WITH_FILES
+    else:
+        file_format = _PLAIN
+
     levels_as_text = {field: _format_level(getattr(scenario, field)) for field in type(scenario).model_fields}
     head: dict[str, Any] = {
-        "format": _WITH_ANSWERS if answers else without_answers,
-        "model": relative(get_model_address(type(model)), Path(path).parent),
+        "format": file_format,
+        "model": relative(get_model_address(type(model)), path.parent),
         "scenario": levels_as_text,
         "seed": model.seed.number,
         "replicate": model.seed.replicate,
@@ -110,8 +118,9 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     head |= {"until": schedule.until, "prompt": schedule.prompt, "cut": schedule.cut}
 
     choices = [_choice_to_json(choice, schedule.written) for choice in schedule.choices]
-    path = Path(path)
-    head = with_relative_paths(head, path.parent) | ({"answers": answers} if answers else {})
+    head = with_relative_paths(head, path.parent)
+    if answers:
+        head["answers"] = answers
     text = run_text({**head, "choices": choices})
     path.parent.mkdir(parents=True, exist_ok=True)
     write_file_atomically(path, lambda file: file.write(text.encode()))
@@ -119,7 +128,7 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
 
 
 def _format_level(level: Any) -> Any:
-    """Return the label of a level. The parts of the user keep their tuples."""
+    """Return the label of a level. If the level has code of the user, its tuples do not become lists."""
     if isinstance(level, Parameters) and has_own_code(level):
         return make_repr_stable(format_as_typed(level))
     return level_to_label(level)
@@ -162,12 +171,64 @@ def read_run(
         the run ended as recorded. If not, it names the properties that differ.
     """
     path = Path(path)
+    run, files = _load_file(path)
+
+    if model is None and ":" in run.model:  # the names of accord's own models have no colon
+        address = make_address_absolute(run.model, path.parent)
+        raise InputError(
+            f"{path} needs the code of {address}, which is not part of accord; {way_out(address)}"
+        )
+    import_trusted_parts({name: dict(part) for name, part in run.parts.items()}, path.parent)
+    model_class = load_model(model or run.model)
+    register_code(path.parent, code)
+
+    loader = ClassLoader({"classes": run.classes}, path.parent)
+    settings = dict(files.replace_changed_files_by_copies(run.scenario))
+    fields_with_classes = {field for given_class in loader.classes for field in given_class.levels}
+    for field in fields_with_classes & settings.keys():
+        # a run is recorded like a sweep in which each factor has one level, whose index is 0
+        (recorded,) = run.made_by.factors[field]
+        settings[field] = loader.rebuild_level(model_class, field, 0, settings[field], recorded)
+    scenario = model_class.Scenario(**settings)
+    if not _has_scheduler(model_class):
+        raise InputError(
+            f"{path}: {get_public_name(model_class)} has no schedule, because no scheduler orders its events; "
+            "use another model"
+        )
+
+    identity = files.restore_original_paths(_build_identity(model_class, scenario, run.seed))
+    made_by = run.made_by.model_dump()
+    difference = describe_identity_difference(made_by, identity)
+    if difference:
+        raise InputError(f"{path} cannot be replayed: {difference}; shrink the run again")
+    properties = [promise.name for promise in model_class.properties]
+    if run.until not in (None, *properties):
+        raise UnknownNameError("property", run.until, properties)
+
+    choices = tuple(listed.choice for listed in run.choices)
+    schedule = Schedule(choices, run.prompt, run.until, written=True, cut=run.cut)
+    with kept_in(run.answers):  # language models take their answers from the file
+        replayed = model_class(scenario, rng=Seed(run.seed, run.replicate), schedule=schedule)
+    highest_party = max((max(listed.party, listed.sender or 0) for listed in run.choices), default=0)
+    if highest_party >= replayed.party_setup.parties:
+        raise InputError(
+            f"{path} is not a valid run file: its choices name party {highest_party}, but the parties have the "
+            f"numbers 0 to {replayed.party_setup.parties - 1}"
+        )
+    return replay_and_compare_run(replayed.run, str(path), made_by, identity, lambda: run.verdict)
+
+
+def _load_file(path: Path) -> tuple["_File", StoredFiles]:
+    """Return the checked content of a run file, and its copies of the user's files.
+
+    The copies and the networks are unpacked into a temporary folder.
+    """
     try:
-        if path.stat().st_size > _LARGEST:
+        if path.stat().st_size > _MAX_BYTES:
             raise InputError(
-                f"{path} has more than {_LARGEST:.2g} bytes, the limit for run files; use a smaller one"
+                f"{path} has more than {_MAX_BYTES:.2g} bytes, the limit for run files; use a smaller one"
             )
-        content = json.loads(decoded(path))
+        content = json.loads(read_text(path))
         if not isinstance(content, dict) or "format" not in content:
             raise ValueError("the key 'format' is missing")
         if content["format"] not in (_PLAIN, _WITH_FILES, _WITH_PARTS, _WITH_ANSWERS):
@@ -178,11 +239,11 @@ def read_run(
         run = _File.model_validate(with_absolute_paths(content, path.parent))
         if not all(map(is_answer, run.answers.values())):
             raise ValueError("an answer lacks its text or its tokens")
-        files = StoredFiles.of(_temporary_folder() if run.files else Path(), run.made_by.factors)
+        files = StoredFiles.of(_get_temporary_folder() if run.files else Path(), run.made_by.factors)
         files.store({name: b64decode(text, validate=True) for name, text in run.files.items()})
         for name, text in run.networks.items():
-            (_temporary_folder() / name).write_bytes(b64decode(text, validate=True))
-            stored.search_in(_temporary_folder())
+            (_get_temporary_folder() / name).write_bytes(b64decode(text, validate=True))
+            stored.search_in(_get_temporary_folder())
     except FileNotFoundError:
         raise InputError(f"there is no file {path}; accord shrink writes run files") from None
     except ValidationError as error:
@@ -193,76 +254,48 @@ def read_run(
         raise
     except (OSError, ValueError, TypeError, RecursionError) as error:
         raise InputError(f"{path} is not a run file ({error}); accord shrink writes run files") from None
-
-    if model is None and ":" in run.model:
-        named = make_address_absolute(run.model, path.parent)
-        raise InputError(f"{path} needs the code of {named}, which is not part of accord; {way_out(named)}")
-    import_trusted_parts({name: dict(part) for name, part in run.parts.items()}, path.parent)
-    kind = load_model(model or run.model)
-    register_code(path.parent, code)
-    loader = ClassLoader({"classes": run.classes}, path.parent)
-    settings = dict(files.replace_changed_files_by_copies(run.scenario))
-    for field in {field for given_class in loader.classes for field in given_class.levels} & settings.keys():
-        (recorded,) = run.made_by.factors[field]
-        settings[field] = loader.rebuild_level(kind, field, 0, settings[field], recorded)
-    scenario = kind.Scenario(**settings)
-    if not _has_scheduler(kind):
-        raise InputError(
-            f"{path}: {get_public_name(kind)} has no schedule, because no scheduler orders its events; "
-            "use another model"
-        )
-
-    identity = files.restore_original_paths(_identity(kind, scenario, run.seed))
-    made_by = run.made_by.model_dump()
-    changed = describe_identity_difference(made_by, identity)
-    if changed:
-        raise InputError(f"{path} cannot be replayed: {changed}; shrink the run again")
-    properties = [promise.name for promise in kind.properties]
-    if run.until not in (None, *properties):
-        raise UnknownNameError("property", run.until, properties)
-
-    choices = tuple(listed.choice for listed in run.choices)
-    schedule = Schedule(choices, run.prompt, run.until, written=True, cut=run.cut)
-    with kept_in(run.answers):
-        replayed = kind(scenario, rng=Seed(run.seed, run.replicate), schedule=schedule)
-    beyond = max((max(listed.party, listed.sender or 0) for listed in run.choices), default=0)
-    if beyond >= replayed.party_setup.parties:
-        raise InputError(
-            f"{path} is not a valid run file: its choices name party {beyond}, but the parties have the numbers 0 to "
-            f"{replayed.party_setup.parties - 1}"
-        )
-    return replay_and_compare_run(replayed.run, str(path), made_by, identity, lambda: run.verdict)
+    return run, files
 
 
-def _has_scheduler(kind: type[AgreementModel]) -> TypeGuard[type["MessageModel"]]:
-    return hasattr(kind, "simulation")
+def _has_scheduler(model_class: type[AgreementModel]) -> TypeGuard[type["MessageModel"]]:
+    return hasattr(model_class, "simulation")
 
 
 @cache
-def _temporary_folder() -> Path:
+def _get_temporary_folder() -> Path:
     """Return a folder for the files of runs. It exists until this process ends, because models can be run again."""
     folder = Path(mkdtemp(prefix="accord-"))
     atexit.register(rmtree, folder, ignore_errors=True)
     return folder
 
 
-def _identity(model: type[AgreementModel], scenario: Scenario, seed: int) -> Any:
+def _build_identity(model: type[AgreementModel], scenario: Scenario, seed: int) -> Any:
     """Return everything that determines a run, except its replicate number and its schedule, as plain JSON values."""
     factors = {field: [getattr(scenario, field)] for field in type(scenario).model_fields}
-    return json.loads(json.dumps(Plan.of(model, factors, 1, seed, ()).identity()))
+    plan = Plan.of(model, factors, 1, seed, ())  # a sweep with one replicate that records no details
+    return json.loads(json.dumps(plan.identity()))
 
 
 def _choice_to_json(choice: Choice | Coin, written: bool) -> dict[str, Any]:
-    """Return a choice of a schedule as plain JSON values."""
-    form = str if written else spelled
+    """Return a choice of a schedule as plain JSON values.
+
+    If the schedule was read from a file (`written`), its messages, timers and coins are already texts.
+    """
+    to_text = str if written else spelled
     if isinstance(choice, Coin):
-        return {"party": choice.node, "event": "coin", "what": form(choice.key), "value": form(choice.value)}
+        return {
+            "party": choice.node,
+            "event": "coin",
+            "what": to_text(choice.key),
+            "value": to_text(choice.value),
+        }
+    # For a start or a timer, a constant takes the place of the sender.
     kind = {START: "start", TIMER: "timer"}.get(choice.sender, "message")
     line: dict[str, Any] = {"time": choice.time, "party": choice.node, "event": kind}
     if kind == "message":
         line["from"] = choice.sender
     if kind != "start":
-        line["what"] = form(choice.what)
+        line["what"] = to_text(choice.what)
     return line
 
 
@@ -279,7 +312,7 @@ class _Listed(BaseModel):
     value: str | None = None
 
     @model_validator(mode="after")
-    def _whole(self) -> "_Listed":
+    def _check_keys(self) -> "_Listed":
         present = {name for name in ("sender", "what", "value") if getattr(self, name) is not None}
         wanted = {"start": set(), "timer": {"what"}, "message": {"sender", "what"}, "coin": {"what", "value"}}
         if present != wanted[self.event]:
@@ -328,9 +361,11 @@ class _File(BaseModel):
     made_by: _Origin
     parts: dict[str, _Part] = {}
     classes: list[dict[str, Any]] = []
+    # `files` and `networks` have their contents in Base64
     files: dict[str, str] = {}
     networks: dict[Annotated[str, Field(pattern=r"^[0-9a-f]{64}\.npz$")], str] = {}
     answers: dict[str, dict[str, Any]] = {}
+    # the remaining fields are those of `Schedule`
     until: str | None
     prompt: bool
     cut: bool

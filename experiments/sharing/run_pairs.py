@@ -32,19 +32,20 @@ __all__ = [
 ]
 
 
-Places = NDArray[np.integer[Any]]
+Places = NDArray[np.integer[Any]]  # indices, such as row numbers or positions in a list of levels
 
 
 def compared_settings(results: Sequence[Result]) -> list[str]:
     """Return the parameters that are factors, or whose recorded defaults differ."""
-    fields = [_recorded_fields(result) for result in results]
+    fields = [_read_field_schemas(result) for result in results]
     shared = [name for name in fields[0] if name in fields[1]]
     changed = [name for name in shared if fields[0][name].get("default") != fields[1][name].get("default")]
+    # the factor "network.n" varies the parameter "network"
     varied = [factor.partition(".")[0] for result in results for factor in result.factors]
     return list(dict.fromkeys([*varied, *changed]))
 
 
-def _recorded_fields(result: Result) -> Mapping[str, Any]:
+def _read_field_schemas(result: Result) -> Mapping[str, Any]:
     """Return the JSON schema of each parameter. Some scenarios of users have none."""
     fields: Mapping[str, Any] = result.manifest["plan"].get("scenario", {}).get("properties", {})
     return fields
@@ -60,22 +61,30 @@ def distinct_levels(result: Result, field: str, named: Container[str] = ()) -> t
     recorded = get_stored_files(result.folder, result.manifest).with_unix_checksums(factors)
     recorded = unify_paths(recorded)
     if not names:
-        return [_default(result, field)], np.zeros(len(result.runs), dtype=np.intp)
+        return [_read_default(result, field)], np.zeros(len(result.runs), dtype=np.intp)
 
-    # `result.design` has each level once, but paired levels are recorded with their repetitions
-    places = result._layout.design.find_level_indices(result.runs["run"].to_numpy() // result.replicates)
-    combinations, place = np.unique([places[name] for name in names], axis=1, return_inverse=True)
-    levels: dict[Hashable, tuple[int, Any]] = {}
+    # `result.design` has each level once, but paired levels are recorded with their repetitions. The indices into
+    # `recorded` therefore come from the design of the layout.
+    point_of_run = result.runs["run"].to_numpy() // result.replicates
+    indices = result._layout.design.find_level_indices(point_of_run)
+    combinations, combination_of_run = np.unique(
+        [indices[name] for name in names], axis=1, return_inverse=True
+    )
+
+    # Each combination of the factors makes one level of the parameter. Equal levels share a number.
+    numbered_levels: dict[Hashable, tuple[int, Any]] = {}
     numbers = []
     for combination in combinations.T:
         settings = {name: recorded[name][index] for name, index in zip(names, combination, strict=True)}
-        level = settings.pop(field) if field in settings else _default(result, field)
-        if settings:  # "network.n" is a part of the network
+        level = settings.pop(field) if field in settings else _read_default(result, field)
+        if settings:  # the remaining factors, such as "network.n", set parameters of the level
             level = dict(level) if isinstance(level, Mapping) else {"name": level}
             level |= {name.partition(".")[2]: value for name, value in settings.items()}
-        number, _ = levels.setdefault(_key(level), (len(levels), level))
+        number, _ = numbered_levels.setdefault(_make_key(level), (len(numbered_levels), level))
         numbers.append(number)
-    return [level for _, level in levels.values()], np.array(numbers, dtype=np.intp)[place.ravel()]
+
+    levels = [level for _, level in numbered_levels.values()]
+    return levels, np.array(numbers, dtype=np.intp)[combination_of_run.ravel()]
 
 
 def _read_levels(result: Result, factor: str, named: Container[str]) -> list[Any]:
@@ -85,17 +94,17 @@ def _read_levels(result: Result, factor: str, named: Container[str]) -> list[Any
         name = f"{given_class.file.name}:{given_class.name}"
         if name not in named:
             continue
-        for place in given_class.levels.get(factor, ()):
-            levels[place] = rename_content(levels[place], {given_class.label: name})
+        for index in given_class.levels.get(factor, ()):
+            levels[index] = rename_content(levels[index], {given_class.label: name})
     return levels
 
 
-def _default(result: Result, field: str) -> Any:
-    """Return the recorded default of a parameter in the form that an identity has."""
-    default = _recorded_fields(result).get(field, {}).get("default")
-    kind = find_known_model(result.model)
-    if kind is not None and field in kind.Scenario.model_fields:
-        default = build_part(kind.Scenario.model_fields[field], default)
+def _read_default(result: Result, field: str) -> Any:
+    """Return the recorded default of a parameter in the canonical form in which a manifest records levels."""
+    default = _read_field_schemas(result).get(field, {}).get("default")
+    model_class = find_known_model(result.model)
+    if model_class is not None and field in model_class.Scenario.model_fields:
+        default = build_part(model_class.Scenario.model_fields[field], default)
     return default.canonical() if isinstance(default, Parameters) else default
 
 
@@ -105,53 +114,66 @@ def with_defaults(result: Result, factors: Sequence[str]) -> "pd.DataFrame":
     defaults = {}
     for factor in factors:
         if factor not in runs:
-            defaults[factor] = None if "." in factor else level_to_label(_default(result, factor))
+            defaults[factor] = None if "." in factor else level_to_label(_read_default(result, factor))
     return runs.assign(**defaults)[[*factors]]
 
 
 def level_numbers(one: tuple[list[Any], Places], other: tuple[list[Any], Places]) -> tuple[Places, Places]:
     """Return a number for each run's level in two results. Equal levels have equal numbers."""
-    known = [without_paths(level) for level in one[0]]
-    levels = [without_paths(level) for level in other[0]]
-    numbers = list(range(len(known), len(known) + len(levels)))
+    # `one` and `other` come from `distinct_levels`.
+    levels_a, index_of_run_a = one
+    levels_b, index_of_run_b = other
+    levels_a = [without_paths(level) for level in levels_a]
+    levels_b = [without_paths(level) for level in levels_b]
 
-    # `common` omits the same parameters in all levels of one form, so a dict can find the equal ones
-    for ours, theirs in product(_by_form(known), _by_form(levels)):
-        first = {_key(common(known[place], levels[theirs[0]])): place for place in reversed(ours)}
-        for place in theirs:
-            same = first.get(_key(common(levels[place], known[ours[0]])), numbers[place])
-            numbers[place] = min(numbers[place], same)
+    # The number of a level of a is its index. A level of b gets a new number, unless it equals a level of a.
+    numbers_b = list(range(len(levels_a), len(levels_a) + len(levels_b)))
 
-    exact = {_key(level): place for place, level in reversed([*enumerate(known)])}
-    for place, level in enumerate(levels):  # `common` also matches a derived value with its former default
-        key = _key(level)
-        if key in exact and with_former_defaults(known[numbers[place]]) == with_former_defaults(level):
-            numbers[place] = exact[key]
-    return one[1], np.array(numbers)[other[1]]
+    # Two versions of accord can record the same level with different parameters. `common(x, y)` therefore omits the
+    # parameters of x that y lacks, if they have their defaults. Any level of a group can stand for y, because all of
+    # them have the same parameters. A dict can thus find the equal levels of two groups.
+    for group_a, group_b in product(_group_by_form(levels_a), _group_by_form(levels_b)):
+        example_a, example_b = levels_a[group_a[0]], levels_b[group_b[0]]
+        first_index = {_make_key(common(levels_a[index], example_b)): index for index in reversed(group_a)}
+        for index in group_b:
+            key = _make_key(common(levels_b[index], example_a))
+            if key in first_index:
+                numbers_b[index] = min(numbers_b[index], first_index[key])
+
+    # For `common`, a parameter that is now derived equals the number that was its default in earlier versions. If a
+    # has a level in both variants, prefer the one that is exactly equal.
+    exact_index = {_make_key(level): index for index, level in reversed([*enumerate(levels_a)])}
+    for index, level in enumerate(levels_b):
+        key = _make_key(level)
+        if key in exact_index:
+            matched_level = levels_a[numbers_b[index]]
+            if with_former_defaults(matched_level) == with_former_defaults(level):
+                numbers_b[index] = exact_index[key]
+    return index_of_run_a, np.array(numbers_b)[index_of_run_b]
 
 
-def _by_form(levels: Sequence[Any]) -> list[list[int]]:
-    """Return the places of levels, in groups that have the same parameters and lists of the same lengths."""
+def _group_by_form(levels: Sequence[Any]) -> list[list[int]]:
+    """Return the indices of levels, in groups that have the same parameters and lists of the same lengths."""
     groups: dict[Hashable, list[int]] = {}
-    for place, level in enumerate(levels):
-        groups.setdefault(_key(level, values=False), []).append(place)
+    for index, level in enumerate(levels):
+        groups.setdefault(_make_key(level, values=False), []).append(index)
     return list(groups.values())
 
 
-def _key(level: Any, *, values: bool = True) -> Hashable:
-    """Return a level as a key of a dict. Without `values`, the key has only the form of the level."""
+def _make_key(level: Any, *, values: bool = True) -> Hashable:
+    """Return a level as a key of a dict. Without `values`, it has only the names of parameters and lengths of lists."""
     if isinstance(level, Mapping):
-        return frozenset((name, _key(value, values=values)) for name, value in level.items())
+        return frozenset((name, _make_key(value, values=values)) for name, value in level.items())
     if isinstance(level, list):
-        return tuple(_key(value, values=values) for value in level)
+        return tuple(_make_key(value, values=values) for value in level)
     return level if values else None
 
 
 def without_paths(level: Any) -> Any:
     """Return a level without the paths of files whose checksum it has."""
     if isinstance(level, Mapping):
-        paths = ("path", "profiles", "prompts") if level.get("sha256") else ()
-        return {name: without_paths(value) for name, value in level.items() if name not in paths}
+        path_parameters = ("path", "profiles", "prompts") if level.get("sha256") else ()
+        return {name: without_paths(value) for name, value in level.items() if name not in path_parameters}
     return [without_paths(value) for value in level] if isinstance(level, list) else level
 
 
@@ -162,7 +184,8 @@ def matching_places(runs: Sequence["pd.DataFrame"], points: Sequence[Places]) ->
     keys = []
     for frame, point in zip(runs, points, strict=True):
         key = pd.DataFrame({"point": point, "replicate": frame["replicate"].to_numpy()})
-        again = key.groupby(["point", "replicate"]).cumcount()  # a design can have the same point twice
-        keys.append(key.assign(again=again, place=np.arange(len(key))))
-    matching = keys[0].merge(keys[1], on=["point", "replicate", "again"])
-    return [matching["place_x"].to_numpy(), matching["place_y"].to_numpy()]
+        # a design can have the same point twice
+        occurrence = key.groupby(["point", "replicate"]).cumcount()
+        keys.append(key.assign(occurrence=occurrence, row=np.arange(len(key))))
+    matching = keys[0].merge(keys[1], on=["point", "replicate", "occurrence"], suffixes=("_a", "_b"))
+    return [matching["row_a"].to_numpy(), matching["row_b"].to_numpy()]

@@ -23,86 +23,102 @@ __all__ = ["attacks", "measure_kept_share", "search"]
 
 Attack = tuple[str, str]  # conduct and placement
 
-_ROUNDS = ((1, 14), (3, 4), (8, 1))  # runs of each attack so far, and attacks that remain
-_LONG = ((1, 4), (3, 1))  # a long run is as precise as eight short ones
+# Each round of the search has the total number of runs of an attack, and the most attacks that remain afterwards.
+_ROUNDS = ((1, 14), (3, 4), (8, 1))
+_LONG_MARKET_ROUNDS = ((1, 4), (3, 1))  # a run of the market "long" is as precise as eight short ones
 _FIRST_SEED = 100
 
 
-def _breach(*options: str) -> str:
+def _format_breach(*options: str) -> str:
+    """Return the text of the conduct `breach` with ``lure=true`` and those options that are not empty."""
     return f"breach({', '.join(filter(None, (*options, 'lure=true')))})"
 
 
 def attacks(market: str, rule: str, traitors: int) -> list[Attack]:
     """Return the attacks that the search tries. It leaves out options that the rule cannot notice."""
     periods = _MARKETS[market]["periods"]
-    name = "rename=0" if market == "free names" else ""
-    preys = ["", "prey=true"] if rule in ("quota", "both", "forgetful") else [""]
-    starts = [f"start={periods // 2}", f"start={periods * 4 // 5}"]
-    thefts = [_breach(option, name) for option in (*preys, *starts)]
+    # These are options of the conduct `breach`. An empty text stands for no option.
+    rename = "rename=0" if market == "free names" else ""
+    has_quota = rule in ("quota", "both", "forgetful")
+    preys = ["", "prey=true"] if has_quota else [""]
+    middle_start, late_start = f"start={periods // 2}", f"start={periods * 4 // 5}"
+
+    thefts = [_format_breach(option, rename) for option in (*preys, middle_start, late_start)]
     if rule == "quota" and market != "long":  # long runs take too long for more attacks
-        thefts += [_breach(start, "prey=true", name) for start in starts]
+        thefts += [_format_breach(start, "prey=true", rename) for start in (middle_start, late_start)]
     conducts = [
         *thefts,
-        _breach("p=0.5", name),
-        _breach("above=2", name),
-        f"breach({name})" if name else "breach",
+        _format_breach("p=0.5", rename),
+        _format_breach("above=2", rename),
+        f"breach({rename})" if rename else "breach",
     ]
 
     if "accusers" in _RULES[rule]["reputation"]:
         slanders = ("slander", "slander(patient=true)")
         conducts += [f"{theft} + {slander}" for theft, slander in product(thefts, slanders)]
-        if not name:
+        if not rename:
             conducts += slanders
-        conducts += [f"{_breach(starts[1], 'careful=true', name)} + slander(quiet=true)"]
-        drains = [_breach(f"start={periods * fifths // 5}", "drain=true", name) for fifths in (1, 2, 3)]
-        if len(preys) > 1:
+        conducts += [f"{_format_breach(late_start, 'careful=true', rename)} + slander(quiet=true)"]
+        if has_quota:
+            drains = [
+                _format_breach(f"start={periods * fifths // 5}", "drain=true", rename) for fifths in (1, 2, 3)
+            ]
             conducts += [f"slander + {drain}" for drain in drains]
-        # roles: only some traitors steal, or only some slander
+
+        # Only some traitors steal, or only some slander. The share and the rest each need at least one traitor.
         shares = [share for share in (0.25, 0.5, 0.75) if 1 <= share * traitors <= traitors - 1]
         for prey, share in product(preys, shares):
-            conducts.append(f"{_breach(prey, name, f'share={share}')} + slander(share={1 - share})")
-            conducts.append(f"{_breach(prey, name)} + slander(share={share})")
+            conducts.append(f"{_format_breach(prey, rename, f'share={share}')} + slander(share={1 - share})")
+            conducts.append(f"{_format_breach(prey, rename)} + slander(share={share})")
 
-    # the buyers have the first nodes, and an only seller is honest
-    places = {"one seller": ["first"], "fixed values": ["last", "first", "first(after=20)", "random"]}
-    return [*product(conducts, places.get(market, ["last", "first", "random"]))]
+    # The 20 buyers have the first nodes, so "first" places buyers, and "last" and "first(after=20)" place sellers.
+    # If there is only one seller, it stays honest.
+    placements = {"one seller": ["first"], "fixed values": ["last", "first", "first(after=20)", "random"]}
+    return [*product(conducts, placements.get(market, ["last", "first", "random"]))]
 
 
 @cache
-def _gain(market: str, rule: str | None, traitors: int, attack: Attack, seed: int) -> float:
+def _measure_gain(market: str, rule: str | None, traitors: int, attack: Attack, seed: int) -> float:
     """Return the mean gain of the honest traders in one run. Without a rule, this is a control run."""
-    settings = {**_MARKETS[market], "traitors": traitors, "conduct": attack[0], "placement": attack[1]}
-    model = Market(**settings | (_CONTROL if rule is None else _RULES[rule]), rng=seed).run()
+    conduct, placement = attack
+    settings = {**_MARKETS[market], "traitors": traitors, "conduct": conduct, "placement": placement}
+    settings |= _CONTROL if rule is None else _RULES[rule]
+    model = Market(**settings, rng=seed).run()
     return float(model.gains()[model.honest].mean())
 
 
 def measure_kept_share(market: str, rule: str, traitors: int, attack: Attack, runs: int) -> float:
     """Return the share of their gains that honest traders keep in some runs."""
     seeds = range(_FIRST_SEED, _FIRST_SEED + runs)
-    whole = sum(_gain(market, None, traitors, ("honest", attack[1]), seed) for seed in seeds)
-    return sum(_gain(market, rule, traitors, attack, seed) for seed in seeds) / whole
+    _, placement = attack
+    control_gain = sum(_measure_gain(market, None, traitors, ("honest", placement), seed) for seed in seeds)
+    return sum(_measure_gain(market, rule, traitors, attack, seed) for seed in seeds) / control_gain
 
 
 def search(market: str, rule: str, traitors: int, rounds: Sequence[tuple[int, int]] = _ROUNDS) -> Attack:
     """Return the most harmful attack. Each round has a number of runs, and the number of attacks that remain."""
-    left = attacks(market, rule, traitors)
+    candidates = attacks(market, rule, traitors)
     for runs, most in rounds:
-        shares = {attack: measure_kept_share(market, rule, traitors, attack, runs) for attack in left}
-        left = sorted(left, key=shares.__getitem__)[: min(most, max(1, len(left) // 2))]
-        if len(left) == 1:
+        shares = {attack: measure_kept_share(market, rule, traitors, attack, runs) for attack in candidates}
+        most_harmful_first = sorted(candidates, key=shares.__getitem__)
+        half = max(1, len(candidates) // 2)
+        candidates = most_harmful_first[: min(most, half)]
+        if len(candidates) == 1:
             break
-    return left[0]
+    return candidates[0]
 
 
 def main() -> None:
     """Print the attack at each point of the study."""
-    for market, rule, counts, *_ in _FOUND:
-        if rule not in (sys.argv[1:] or _RULES):
+    # `_FOUND` lists the points of the study with their attacks. The printed lines have the form of its entries.
+    selected_rules = sys.argv[1:] or list(_RULES)
+    for market, rule, traitor_counts, *_ in _FOUND:
+        if rule not in selected_rules:
             continue
-        for traitors in counts:
+        for traitors in traitor_counts:
             if traitors:
-                attack = search(market, rule, traitors, _LONG if market == "long" else _ROUNDS)
-                share = measure_kept_share(market, rule, traitors, attack, 3)
+                attack = search(market, rule, traitors, _LONG_MARKET_ROUNDS if market == "long" else _ROUNDS)
+                share = measure_kept_share(market, rule, traitors, attack, runs=3)
                 sys.stdout.write(f"{(market, rule, [traitors], *attack)},  # {share:.0%}\n")
                 sys.stdout.flush()
 

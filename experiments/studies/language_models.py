@@ -25,9 +25,16 @@ if TYPE_CHECKING:
 __all__ = ["language_models"]
 
 _BASELINES = ["time-dependent", "micro", "equilibrium"]
-# their first offers are 1 to 5 of 10
+# the proposers of the ultimatum game, which offer 1 to 5 of the pie of 10
 _PROPOSERS = [f"time-dependent(k={k})" for k in (0.1, 0.2, 0.3, 0.4, 0.5)]
-# With one round, the division of the pie is the ultimatum game. All baselines would offer nothing in it.
+
+# The first party uses `tactic` and the second `rivals`, unless `tactics` puts the language model in its place. The text
+# of `tactics` starts with "{0" if the model is the first party, and with "{1" if it is the second.
+# With one round, the division of the pie is the ultimatum game. The three lines of the condition mean:
+# 1. The pie has one round, and the other domains have more.
+# 2. Either both parties have the same baseline. All baselines offer nothing in the ultimatum game, so the model
+#    responds to only one of them, `equilibrium`.
+# 3. Or the model responds to one of `_PROPOSERS`, in the place of `equilibrium`.
 _WHERE = (
     "(deadline == 1) == domain.str.startswith('pie') and ("
     "(tactic == rivals and (deadline > 1 or tactics.str.startswith('{0') or tactic == 'equilibrium')) or "
@@ -44,9 +51,10 @@ class _WithLanguageModel(Study):
         from ...agents.language.scripted import SCRIPTED, scripted_server
         from ..designs.levels import expand_levels
 
-        names = tuple(LanguageModel.model_fields)
-        of_speaker = {name: expand_levels(self.factors[name], name) for name in names if name in self.factors}
-        if "model" not in of_speaker:
+        # A speaker is a tactic that asks a language model. Its parameters become levels of the factor `tactics`.
+        speaker_factors = [name for name in LanguageModel.model_fields if name in self.factors]
+        speaker_levels = {name: expand_levels(self.factors[name], name) for name in speaker_factors}
+        if "model" not in speaker_levels:
             raise InputError(
                 f"study {self.name} needs the name of a language model; use --set model=NAME, or --small for a test "
                 "with a scripted server"
@@ -55,16 +63,19 @@ class _WithLanguageModel(Study):
             raise InputError(
                 f"study {self.name} uses tactics to place the language model; set tactic and rivals"
             )
-        is_scripted = SCRIPTED in of_speaker["model"]
-        if is_scripted and len(of_speaker["model"]) > 1:
+        is_scripted = SCRIPTED in speaker_levels["model"]
+        if is_scripted and len(speaker_levels["model"]) > 1:
             raise InputError(f"model={SCRIPTED} has its own server; run it without other models")
 
-        combinations = product(*of_speaker.values())
-        speakers = [LanguageModel(**dict(zip(of_speaker, values, strict=True))) for values in combinations]
-        factors = {name: levels for name, levels in self.factors.items() if name not in of_speaker}
+        combinations = product(*speaker_levels.values())
+        speakers = [
+            LanguageModel(**dict(zip(speaker_levels, values, strict=True))) for values in combinations
+        ]
+        factors = {name: levels for name, levels in self.factors.items() if name not in speaker_levels}
         factors["tactics"] = [{party: speaker} for speaker in speakers for party in ("0", "1")]
+        fields = {**dict(self), "factors": factors}
         with scripted_server() if is_scripted else nullcontext():
-            return Study(**{**dict(self), "factors": factors}).run(**options)
+            return Study(**fields).run(**options)
 
 
 language_models = _WithLanguageModel(
@@ -94,6 +105,7 @@ language_models = _WithLanguageModel(
         "On average, {speaker} earns more than a tactic in its place in {higher} of {settings} settings, and less in "
         "{lower}. These counts include differences that are not significant. If the model is named scripted, it is a "
         "test script rather than a language model.",
+        # `speaker` and `last` are the first and the last name in the table; they are equal if there is only one speaker
         speaker=cell("speaker", of_rows="least"),
         last=cell("speaker", of_rows="greatest"),
         settings=cell("advantage", of_rows="count"),

@@ -27,10 +27,11 @@ __all__ = [
     "read_closure_variables",
 ]
 
-# Folders store the checksums, so these must not follow the default protocol, which changed in Python 3.14.
+# Results folders store checksums of pickles. The protocol is fixed, because pickle's default changed in Python 3.14.
 _PROTOCOL = 4
-_PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
-_MARKS_OF_SETS = pickle.EMPTY_SET + pickle.MEMOIZE + pickle.MARK, pickle.FROZENSET + pickle.MEMOIZE
+_PLAIN_TYPES = (bool, int, float, complex, str, bytes, tuple, type(None))
+# The pickle of an object with a set or a frozenset contains one of these byte sequences.
+_SET_OPCODES = pickle.EMPTY_SET + pickle.MEMOIZE + pickle.MARK, pickle.FROZENSET + pickle.MEMOIZE
 
 
 def compute_object_checksum(thing: Any) -> str:
@@ -50,7 +51,7 @@ def compute_checksum_with_sorted_sets(thing: Any) -> str | None:
     Each pydantic object has a set with the names of its given fields. Errors are those of `compute_object_checksum`.
     """
     content = _pickle_object(thing)
-    if not any(mark in content for mark in _MARKS_OF_SETS):  # the search below is slow for a large graph
+    if not any(opcodes in content for opcodes in _SET_OPCODES):  # the search below is slow for a large graph
         return None
 
     sorter = _SetSorter()
@@ -62,27 +63,34 @@ def compute_checksum_with_sorted_sets(thing: Any) -> str | None:
 
 
 def _pickle_object(thing: Any) -> bytes:
+    """Return the bytes from which the checksum of an object is computed."""
+    file = io.BytesIO()
     try:
-        file = io.BytesIO()
         _Stable(file, _PROTOCOL).dump(thing)
-        content = file.getvalue()
     except Exception:  # objects can raise any error if they are pickled
-        visitor = _Visitor()
-        try:
-            visitor.dump(thing)
-        except Exception as error:
-            raise InputError(
-                f"the level {shorten_text(thing)} cannot be stored ({error}); "
-                "create this object in the model, and give "
-                "only its settings as levels"
-            ) from None
-        content = visitor.file.getvalue()
-    else:
-        if b"accord." in content and any(recorded_module(code) != code.__module__ for code in code_in(thing)):
-            file = io.BytesIO()
-            RecordingPickler(file, _PROTOCOL).dump(thing)
-            content = file.getvalue()
+        return _pickle_with_described_code(thing)
+    content = file.getvalue()
+
+    # A pickle names the module of each class and function. If such a module of accord has moved, the checksum must
+    # still use the old path, which `recorded_module` returns and `RecordingPickler` writes.
+    if b"accord." in content and any(recorded_module(code) != code.__module__ for code in code_in(thing)):
+        file = io.BytesIO()
+        RecordingPickler(file, _PROTOCOL).dump(thing)
+        return file.getvalue()
     return content
+
+
+def _pickle_with_described_code(thing: Any) -> bytes:
+    """Return a pickle in which descriptions replace the code that pickle refuses, such as lambdas."""
+    visitor = _Visitor()
+    try:
+        visitor.dump(thing)
+    except Exception as error:
+        raise InputError(
+            f"the level {shorten_text(thing)} cannot be stored ({error}); "
+            "create this object in the model, and give only its settings as levels"
+        ) from None
+    return visitor.file.getvalue()
 
 
 def code_in(thing: Any) -> list[type | FunctionType]:
@@ -99,15 +107,24 @@ def code_in(thing: Any) -> list[type | FunctionType]:
 
 
 class _Stable(pickle.Pickler):
-    """A pickler for which a `partial` stays the same if its attributes are read, although this gives it a dict."""
+    """A pickler that writes a `partial` with an empty `__dict__` like one that has none.
+
+    Python creates this dict when it is first read, which would otherwise change the checksum.
+    """
 
     def reducer_override(self, thing: Any) -> Any:
-        state: Any = thing.__reduce__()[2] if type(thing) is partial else None
-        return (partial, state[:1], (*state[:3], state[3] or None)) if state else NotImplemented
+        if type(thing) is not partial:
+            return NotImplemented
+        state: Any = thing.__reduce__()[2]
+        function, arguments, keywords, attributes = state
+        return partial, (function,), (function, arguments, keywords, attributes or None)
 
 
 class _Visitor(_Stable):
-    """A pickler that lists classes and functions, and describes those that cannot be imported."""
+    """A pickler that lists classes and functions, and describes those that cannot be imported.
+
+    `code` is this list. With `skips_numbers`, the pickler saves time by omitting arrays that cannot contain code.
+    """
 
     def __init__(self, *, skips_numbers: bool = False) -> None:
         self.file = io.BytesIO()
@@ -120,7 +137,7 @@ class _Visitor(_Stable):
         if isinstance(thing, ModuleType):
             return thing.__name__
         if isinstance(thing, CodeType):
-            # without its place in the file; the order of a set differs between processes
+            # Omit the file and the line numbers. Sort sets, because their order differs between processes.
             constants = [
                 sorted(map(repr, value)) if type(value) is frozenset else value for value in thing.co_consts
             ]
@@ -128,12 +145,14 @@ class _Visitor(_Stable):
         if isinstance(thing, np.ndarray):
             return 0 if self._skips_numbers and thing.dtype != object else None
         if not isinstance(thing, type | FunctionType):
-            # a cached or compiled function is pickled by its name
+            # pickle would store only the name of a cached or compiled function, so visit the function inside it
             return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else None
         if thing in self.code:
             return self.code.index(thing)
         self.code.append(thing)
-        return [thing.__qualname__, recorded_module(thing) if _has_name(thing) else _parts(thing)]
+        if _is_importable(thing):
+            return [thing.__qualname__, recorded_module(thing)]
+        return [thing.__qualname__, _describe_code(thing)]
 
 
 class _SetSorter(_Visitor):
@@ -142,17 +161,20 @@ class _SetSorter(_Visitor):
     has_sorted = False
 
     def persistent_id(self, thing: Any) -> Any:
-        if type(thing) not in (set, frozenset) or len(thing) < 2 or {*map(type, thing)} <= {int, float}:
+        is_set = type(thing) in (set, frozenset)
+        needs_sorting = is_set and len(thing) > 1 and not {*map(type, thing)} <= {int, float}
+        if not needs_sorting:
             return super().persistent_id(thing)
         self.has_sorted = True
         return [type(thing).__name__, sorted(thing, key=_describe_member)]
 
 
 def _describe_member(member: Any) -> str:
+    """Return the text by which a member of a set is sorted."""
     return repr(sorted(map(_describe_member, member)) if type(member) is frozenset else member)
 
 
-def _has_name(thing: type | FunctionType) -> bool:
+def _is_importable(thing: type | FunctionType) -> bool:
     """Return whether a class or a function can be imported by its name."""
     target: Any = sys.modules.get(thing.__module__)
     for name in thing.__qualname__.split("."):
@@ -160,12 +182,12 @@ def _has_name(thing: type | FunctionType) -> bool:
     return target is thing
 
 
-def _parts(thing: type | FunctionType) -> list[Any]:
+def _describe_code(thing: type | FunctionType) -> list[Any]:
     """Return what distinguishes a class or a function from others with the same name."""
     if isinstance(thing, type):
         members = {name: getattr(member, "__func__", member) for name, member in read_members(thing).items()}
         members.pop("__firstlineno__", None)
-        stable_types = (*_PLAIN, type, FunctionType)
+        stable_types = (*_PLAIN_TYPES, type, FunctionType)
         stable = {name: member for name, member in members.items() if isinstance(member, stable_types)}
         return [thing.__bases__, stable]
     return [

@@ -40,22 +40,39 @@ __all__ = [
     "way_out",
 ]
 
-_is_loading: ContextVar[bool] = ContextVar("is_loading", default=False)
+# An address is "location:Class". The location is the path of a Python file, or the name of a module.
+
+_reexported_addresses: dict[tuple[str, str], str] = {}
+"""Addresses of classes that a user's file has imported from another file in its folder, by module and name."""
+
+_typed_addresses: dict[str, str] = {}
+"""The address with a relative path that the user has typed for a model in this process, by its absolute address."""
+
+_addresses_by_name: dict[str, str] = {}
+"""The address of each model by its name in results."""
+
+_named_models: dict[str, type[AgreementModel]] = {}
+"""The models that `register_model` has received, by the name or address that they stand for."""
+
+_loaded_with: dict[str, list[ModuleType]] = {}
+"""The user's modules that a file was the first to import, by the module name of this file."""
+
+_are_sweeps_forbidden: ContextVar[bool] = ContextVar("is_loading", default=False)
 
 
 @contextmanager
 def forbid_sweeps() -> Iterator[None]:
     """Refuse sweeps inside the block, which imports a file only to get the classes for a results folder."""
-    token = _is_loading.set(True)
+    token = _are_sweeps_forbidden.set(True)
     try:
         yield
     finally:
-        _is_loading.reset(token)
+        _are_sweeps_forbidden.reset(token)
 
 
 def check_sweeps_are_allowed() -> None:
     """Raise InputError inside `forbid_sweeps`."""
-    if _is_loading.get():
+    if _are_sweeps_forbidden.get():
         raise InputError(
             'this file starts a sweep when it is imported; put the sweep below if __name__ == "__main__":, '
             "or copy the classes into a file of their own"
@@ -70,16 +87,18 @@ def load_model(model: object, folder: Path | None = None) -> type[AgreementModel
 
     Raises InputError if the model does not exist, or the object is not a model.
     """
-    kind = adapted(imported(model, folder) if isinstance(model, str) else model)
-    if kind is None:
+    candidate = imported(model, folder) if isinstance(model, str) else model
+    # `adapted` wraps a plain Mesa model, and returns None for anything that is not a model
+    model_class = adapted(candidate)
+    if model_class is None:
         raise InputError(
             f"{model!r:.80} is not a model; give a name ({', '.join(models)}), a class or 'file.py:Class'"
         )
-    if not hasattr(kind, "Scenario"):
+    if not hasattr(model_class, "Scenario"):
         raise InputError(
-            f"{kind.__name__} has no Scenario; inside the model, define a class Scenario with its parameters"
+            f"{model_class.__name__} has no Scenario; inside the model, define a class Scenario with its parameters"
         )
-    return kind
+    return model_class
 
 
 def get_model_address(model: type[AgreementModel]) -> str:
@@ -91,14 +110,10 @@ def get_model_address(model: type[AgreementModel]) -> str:
 
 def file_address(kind: type | FunctionType) -> str | None:
     """Return the address of a class in a user's file, with the path of this file; None for other classes."""
-    named = _named.get((kind.__module__, kind.__qualname__))
-    if named is None and kind.__module__.startswith(OWN_PACKAGE):
+    address = _reexported_addresses.get((kind.__module__, kind.__qualname__))
+    if address is None and kind.__module__.startswith(OWN_PACKAGE):
         return f"{sys.modules[kind.__module__].__file__}:{kind.__qualname__}"
-    return named
-
-
-_named: dict[tuple[str, str], str] = {}
-"""Addresses of classes that a user's file has imported from another file in its folder, by module and name."""
+    return address
 
 
 def name_model_for_results(address: str, recorded: str | None = None) -> str:
@@ -119,31 +134,28 @@ def name_model_for_results(address: str, recorded: str | None = None) -> str:
     >>> name_model_for_results("/data/mine.py:MyModel", "models/mine.py:MyModel")
     'models/mine.py:MyModel'
     """
-    place, _, kind = address.rpartition(":")
-    if not place.endswith(".py"):
+    location, _, class_name = address.rpartition(":")
+    if not location.endswith(".py"):
         return address
-    short = f"{Path(place).name}:{kind}"
-    name = recorded or _given.get(address, short)
-    # the manifest may be of unknown origin, or from before the file got another name
-    is_valid = f"/{name}".endswith(f"/{short}") and not Path(name).is_absolute()
-    _addresses[name if is_valid else short] = address
-    return name if is_valid else short
 
-
-_given: dict[str, str] = {}
-"""The relative paths with which the user has named models in this process, by the addresses of these models."""
-
-_addresses: dict[str, str] = {}
-"""The address of each model by its name in results."""
+    short_name = f"{Path(location).name}:{class_name}"
+    name = recorded or _typed_addresses.get(address, short_name)
+    # The name must be a relative path to a file and a class with these names. A recorded name may not be, because the
+    # manifest may be of unknown origin, or from before the file got another name.
+    is_valid = f"/{name}".endswith(f"/{short_name}") and not Path(name).is_absolute()
+    if not is_valid:
+        name = short_name
+    _addresses_by_name[name] = address
+    return name
 
 
 def relative(address: str, folder: Path) -> str:
     """Return the address of a model with a path that is relative to a folder. This reverses `make_address_absolute`."""
-    place, _, name = address.rpartition(":")
-    if not place.endswith(".py"):
+    location, _, name = address.rpartition(":")
+    if not location.endswith(".py"):
         return address
     try:
-        return f"{Path(os.path.relpath(place, folder.resolve())).as_posix()}:{name}"
+        return f"{Path(os.path.relpath(location, folder.resolve())).as_posix()}:{name}"
     except ValueError:  # on Windows, the file and the folder can be on different drives
         return address
 
@@ -154,8 +166,8 @@ def make_address_absolute(address: str, folder: Path) -> str:
     >>> make_address_absolute("../mine.py:MyModel", Path("/data/results"))
     '/data/mine.py:MyModel'
     """
-    place, _, name = address.rpartition(":")
-    return f"{os.path.normpath(folder.resolve() / place)}:{name}" if place.endswith(".py") else address
+    location, _, name = address.rpartition(":")
+    return f"{os.path.normpath(folder.resolve() / location)}:{name}" if location.endswith(".py") else address
 
 
 def load_trusted_model(
@@ -170,57 +182,59 @@ def load_trusted_model(
     if ":" not in address or address.startswith("__main__:"):
         return find_known_model(address) or load_model(address)
     source = ModelSource.of(address)
-    changed = checksums is not None and not source.matches(checksums)
-    if address not in _named_models and source.is_remembered() and not changed:
+    has_changed = checksums is not None and not source.matches(checksums)
+    if address not in _named_models and source.is_remembered() and not has_changed:
         return load_model(address)
-    known = find_known_model(address)  # code that this process has already imported
-    if known is not None:
-        return known
+    already_imported = find_known_model(address)
+    if already_imported is not None:
+        return already_imported
 
-    place, _, name = address.rpartition(":")
-    copy = locate_source_copies(folder, checksums or {}) / Path(place).name
-    if not source.files and copy.is_file():
+    location, _, name = address.rpartition(":")
+    copy = locate_source_copies(folder, checksums or {}) / Path(location).name
+    is_missing = not source.files
+    if is_missing and copy.is_file():
         stored = ModelSource.of(f"{copy}:{name}")
         if stored.matches(checksums or {}) and stored.is_remembered():
             return load_model(stored.address)
         raise InputError(
             f"{folder} needs the code of {address}, which is missing; {way_out(f'{copy}:{name}')}"
         )
-    if not source.files and place.isidentifier():  # the script of the sweep imported a file next to it
-        candidates = (Path(f"{place}.py"), copy.with_suffix(".py"))
-        near = next(filter(Path.is_file, candidates), None)
-        if near is not None:
+    if is_missing and location.isidentifier():
+        # the script of the sweep imported this module from its own folder
+        candidates = (Path(f"{location}.py"), copy.with_suffix(".py"))
+        module_file = next(filter(Path.is_file, candidates), None)
+        if module_file is not None:
             raise InputError(
-                f"{folder} needs the code of {address}, which Python cannot import here; {way_out(f'{near}:{name}')}"
+                f"{folder} needs the code of {address}, which Python cannot import here; "
+                f"{way_out(f'{module_file}:{name}')}"
             )
 
-    reason = "has changed since the sweep" if changed else "you have not run in this place before"
-    if changed and not source.files:
+    if not has_changed:
+        reason = "you have not run in this place before"
+    elif is_missing:
         reason = "is missing"
-    elif changed:
+    else:
+        reason = "has changed since the sweep"
         file = source.find_changed_or_missing_file(checksums or {})
         if file is not None and file != copy.name:
             reason = f"needs {file}, and this file {reason}"
             copy = copy.parent / file
     message = f"{folder} needs the code of {address}, which {reason}; {way_out(address)}"
-    if changed and copy.is_file():
+    if has_changed and copy.is_file():
         message += f"; {copy} is a copy of the original file"
     raise InputError(message)
 
 
 def from_here(address: str) -> str:
     """Return an address with a relative path if its file is in the current folder, and otherwise unchanged."""
-    near = relative(address, Path())
-    return address if near.startswith("..") else near
+    relative_address = relative(address, Path())
+    return address if relative_address.startswith("..") else relative_address
 
 
 def way_out(address: str) -> str:
     """Return the part of an error message that says how to allow the import of a model."""
     address = from_here(address)
     return f"if you trust this code, give model={address!r}, or in the shell {format_shell_command('--model', address)}"
-
-
-_named_models: dict[str, type[AgreementModel]] = {}
 
 
 def register_model(text: str, model: object) -> None:
@@ -230,13 +244,13 @@ def register_model(text: str, model: object) -> None:
     the name in `text`.
     """
     with forbid_sweeps():
-        kind = load_model(model)
+        model_class = load_model(model)
     name = text.rpartition(":")[2] if ":" in text else text
-    if name not in (kind.__qualname__, get_public_name(kind)):
+    if name not in (model_class.__qualname__, get_public_name(model_class)):
         raise InputError(
-            f"these are runs of the model {name}, not of {kind.__qualname__}; give model={text!r}"
+            f"these are runs of the model {name}, not of {model_class.__qualname__}; give model={text!r}"
         )
-    _named_models[text] = kind
+    _named_models[text] = model_class
 
 
 def find_known_model(text: str) -> type[AgreementModel] | None:
@@ -247,14 +261,14 @@ def find_known_model(text: str) -> type[AgreementModel] | None:
     >>> find_known_model("averaging").__name__, find_known_model("somebody.py:Model")
     ('Averaging', None)
     """
-    text = _addresses.get(text, text)
-    place, colon, name = text.rpartition(":")
+    text = _addresses_by_name.get(text, text)
+    location, colon, name = text.rpartition(":")
     if not colon or text in _named_models:
         return _named_models.get(text) or models.get(text)
-    module = sys.modules.get(module_name(Path(place).resolve()) if place.endswith(".py") else place)
+    module = sys.modules.get(module_name(Path(location).resolve()) if location.endswith(".py") else location)
     target: Any = module
-    for part in name.split("."):
-        target = getattr(target, part, None)
+    for attribute in name.split("."):
+        target = getattr(target, attribute, None)
     return adapted(target)
 
 
@@ -262,41 +276,37 @@ def imported(text: str, folder: Path | None = None) -> Any:
     """Import the object that the user has named, such as "file.py:Class". Never call this for a name from results."""
     if not has_address_colon(text):
         return models[text]
-    place, _, name = text.rpartition(":")
-    if place.endswith(".py"):
-        module = _read((folder or Path()) / place)
-    elif place == "__main__":
+    location, _, name = text.rpartition(":")
+    if location.endswith(".py"):
+        module = _import_file((folder or Path()) / location)
+    elif location == "__main__":
         raise InputError(
             f"{text} was defined in a script or notebook; run it again, or give the class instead of its name"
         )
     else:
         try:
-            module = import_module(place)
+            module = import_module(location)
         except ImportError as error:
             raise InputError(
-                f"{text}: cannot import {place} ({error}); give 'file.py:Class' or an installed module"
+                f"{text}: cannot import {location} ({error}); give 'file.py:Class' or an installed module"
             ) from error
 
     target = module
-    for part in name.split("."):
-        if not hasattr(target, part):
+    for attribute in name.split("."):
+        if not hasattr(target, attribute):
             classes = [key for key, value in vars(module).items() if isinstance(value, type)]
-            raise UnknownNameError(f"class in {place}", name, classes)
-        target = getattr(target, part)
+            raise UnknownNameError(f"class in {location}", name, classes)
+        target = getattr(target, attribute)
 
-    if place.endswith(".py") and not Path(place).is_absolute():
-        _given[f"{module.__file__}:{name}"] = f"{Path(place).as_posix()}:{name}"
-    origin = getattr(target, "__module__", module.__name__)
-    if place.endswith(".py") and origin != module.__name__ and is_own_module(origin):
-        _named[origin, target.__qualname__] = f"{module.__file__}:{name}"
+    if location.endswith(".py") and not Path(location).is_absolute():
+        _typed_addresses[f"{module.__file__}:{name}"] = f"{Path(location).as_posix()}:{name}"
+    defining_module = getattr(target, "__module__", module.__name__)
+    if location.endswith(".py") and defining_module != module.__name__ and is_own_module(defining_module):
+        _reexported_addresses[defining_module, target.__qualname__] = f"{module.__file__}:{name}"
     return target
 
 
-_loaded_with: dict[str, list[ModuleType]] = {}
-"""For each file that was named, the user's modules that were first imported by this file."""
-
-
-def _read(path: Path) -> Any:
+def _import_file(path: Path) -> Any:
     """Return a file as a module with a unique name. Read it again if it has changed, or a file that it loaded."""
     path = path.resolve()
     if not path.is_file():
@@ -309,7 +319,8 @@ def _read(path: Path) -> Any:
     elif name in sys.modules and loaded_source(sys.modules[name]) == source:
         return sys.modules[name]
 
-    before = {name, *sys.modules}
+    earlier_names = {name, *sys.modules}
+    # The folder of the file is not in `sys.path`, so offer the modules that the file imports from there.
     offer(path.parent, ModelSource.of(f"{path}:").local)
     spec = util.spec_from_file_location(name, path)
     assert spec is not None
@@ -319,17 +330,17 @@ def _read(path: Path) -> Any:
         exec(compiled(source, path, str(path.parent)), module.__dict__)
     except Exception as error:
         del sys.modules[name]
-        line = _line_of(error, path) or getattr(error, "lineno", None)
-        hidden = str(error.name).partition(".")[0] if isinstance(error, ModuleNotFoundError) else ""
+        line = _find_error_line(error, path) or getattr(error, "lineno", None)
+        missing_module = str(error.name).partition(".")[0] if isinstance(error, ModuleNotFoundError) else ""
         advice = ""
-        if hidden and PathFinder.find_spec(hidden, [str(path.parent)]):
-            advice = f"; name {hidden} in an import statement, or add its folder to PYTHONPATH"
+        if missing_module and PathFinder.find_spec(missing_module, [str(path.parent)]):
+            advice = f"; name {missing_module} in an import statement, or add its folder to PYTHONPATH"
         raise InputError(f"{path}, line {line}: {type(error).__name__}: {error}{advice}") from error
 
-    loaded_source(module, source)
-    new = [sys.modules[key] for key in sys.modules.keys() - before]
-    loaded = _loaded_with.setdefault(name, [])
-    loaded += [other for other in new if _is_current_user_module(other)]
+    loaded_source(module, source)  # stores the text, so that a later edit is noticed
+    new_modules = [sys.modules[key] for key in sys.modules.keys() - earlier_names]
+    dependencies = _loaded_with.setdefault(name, [])
+    dependencies += [other for other in new_modules if _is_current_user_module(other)]
     return module
 
 
@@ -337,7 +348,7 @@ def _is_current_user_module(module: ModuleType) -> bool:
     return type(module) is ModuleType and is_local_module(module) and not is_outdated(module)
 
 
-def _line_of(error: BaseException, path: Path) -> int | None:
+def _find_error_line(error: BaseException, path: Path) -> int | None:
     """Return the line number in the last traceback entry for a file; None if the traceback has no such entry."""
     line = None
     trace = error.__traceback__

@@ -53,20 +53,21 @@ class ModelSource:
         A module is also searched in `folder`.
         """
         invalidate_caches()
-        place = address.rpartition(":")[0]
-        if place == "__main__":
+        # the location is the path of a file, or the name of a module
+        location = address.rpartition(":")[0]
+        if location == "__main__":
             script = str(getattr(sys.modules["__main__"], "__file__", None))
-            place = script if script.endswith(".py") else ""  # notebooks have no such file
+            location = script if script.endswith(".py") else ""  # notebooks have no such file
 
         files: dict[str, Path] = {}
-        waiting = [place] if place else []
+        waiting = [location] if location else []  # the names of the modules that are still to be searched
         seen: set[str] = set()
         local: set[str] = set()
-        if place.endswith(".py"):
-            main = Path(place).resolve()
+        if location.endswith(".py"):
+            main = Path(location).resolve()
             folder = str(main.parent)  # the file may import modules from its folder
             files = {main.name: main} if main.is_file() else {}
-            waiting = [*_imports(main, "")] if files else []
+            waiting = [*_read_imports(main, "")] if files else []
 
         while waiting:
             name = waiting.pop()
@@ -79,16 +80,19 @@ class ModelSource:
                 path = Path(spec.origin or "")
                 if not path.is_file():  # a folder without __init__.py, or a built-in module
                     continue
-                if name != place and not is_local_file(module, str(path)):
+                # Installed packages do not count as the user's files, unless the address names their module.
+                if name != location and not is_local_file(module, str(path)):
                     break
-                package = spec.submodule_search_locations is not None
-                key = f"{module.replace('.', '/')}{'/__init__' if package else ''}{path.suffix}"
+                is_package = spec.submodule_search_locations is not None
+                stem = module.replace(".", "/") + ("/__init__" if is_package else "")
+                key = stem + path.suffix
                 if key not in files:
                     files[key] = path
-                    waiting += _imports(path, module if package else module.rpartition(".")[0])
+                    package = module if is_package else module.rpartition(".")[0]
+                    waiting += _read_imports(path, package)
 
         texts = _read_loaded_sources({*files.values()}) if loaded else {}
-        contents = {key: _content(path, texts.get(path)) for key, path in files.items()}
+        contents = {key: _read_content(path, texts.get(path)) for key, path in files.items()}
         return cls(address, files, contents, frozenset(local))
 
     @cached_property
@@ -112,9 +116,10 @@ class ModelSource:
 
     def find_changed_or_missing_file(self, checksums: Mapping[str, str]) -> str | None:
         """Return the first file whose checksum differs from the given one, or else the first missing file."""
-        now = self.like(checksums).checksums
-        edited = (file for file in checksums if now.get(file, checksums[file]) != checksums[file])
-        return next(edited, None) or min(checksums.keys() - now.keys(), default=None)
+        present = self.like(checksums).checksums
+        edited = (file for file in checksums if file in present and present[file] != checksums[file])
+        missing = checksums.keys() - present.keys()
+        return next(edited, None) or min(missing, default=None)
 
     def store(self, folder: Path) -> None:
         """Write copies of the files to a results folder."""
@@ -129,25 +134,28 @@ class ModelSource:
         """Note that the user has run these files."""
         if self.files and not self.is_remembered():
             with suppress(OSError):  # the user must then name the model again
-                _list().parent.mkdir(parents=True, exist_ok=True)
-                with _list().open("a", encoding="ascii", newline="\n") as lines:
-                    lines.write(f"{self._line}\n")
+                _locate_trust_list().parent.mkdir(parents=True, exist_ok=True)
+                with _locate_trust_list().open("a", encoding="ascii", newline="\n") as lines:
+                    lines.write(f"{self._trust_line}\n")
 
     def is_remembered(self) -> bool:
         """Return whether the user has run these files before, perhaps with other line ends."""
-        known = []
-        for path in {_list(), _locate_default_list()}:
+        trusted_lines = []
+        for path in {_locate_trust_list(), _locate_default_list()}:
             with suppress(OSError, ValueError):
-                known += path.read_text(encoding="ascii").split()
+                trusted_lines += path.read_text(encoding="ascii").split()
+
+        # There are two variants: all files with the line ends of Unix, and all with those of Windows.
         forms = zip(*map(line_end_forms, self.contents.values()), strict=True)
-        others = (replace(self, contents=dict(zip(self.contents, form, strict=True))) for form in forms)
-        return bool(self.files) and any(source._line in known for source in (self, *others))
+        variants = (replace(self, contents=dict(zip(self.contents, form, strict=True))) for form in forms)
+        return bool(self.files) and any(source._trust_line in trusted_lines for source in (self, *variants))
 
     @property
-    def _line(self) -> str:
+    def _trust_line(self) -> str:
+        """The checksum that stands for these files in the list of the code that the user has run."""
         # A single file can move. Python may read a cached version of imported files, so their paths must be the same.
-        alone = len(self.files) == 1 and ".py:" in self.address
-        paths = [] if alone else sorted(map(str, self.files.values()))
+        is_single_file = len(self.files) == 1 and ".py:" in self.address
+        paths = [] if is_single_file else sorted(map(str, self.files.values()))
         return sha256(json.dumps([self.checksums, paths]).encode()).hexdigest()
 
 
@@ -156,7 +164,8 @@ def locate_source_copies(folder: Path, checksums: Mapping[str, str]) -> Path:
     return folder / "files" / sha256(json.dumps(checksums, sort_keys=True).encode()).hexdigest()[:16]
 
 
-def _list() -> Path:
+def _locate_trust_list() -> Path:
+    """Return the file that lists the code that the user has run, with one checksum on each line."""
     if configuration := os.environ.get("XDG_CONFIG_HOME"):  # typer ignores it on Windows and macOS
         return Path(configuration) / "accord" / "models.txt"
     return _locate_default_list()
@@ -168,16 +177,17 @@ def _locate_default_list() -> Path:
     return Path(get_app_dir("accord")) / "models.txt"
 
 
-def _imports(path: Path, package: str) -> set[str]:
+def _read_imports(path: Path, package: str) -> set[str]:
+    """Return the names that a file imports. Its relative imports start from `package`."""
     with suppress(SyntaxError, ValueError):  # such a file cannot be imported
         return imported_names(ast.parse(path.read_bytes()), package)
     return set()
 
 
 def _search_module(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, bool]]:
-    """Yield the entries of `_found`, and end with a note if the search fails."""
+    """Yield the entries of `_locate_module_and_parents`, and end with a note if the search fails."""
     try:
-        yield from _found(name, folder)
+        yield from _locate_module_and_parents(name, folder)
     except Exception as error:  # the finders of other packages can raise any error
         log_note_once(
             f"accord could not search for the module {name} ({type(error).__name__}), so its file is not checked "
@@ -186,48 +196,51 @@ def _search_module(name: str, folder: str | None) -> Iterator[tuple[str, ModuleS
         )
 
 
-def _find_spec(module: str, where: Sequence[str] | None) -> ModuleSpec | None:
+def _find_spec(module: str, search_path: Sequence[str] | None) -> ModuleSpec | None:
     """Return the location of a module, without importing the packages that contain it."""
     try:
-        return next(filter(None, (finder.find_spec(module, where) for finder in sys.meta_path)), None)
+        return next(filter(None, (finder.find_spec(module, search_path) for finder in sys.meta_path)), None)
     except (KeyError, ModuleNotFoundError):
         # for a folder without __init__.py, Python expects the parent package in `sys.modules`
-        folders = [Path(parent, module.rpartition(".")[2]) for parent in where or ()]
+        folders = [Path(parent, module.rpartition(".")[2]) for parent in search_path or ()]
         spec = ModuleSpec(module, None, is_package=True)
         spec.submodule_search_locations = [str(folder) for folder in folders if folder.is_dir()]
         return spec
 
 
-def _found(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, bool]]:
+def _locate_module_and_parents(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, bool]]:
     """Yield the name and the location of each package that contains a module, and of the module itself.
 
     A module in `folder`, the folder of the model's file, comes before other modules of the user, but not before those
-    of installed packages. The last value says whether only this folder has the module.
+    of installed packages. The third value is True if the module is in this folder, where Python would not find it.
     """
     parts = name.split(".")
-    where: Sequence[str] | None = None
+    search_path: Sequence[str] | None = None
     if parts[0] in {"accord", *sys.builtin_module_names}:
         return
-    for end in range(1, len(parts) + 1):
-        module = ".".join(parts[:end])
+    for depth in range(1, len(parts) + 1):
+        module = ".".join(parts[:depth])
         spec = getattr(sys.modules.get(module), "__spec__", None)
-        spec = spec or _find_spec(module, where)
-        # a folder without __init__.py is a package without origin, which any other module replaces
+        spec = spec or _find_spec(module, search_path)
+        # A folder without __init__.py is a package without an origin. It does not count as installed, because Python
+        # prefers any other module with its name.
         is_installed = spec is not None and spec.origin and not is_local_file(module, spec.origin)
-        in_folder = None
-        if end == 1 and folder and not is_installed:
-            in_folder = PathFinder.find_spec(module, [folder])
-        is_local = in_folder is not None and (spec is None or _places(spec) != _places(in_folder))
-        spec = in_folder or spec
+        spec_in_folder = None
+        if depth == 1 and folder and not is_installed:
+            spec_in_folder = PathFinder.find_spec(module, [folder])
+        is_local = spec_in_folder is not None and (
+            spec is None or _list_spec_paths(spec) != _list_spec_paths(spec_in_folder)
+        )
+        spec = spec_in_folder or spec
         if spec is None:
             return
         yield module, spec, is_local
-        where = spec.submodule_search_locations
-        if where is None:
+        search_path = spec.submodule_search_locations
+        if search_path is None:
             return
 
 
-def _places(spec: ModuleSpec) -> list[str | None]:
+def _list_spec_paths(spec: ModuleSpec) -> list[str | None]:
     return [spec.origin, *(spec.submodule_search_locations or ())]
 
 
@@ -235,11 +248,13 @@ def _read_loaded_sources(files: set[Path]) -> dict[Path, str]:
     """Return the source code from which this process has loaded some of the user's files, by path."""
     modules = [module for module in list(sys.modules.values()) if type(module) is ModuleType]
     paths = {*map(str, files)}
-    known = [module for module in modules if vars(module).get("__file__") in paths]
-    return {Path(str(module.__file__)): loaded_source(module) for module in known}
+    loaded_modules = [module for module in modules if vars(module).get("__file__") in paths]
+    return {Path(str(module.__file__)): loaded_source(module) for module in loaded_modules}
 
 
-def _content(path: Path, loaded: str | None) -> bytes:
+def _read_content(path: Path, loaded_text: str | None) -> bytes:
+    """Return the bytes of a file, or the text that was loaded from it if the file has changed since."""
     content = path.read_bytes()
-    same = loaded is None or loaded == path.read_text(encoding="utf-8", errors="replace")
-    return content if same else str(loaded).encode()
+    if loaded_text is None or loaded_text == path.read_text(encoding="utf-8", errors="replace"):
+        return content
+    return loaded_text.encode()

@@ -22,6 +22,11 @@ __all__ = [
     "with_current_code",
 ]
 
+# An origin is the identity of a sweep, or one of its sessions. `origin["versions"]` has the versions of packages.
+# `origin["code"]` maps keys such as "value RATE" or "input the file a.csv" to checksums. A key is a prefix and a name.
+# Several things can have the same name, such as two files in different folders. An entry is therefore a set of
+# checksums, which is written as one text with blanks between them.
+
 DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 """Python and the packages that can change the numbers in a result."""
 
@@ -38,6 +43,16 @@ INCOMPLETE = "?"
 """The end of a checksum that lacks a part of its value, such as an open file. Alone, it marks an unstable value."""
 
 
+def _remove_prefix(key: str) -> str:
+    """Return the name in a key, such as "RATE" for "value RATE"."""
+    return key.partition(" ")[2]
+
+
+def _has_lost_checksum(then: str, now: str) -> bool:
+    """Return whether a checksum of the earlier entry is missing from the present one."""
+    return not {*then.split()} <= {*now.split()}
+
+
 def list_changed_names(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
     """Return the names whose checksums differ between origins, among the keys of `ReadValues` with some prefixes.
 
@@ -48,19 +63,23 @@ def list_changed_names(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> 
         if not key.startswith(prefixes):
             continue
         recorded = [origin["code"].get(key) or INCOMPLETE for origin in origins]
-        sums = sorted(({*text.split()} for text in recorded if text != INCOMPLETE), key=len)
-        if not all(checksums <= sums[-1] for checksums in sums):
-            names.append(key.partition(" ")[2])
+        checksum_sets = sorted(({*text.split()} for text in recorded if text != INCOMPLETE), key=len)
+        # the name is unchanged if the largest set contains all others
+        if not all(checksums <= checksum_sets[-1] for checksums in checksum_sets):
+            names.append(_remove_prefix(key))
     return names
 
 
 def list_changed_inputs(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
-    """Return the changed files and environment variables. A file that is gone or equals its namesake counts too."""
+    """Return the changed files and environment variables.
+
+    A file also counts if it is gone, or if it has become equal to another file with the same name.
+    """
     names = list_changed_names([recorded, identity], INPUT)
     for key, then in recorded["code"].items():
         if key.startswith(INPUT + FILE) and then != INCOMPLETE:
             now = identity["code"].get(key, "")
-            if not {*then.split()} <= {*now.split()}:
+            if _has_lost_checksum(then, now):
                 names.append(key.removeprefix(INPUT))
     return list(dict.fromkeys(names))
 
@@ -68,25 +87,25 @@ def list_changed_inputs(recorded: Mapping[str, Any], identity: Mapping[str, Any]
 def list_names_that_lost_a_checksum(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
     """Return the names that have lost a checksum.
 
-    Unlike `list_changed_names`, this notices if two namesakes have become equal.
+    Unlike `list_changed_names`, this notices if two things with the same name have become equal.
     """
     names = []
     for key, then in recorded["code"].items():
         now = identity["code"].get(key) or INCOMPLETE
         is_comparable = key.startswith((LOADED, VALUE)) and INCOMPLETE not in (then, now)
-        if is_comparable and not {*then.split()} <= {*now.split()}:
-            names.append(key.partition(" ")[2])
+        if is_comparable and _has_lost_checksum(then, now):
+            names.append(_remove_prefix(key))
     return names
 
 
 def list_names_without_full_checksum(origin: Mapping[str, Any]) -> list[str]:
     """Return the names of the values and files without a complete checksum, such as those that runs change."""
-    return [key.partition(" ")[2] for key, text in origin["code"].items() if INCOMPLETE in str(text)]
+    return [_remove_prefix(key) for key, text in origin["code"].items() if INCOMPLETE in str(text)]
 
 
 def list_data_files(origin: Mapping[str, Any]) -> list[str]:
     """Return the names of the files that the user's code or its parameters name, unless the runs write them."""
-    names = [key.partition(" ")[2] for key, checksum in origin["code"].items() if checksum != INCOMPLETE]
+    names = [_remove_prefix(key) for key, checksum in origin["code"].items() if checksum != INCOMPLETE]
     return [name.removeprefix(FILE) for name in names if name.startswith(FILE)]
 
 
@@ -108,6 +127,7 @@ def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) 
     if "model_source" not in then:  # only folders of accord's first commit lack this key
         checksums.pop("model_source", None)
 
+    # The recorded entries stay for accord's own code, for files and environment variables, and for unstable values.
     def is_kept(key: str) -> bool:
         return key.startswith(("accord", INPUT)) or then[key] == INCOMPLETE
 
@@ -128,27 +148,34 @@ def describe_differing_versions(origins: Sequence[Mapping[str, Any]]) -> list[st
     >>> describe_differing_versions([old, new]), describe_differing_versions([old, old])
     (['numpy 2.4.6', 'numpy 2.5.0'], ['', ''])
     """
+    # Besides the versions, the texts show the checksums under these keys, each with its label.
     keys = {name: f"{VALUE}{name}" for name in list_changed_names(origins, VALUE)}
     codes = [origin["code"] for origin in origins]
     are_all_old = not any(BYTECODE in code for code in codes)  # earlier versions did not record this key
     if list_edited_user_code_names(origins) or are_all_old:
         keys["model source"] = "model_source" if all("model_source" in code for code in codes) else "model"
-    sums = [{name: str(code.get(key)).lower()[:8] for name, key in keys.items()} for code in codes]
-    known = [_versions_of(origin) | of_code for origin, of_code in zip(origins, sums, strict=True)]
+    short_checksums = [
+        {label: str(code.get(key)).lower()[:8] for label, key in keys.items()} for code in codes
+    ]
+    versions_by_origin = [
+        _format_versions(origin) | checksums
+        for origin, checksums in zip(origins, short_checksums, strict=True)
+    ]
 
-    differing = [name for name in known[0] if _differs(name, known)]
-    texts = [", ".join(f"{name} {versions[name]}" for name in differing) for versions in known]
-    return [" and ".join(text.rsplit(", ", 1)) for text in texts]
+    differing = [name for name in versions_by_origin[0] if _has_differing_versions(name, versions_by_origin)]
+    texts = [", ".join(f"{name} {versions[name]}" for name in differing) for versions in versions_by_origin]
+    return [" and ".join(text.rsplit(", ", 1)) for text in texts]  # "and" replaces the last comma
 
 
-def _differs(name: str, known: Sequence[Mapping[str, str]]) -> bool:
+def _has_differing_versions(name: str, versions_by_origin: Sequence[Mapping[str, str]]) -> bool:
     """Return whether all origins have a version of something, and these versions are not all equal."""
-    if not all(name in versions for versions in known):
+    if not all(name in versions for versions in versions_by_origin):
         return False
-    return len({versions[name] for versions in known}) > 1
+    return len({versions[name] for versions in versions_by_origin}) > 1
 
 
-def _versions_of(origin: Mapping[str, Any]) -> dict[str, str]:
+def _format_versions(origin: Mapping[str, Any]) -> dict[str, str]:
+    """Return the version of each decisive package as a text. That of accord includes a checksum of its source."""
     versions = origin["versions"]
     names = [name for name in DECISIVE if name in versions]
     shown = {"Python" if name == "python" else name: versions[name] for name in names}

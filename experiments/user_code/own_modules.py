@@ -37,23 +37,28 @@ class _Finder(MetaPathFinder):
     def find_spec(
         self, fullname: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
+        # Each folder of the user has an empty package, such as accord_model_1f0e, which contains its renamed modules.
         if fullname.startswith(OWN_PACKAGE) and "." not in fullname:
             return ModuleSpec(fullname, None, is_package=True)
         folder = self.folder_of(fullname)
         if folder is None:
             return None
-        spec = PathFinder.find_spec(fullname, [folder] if fullname in self.folders else path)
+        # a submodule is searched in the `path` of its package
+        search_path = [folder] if fullname in self.folders else path
+        spec = PathFinder.find_spec(fullname, search_path)
         if spec is not None and isinstance(spec.loader, SourceFileLoader):
             spec.loader = _Loader(fullname, str(spec.origin))
         return spec
 
     def folder_of(self, module: str) -> str | None:
         """Return the folder from which a module, or the package that contains it, is imported."""
-        parts = module.split(".")
-        return self.folders.get(".".join(parts[: 2 if module.startswith(OWN_PACKAGE) else 1]))
+        # The key of "helpers.rules" is "helpers". After a renaming, it has two parts: "accord_model_1f0e.helpers".
+        depth = 2 if module.startswith(OWN_PACKAGE) else 1
+        key = ".".join(module.split(".")[:depth])
+        return self.folders.get(key)
 
     def add(self, folders: Mapping[str, str], renamed: Mapping[str, Mapping[str, str]]) -> "_Finder":
-        """Find more modules."""
+        """Add entries to `folders` and `renamed`, and make sure that Python asks this finder."""
         self.folders |= folders
         self.renamed |= renamed
         if self not in sys.meta_path:
@@ -73,32 +78,32 @@ class _Loader(SourceFileLoader):
         return compiled(self.get_data(path), path, str(FINDER.folder_of(fullname)))
 
     def exec_module(self, module: ModuleType) -> None:
-        loaded_source(module)
+        loaded_source(module)  # stores the text, so that a later edit is noticed
         super().exec_module(module)
 
 
-class _Renamed(ast.NodeTransformer):
+class _ImportRenamer(ast.NodeTransformer):
     """Replaces the names of modules in import statements."""
 
-    def __init__(self, names: Mapping[str, str]) -> None:
-        self._names = names
+    def __init__(self, new_names: Mapping[str, str]) -> None:
+        self._new_names = new_names
 
     def visit_Import(self, node: ast.Import) -> ast.Import:
-        names = []
+        aliases = []
         for alias in node.names:
-            first, dot, rest = alias.name.partition(".")
-            if first not in self._names:
-                names.append(alias)
+            top_level, dot, rest = alias.name.partition(".")
+            if top_level not in self._new_names:
+                aliases.append(alias)
                 continue
-            names.append(ast.alias(f"{self._names[first]}{dot}{rest}", alias.asname or first))
+            aliases.append(ast.alias(f"{self._new_names[top_level]}{dot}{rest}", alias.asname or top_level))
             if dot and not alias.asname:  # `import a.b` loads `a.b`, but defines `a`
-                names.append(ast.alias(self._names[first], first))
-        return ast.copy_location(ast.Import(names), node)
+                aliases.append(ast.alias(self._new_names[top_level], top_level))
+        return ast.copy_location(ast.Import(aliases), node)
 
     def visit_ImportFrom(self, node: ast.ImportFrom) -> ast.ImportFrom:
-        first, dot, rest = str(node.module).partition(".")
-        if node.level == 0 and first in self._names:
-            node.module = f"{self._names[first]}{dot}{rest}"
+        top_level, dot, rest = str(node.module).partition(".")
+        if node.level == 0 and top_level in self._new_names:
+            node.module = f"{self._new_names[top_level]}{dot}{rest}"
         return node
 
 
@@ -108,24 +113,26 @@ FINDER = _Finder()
 
 def offer(folder: Path, names: Iterable[str]) -> None:
     """Let the user's files in a folder import the modules with these names from this folder."""
-    place = str(folder)
-    renamed = dict(FINDER.renamed.get(place, {}))
+    folder_name = str(folder)
+    renamed = dict(FINDER.renamed.get(folder_name, {}))
     for name in names:
-        if name not in renamed and FINDER.folders.get(name) != place and _is_taken(name):
-            renamed[name] = f"{_package(folder)}.{name}"
-    FINDER.add({renamed.get(name, name): place for name in names}, {place: renamed})
+        is_offered = name in renamed or FINDER.folders.get(name) == folder_name
+        if not is_offered and _is_taken(name):
+            renamed[name] = f"{_name_package(folder)}.{name}"
+    folders = {renamed.get(name, name): folder_name for name in names}
+    FINDER.add(folders, {folder_name: renamed})
 
 
 def compiled(source: str | bytes, path: Path | str, folder: str) -> CodeType:
     """Return the code of a user's file. It imports modules of the given folder under their new names."""
-    tree = _Renamed(FINDER.renamed.get(folder, {})).visit(ast.parse(source, path))
+    tree = _ImportRenamer(FINDER.renamed.get(folder, {})).visit(ast.parse(source, path))
     code: CodeType = compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
     return code
 
 
 def module_name(path: Path) -> str:
     """Return the name of the module for the file of a model."""
-    return f"{_package(path.parent)}.{path.stem}"
+    return f"{_name_package(path.parent)}.{path.stem}"
 
 
 def is_own_module(name: str) -> bool:
@@ -133,7 +140,7 @@ def is_own_module(name: str) -> bool:
     return name.startswith(OWN_PACKAGE) or FINDER.folder_of(name) is not None
 
 
-def _package(folder: Path) -> str:
+def _name_package(folder: Path) -> str:
     return f"{OWN_PACKAGE}{sha256(str(folder).encode()).hexdigest()[:8]}"
 
 

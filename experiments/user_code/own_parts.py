@@ -45,13 +45,21 @@ __all__ = [
     "store_parts",
 ]
 
+# a file and a class anywhere in a text, as in "rules/mine.py:Midrange"
 _PART = re.compile(rf"((?:{DRIVE})?[^\s(),=\[\]{{}}'\"+:]+\.py):([A-Za-z_]\w*)")
-_FIRST = re.compile(r"(.+?\.py):([A-Za-z_]\w*)")
-_IN_SENTENCE = re.compile(r"\w \Z")
+# the same at the beginning of a text, where the path can have any characters
+_LEADING_PART = re.compile(r"(.+?\.py):([A-Za-z_]\w*)")
+# a text that ends with a word and a blank
+_AFTER_WORD = re.compile(r"\w \Z")
+# a text that ends where a key of a mapping begins, such as "{" or "{a: 1, "
 _BEFORE_KEY = re.compile(r"\{(?:[^\[}]*,)?\s*\Z")
+# the name of the class in "negmas(NAME)", "negmas(agent=NAME)" or "{'agent': 'NAME'}"
 _GUEST = re.compile(r"""(?:negmas\(\s*(?:agent\s*=)?|\bagent['"]?\s*:)[\s'"\\]*([\w.:-]*)""")
-_NAME = re.compile(r"[\w.-]+:\w+")
+# a module or a file, and a class, as in "package.module:Class"
+_CLASS_NAME = re.compile(r"[\w.-]+:\w+")
 
+# The imported classes are registered in `OWN`, by their names in results. For a guest, `GUESTS` also has a function
+# with which a worker imports it.
 _guests: dict[str, str] = {}
 """The address of each imported guest, by its name in results."""
 
@@ -73,14 +81,16 @@ def import_named_negmas_negotiators(factor: str, levels: Iterable[Any]) -> None:
 
     for text in texts:
         names = _GUEST.findall(text)
+        # "negmas" without the name of a class still needs the package, so check its base class
         if not names and re.search(r"\bnegmas\b(?![.-])", text):
             names = ["SAONegotiator"]
         for name in names:
-            place, _, kind = name.rpartition(":")
-            needs_import = place not in ("", "__main__", *Negmas.homes) and not place.endswith(".py")
+            location, _, class_name = name.rpartition(":")
+            # `Negmas.homes` are the modules of NegMAS's own negotiators
+            needs_import = location not in ("", "__main__", *Negmas.homes) and not location.endswith(".py")
             if needs_import and name not in _guests:
-                _import(place, kind, Path())
-            Negmas(agent=name or "SAONegotiator").negotiator()
+                _import(location, class_name, Path())
+            Negmas(agent=name or "SAONegotiator").negotiator()  # raises the error if there is no such class
 
 
 def import_classes_and_rename_levels(levels: Any, folder: Path | None = None) -> Any:
@@ -94,7 +104,7 @@ def import_classes_and_rename_levels(levels: Any, folder: Path | None = None) ->
     if ".py:" not in repr(levels):
         return levels
     if isinstance(levels, str):
-        return _with_parts(levels, folder or Path())
+        return _import_and_rename_parts(levels, folder or Path())
     if isinstance(levels, Mapping):
         rename = partial(import_classes_and_rename_levels, folder=folder)
         return {rename(key): rename(value) for key, value in levels.items()}
@@ -105,33 +115,39 @@ def import_classes_and_rename_levels(levels: Any, folder: Path | None = None) ->
     return levels
 
 
-def _with_parts(text: str, folder: Path) -> str:
+def _import_and_rename_parts(text: str, folder: Path) -> str:
     """Import the classes that a text names. Return the text with the names that results have."""
     # only at the beginning of a text can a path have blanks, quotes or brackets
-    first = _FIRST.match(text)
-    if first and is_existing_permitted_file(str(folder / first[1])):
-        return _import(first[1], first[2], folder) + _with_parts(text[first.end() :], folder)
+    leading = _LEADING_PART.match(text)
+    if leading:
+        leading_file, leading_class = leading.groups()
+        if is_existing_permitted_file(str(folder / leading_file)):
+            rest = text[leading.end() :]
+            return _import(leading_file, leading_class, folder) + _import_and_rename_parts(rest, folder)
 
-    def imported_name(match: re.Match[str]) -> str:
+    def import_match(match: re.Match[str]) -> str:
         file, name = match.groups()
         key, colon, path = file.partition(":")
-        # in {a:/x/mine.py:Liar}, the letter is no drive
+        # In {a:/x/mine.py:Liar}, "a" is a key and not a drive of Windows, unless another colon follows the class.
         starts_with_key = colon and _BEFORE_KEY.search(text, 0, match.start())
         if starts_with_key and not text.startswith(":", match.end()):
             return f"{key}:{_import(path, name, folder)}"
 
-        follows_word = _IN_SENTENCE.search(text, 0, match.start())
+        # A sentence can mention a file that does not exist. Such a name stays as it is.
+        follows_word = _AFTER_WORD.search(text, 0, match.start())
         is_prose = follows_word and not is_existing_permitted_file(str(folder / file))
         return match[0] if is_prose else _import(file, name, folder)
 
-    return _PART.sub(imported_name, text)
+    return _PART.sub(import_match, text)
 
 
 def collect_part_origins(settings: Any, folder: Path) -> dict[str, Any]:
     """Return the address and the checksums of each class that settings name, for a manifest or run file in a folder."""
     text = json.dumps(settings, default=str, ensure_ascii=False)
-    named = {f"{file}:{name}" for file, name in _PART.findall(text)} | (_guests.keys() & _NAME.findall(text))
-    addresses = {name: _address(name) for name in sorted(named & OWN.keys())}
+    part_names = {f"{file}:{name}" for file, name in _PART.findall(text)}
+    guest_names = _guests.keys() & _CLASS_NAME.findall(text)
+    imported_names = (part_names | guest_names) & OWN.keys()
+    addresses = {name: _get_address(name) for name in sorted(imported_names)}
     return {
         name: {"address": relative(address, folder), "source": ModelSource.of(address, loaded=True).checksums}
         for name, address in addresses.items()
@@ -141,7 +157,7 @@ def collect_part_origins(settings: Any, folder: Path) -> dict[str, Any]:
 def locate_named_parts(text: str) -> dict[str, str]:
     """Return the address from the current folder of each imported class that a text names, by its name in results."""
     names = [f"{file}:{name}" for file, name in _PART.findall(text)]
-    return {name: from_here(_address(name)) for name in names if name in OWN}
+    return {name: from_here(_get_address(name)) for name in names if name in OWN}
 
 
 def select_named_parts(recorded: Mapping[str, Any], settings: Any) -> dict[str, Any]:
@@ -158,7 +174,7 @@ def _has_whole_name(text: str, name: str) -> bool:
 def store_parts(recorded: Mapping[str, Any], folder: Path) -> None:
     """Write copies of the code of classes to a results folder. `recorded` is the result of `collect_part_origins`."""
     for name in recorded:
-        ModelSource.of(_address(name), loaded=True).store(folder)
+        ModelSource.of(_get_address(name), loaded=True).store(folder)
 
 
 def import_trusted_parts(recorded: Mapping[str, Any], folder: Path) -> None:
@@ -169,23 +185,24 @@ def import_trusted_parts(recorded: Mapping[str, Any], folder: Path) -> None:
     """
     for name, origin in recorded.items():
         address = make_address_absolute(str(origin["address"]), folder)
-        place, _, kind = address.rpartition(":")
-        if f"{Path(place).name}:{kind}" != name:
+        location, _, class_name = address.rpartition(":")
+        if f"{Path(location).name}:{class_name}" != name:
             raise InputError(f"{folder}: the address {address} does not belong to {name}; repeat the sweep")
-        if name in OWN and ModelSource.of(_address(name), loaded=True).matches(origin["source"]):
-            continue
-        copy = locate_source_copies(folder.resolve(), origin["source"]) / Path(place).name
-        if not Path(place).exists() and copy.exists():
-            place = str(copy)
-            address = f"{copy}:{kind}"
+        if name in OWN and ModelSource.of(_get_address(name), loaded=True).matches(origin["source"]):
+            continue  # this process has already imported the same code
+
+        copy = locate_source_copies(folder.resolve(), origin["source"]) / Path(location).name
+        if not Path(location).exists() and copy.exists():
+            location = str(copy)
+            address = f"{copy}:{class_name}"
 
         source = ModelSource.of(address)
         if not source.files:
             raise InputError(f"{folder} needs the code of {address}, which is missing; restore this file")
         if not source.matches(origin["source"]):
-            file = source.find_changed_or_missing_file(origin["source"]) or Path(place).name
+            file = source.find_changed_or_missing_file(origin["source"]) or Path(location).name
             copy = locate_source_copies(folder.resolve(), origin["source"]) / file
-            reason = "which" if file == Path(place).name else f"whose imported file {file}"
+            reason = "which" if file == Path(location).name else f"whose imported file {file}"
             raise InputError(
                 f"{folder} needs the code of {address}, {reason} has changed; restore the file"
                 + (f" from {copy}" if copy.exists() else "")
@@ -195,7 +212,7 @@ def import_trusted_parts(recorded: Mapping[str, Any], folder: Path) -> None:
                 f"{folder} needs the code of {address}, which you have not run in this place before; if you trust this "
                 f"code, import it with: {format_shell_command('accord', 'show', from_here(address))}"
             )
-        _import(place, kind, Path())
+        _import(location, class_name, Path())
 
 
 def import_part_again(address: str) -> None:
@@ -205,43 +222,47 @@ def import_part_again(address: str) -> None:
 
 
 def _import(file: str, name: str, folder: Path) -> str:
-    """Import a class, and return its name in results."""
-    short = f"{Path(file).name}:{name}"
-    if short == f"{file}:{name}" and short in OWN and not (folder / file).exists():
-        return short  # the user has imported it from another folder
+    """Import a class or a function, and return its name in results. For a guest, `file` can be a module."""
+    short_name = f"{Path(file).name}:{name}"
+    is_bare_name = file == Path(file).name
+    if is_bare_name and short_name in OWN and not (folder / file).exists():
+        return short_name  # the user has imported it from another folder
     path = (folder / file).resolve() if file.endswith(".py") else file
-    if short in OWN and _address(short) != f"{path}:{name}":
+    if short_name in OWN and _get_address(short_name) != f"{path}:{name}":
         raise InputError(
-            f"{path} and {_address(short)} have the same name in results; rename one of the files"
+            f"{path} and {_get_address(short_name)} have the same name in results; rename one of the files"
         )
 
-    kind = imported(f"{path}:{name}")
-    if isinstance(kind, type) and issubclass(kind, Party):
-        # a Mesa model can use any class of agents, and a catalogue raises the error again
+    definition = imported(f"{path}:{name}")
+    if isinstance(definition, type) and issubclass(definition, Party):
+        # Wrap the class of agents in a part of a scenario, if possible. Otherwise keep it: a Mesa model can use any
+        # class of agents, and a catalogue that needs a part raises the error again.
         with suppress(InputError):
-            kind = type(kind.as_part(kind))
-    if is_guest(kind):
-        OWN[short] = kind
-        _guests[short] = f"{path}:{name}"
-        GUESTS[short] = partial(imported, f"{path}:{name}")
-    elif isinstance(kind, FunctionType) and file_address(kind):
-        setattr(kind, OWN_NAME, short)
-    elif not (isinstance(kind, type) and issubclass(kind, Parameters | Agent) and file.endswith(".py")):
+            definition = type(definition.as_part(definition))
+    if is_guest(definition):
+        OWN[short_name] = definition
+        _guests[short_name] = f"{path}:{name}"
+        GUESTS[short_name] = partial(imported, f"{path}:{name}")
+    elif isinstance(definition, FunctionType) and file_address(definition):
+        setattr(definition, OWN_NAME, short_name)  # this attribute has the name in results
+    elif not (
+        isinstance(definition, type) and issubclass(definition, Parameters | Agent) and file.endswith(".py")
+    ):
         raise InputError(
             f"{file}:{name} is not part of a scenario; derive it from a class such as accord.Negotiator or "
             "accord.agents.Rule, or a NegMAS agent from negmas.sao.SAONegotiator"
         )
 
-    if OWN.get(short) is not kind:
-        if isinstance(kind, type) and not issubclass(kind, Agent):
-            type.__setattr__(kind, OWN_NAME, short)
-        OWN[short] = kind
+    if OWN.get(short_name) is not definition:
+        if isinstance(definition, type) and not issubclass(definition, Agent):
+            type.__setattr__(definition, OWN_NAME, short_name)
+        OWN[short_name] = definition
         # workers cannot import the file by its name
-        cloudpickle.register_pickle_by_value(sys.modules[kind.__module__])
-    ModelSource.of(f"{path}:{name}").remember()
-    return short
+        cloudpickle.register_pickle_by_value(sys.modules[definition.__module__])
+    ModelSource.of(f"{path}:{name}").remember()  # from now on, results may import this code
+    return short_name
 
 
-def _address(name: str) -> str:
+def _get_address(name: str) -> str:
     """Return the address of an imported class."""
     return _guests.get(name) or str(file_address(OWN[name]))

@@ -50,17 +50,22 @@ _PACKAGED = "$ACCORD/studies/"  # the same for the files of accord's studies, in
 _STUDIES = Path(__file__).parents[1] / "studies"
 
 LIMIT = 16 * 2**20
-"""Largest size of a copy, in bytes: as large as files of bargains and markets can be, or a million edges."""
+"""Largest size of a copy, in bytes. It suffices for any file of a bargain or a market, and for a million edges."""
 
 
 _FOLDERS = re.compile(
-    # in quotes, names can contain blanks
+    # Both lines match a drive or "/", and then names that each end with a separator. The first line is for a path in
+    # quotes, whose names can contain blanks. An apostrophe inside a word, as in "Ann's", is not a quote.
     rf"""(?<=['"])(?:[A-Za-z]:{SEPARATOR}|/)(?:(?:[^/\\'"\n]|(?<=\w)'(?=\w))+{SEPARATOR})+"""
     rf"""|(?<![\w:/.<])(?:[A-Za-z]:{SEPARATOR}|/)(?:(?:[^\s/\\'"=(),<>]|(?<=\w)'(?=\w))+{SEPARATOR})+"""
 )
 """The folders of an absolute path."""
 
 _ABSOLUTE = re.compile(r"(?:[A-Za-z]:[/\\]|/)[^\n]+")
+"""An absolute path of Windows or Unix."""
+
+# Canonical settings are the JSON values with which a manifest records levels. In them, an object that reads a file has
+# the form {"name": "file", "path": "a.csv", "sha256": "3fa9..."}.
 
 
 @dataclass(frozen=True)
@@ -88,8 +93,8 @@ class StoredFiles:
         >>> StoredFiles.named_in(["file(path='/data/a.csv')", "/data/b.csv", "karate"]).names
         {'/data/a.csv': 'a.csv', '/data/b.csv': 'b.csv'}
         """
-        parts = (part for text in texts for part in (text, *texts_in_quotes(text)))
-        return cls(Path(), {path: "" for path in parts if _ABSOLUTE.fullmatch(path)})
+        candidates = (candidate for text in texts for candidate in (text, *texts_in_quotes(text)))
+        return cls(Path(), {path: "" for path in candidates if _ABSOLUTE.fullmatch(path)})
 
     def copy(self, path: str) -> Path:
         """Return the path at which the copy of a file is stored, if there is one."""
@@ -141,22 +146,29 @@ class StoredFiles:
         """
         if not self.checksums:
             return settings
-        paths = dict.fromkeys(self.checksums) | {name: path for path, name in self.names.items()}
-        # the text of a missing file with a tab in its name is read as a path with a backslash
-        paths = {repr(name)[1:-1]: path or name for name, path in paths.items()} | paths
+        # Settings can name a file by its recorded path, or by its shorter name in frames.
+        path_by_name = {path: path for path in self.checksums}
+        path_by_name |= {name: path for path, name in self.names.items()}
+        # If a file is missing, a tab in its name is read back as a backslash and a "t". Accept this spelling too.
+        path_by_escaped_name = {repr(name)[1:-1]: path for name, path in path_by_name.items()}
+        path_by_name = path_by_escaped_name | path_by_name
 
-        def locate(path: str) -> str:
-            return self._source(paths[path] or path, exact) if path in paths else path
+        def locate(name: str) -> str:
+            return self._choose_file_or_copy(path_by_name[name], exact) if name in path_by_name else name
 
         located = _replace_paths(settings, locate)
         return _treat_arcs_as_edges(located) if self.arcs_are_edges else located
 
     def restore_original_paths(self, settings: Any) -> Any:
-        """Return settings with the original paths and checksums instead of those of copies. This reverses `located`."""
-        paths = {str(self.copy(path)): path for path in self.checksums}
-        if not paths:
+        """Return settings with the original paths and checksums instead of those of copies.
+
+        This reverses `replace_changed_files_by_copies`.
+        """
+        path_by_copy = {str(self.copy(path)): path for path in self.checksums}
+        if not path_by_copy:
             return settings
-        return self.with_recorded_checksums(_replace_paths(settings, lambda path: paths.get(path, path)))
+        restored = _replace_paths(settings, lambda path: path_by_copy.get(path, path))
+        return self.with_recorded_checksums(restored)
 
     def with_recorded_checksums(self, settings: Any) -> Any:
         """Return canonical settings with the recorded checksums of those files that only have other line ends."""
@@ -174,24 +186,26 @@ class StoredFiles:
         """Return the recorded checksum of a file if only its line ends have changed, and otherwise `found`."""
         path = self.find_recorded_path(path)
         recorded = self.checksums.get(path, found)
-        return recorded if found == recorded or found in self._digests(path) else found
+        return recorded if found == recorded or found in self._compute_line_end_checksums(path) else found
 
     def with_unix_checksums(self, settings: Any) -> Any:
         """Return recorded settings with checksums that do not depend on the line ends of the files."""
-        unix = {}
+        unix_by_recorded = {}
         for path, recorded in self.checksums.items():
-            if digests := self._digests(path):
-                unix[recorded] = digests[0]
-        if not unix:
+            if digests := self._compute_line_end_checksums(path):
+                unix_checksum, _ = digests
+                unix_by_recorded[recorded] = unix_checksum
+        if not unix_by_recorded:
             return settings
-        return _with_checksums(settings, lambda _, checksum: unix.get(checksum, checksum))
+        return _with_checksums(settings, lambda _, checksum: unix_by_recorded.get(checksum, checksum))
 
     def intact(self, path: str) -> Path | None:
         """Return the copy of a file, or else the file itself, if it has the recorded content."""
-        places = self.copy(path), Path(path).expanduser(), Path(unify_path(path)).expanduser()
-        return next((place for place in places if has_checksum(str(place), self.checksums[path])), None)
+        candidates = self.copy(path), Path(path).expanduser(), Path(unify_path(path)).expanduser()
+        return next((file for file in candidates if has_checksum(str(file), self.checksums[path])), None)
 
-    def _digests(self, path: str) -> tuple[str, ...]:
+    def _compute_line_end_checksums(self, path: str) -> tuple[str, ...]:
+        """Return the checksums of a file with the line ends of Unix and of Windows; none without an intact version."""
         file = self.intact(path) if path in self.checksums else None
         return () if file is None else line_end_digests(file)
 
@@ -206,10 +220,11 @@ class StoredFiles:
         """
         absolute = [path for path in self.checksums if Path(path).is_absolute()]
         try:
-            shared = os.path.commonpath([Path(path).parent for path in absolute])
+            shared_folder = os.path.commonpath([Path(path).parent for path in absolute])
         except ValueError:  # there are no files, or they are on several drives of Windows
             return {}
-        names = {path: Path(path).relative_to(shared).as_posix() for path in absolute}
+        names = {path: Path(path).relative_to(shared_folder).as_posix() for path in absolute}
+        # a file keeps its absolute path if its name is the relative path of another file
         return {path: name for path, name in names.items() if name not in self.checksums}
 
     def is_named_in(self, text: str) -> bool:
@@ -232,7 +247,8 @@ class StoredFiles:
         """Return a text, or JSON values with texts, in which the original paths replace the paths of the copies."""
         return renamed(content, {str(self.copy(path)): path for path in self.checksums})
 
-    def _source(self, path: str, exact: bool) -> str:
+    def _choose_file_or_copy(self, path: str, exact: bool) -> str:
+        """Return the path of a file if it is unchanged, and otherwise that of its copy."""
         if has_checksum(path, self.checksums[path]):
             return path
         copy = self.copy(path)
@@ -279,7 +295,7 @@ def collect_file_checksums(settings: Any) -> dict[str, str]:
     checksums: dict[str, str] = {}
     if isinstance(settings, Mapping):
         if "sha256" in settings:
-            checksums.update(_own_files(settings))
+            checksums.update(_list_own_files(settings))
         settings = settings.values()
     elif not isinstance(settings, list | tuple):
         return checksums
@@ -292,11 +308,9 @@ def collect_file_checksums(settings: Any) -> dict[str, str]:
 def line_end_variants(settings: Any) -> list[Any]:
     """Return canonical settings as they are, and as they were if all files had the line ends of Unix or of Windows."""
     digests = {path: line_end_digests(Path(path).expanduser()) for path in collect_file_checksums(settings)}
-    return [
-        settings,
-        _with_checksums(settings, lambda path, _: digests[path][0]),
-        _with_checksums(settings, lambda path, _: digests[path][1]),
-    ]
+    with_unix_line_ends = _with_checksums(settings, lambda path, _: digests[path][0])
+    with_windows_line_ends = _with_checksums(settings, lambda path, _: digests[path][1])
+    return [settings, with_unix_line_ends, with_windows_line_ends]
 
 
 def _with_checksums(settings: Any, replace: Callable[[str, str], str]) -> Any:
@@ -306,17 +320,24 @@ def _with_checksums(settings: Any, replace: Callable[[str, str], str]) -> Any:
     if not isinstance(settings, Mapping):
         return settings
     new = {key: _with_checksums(value, replace) for key, value in settings.items()}
-    sums = [replace(path, checksum) for path, checksum in _own_files(settings)]
-    if sums:
-        new["sha256"] = sums[0] if isinstance(settings["sha256"], str) else sums
+    checksums = [replace(path, checksum) for path, checksum in _list_own_files(settings)]
+    if checksums:
+        new["sha256"] = checksums[0] if isinstance(settings["sha256"], str) else checksums
     return new
 
 
-def _own_files(part: Mapping[str, Any]) -> list[tuple[str, str]]:
-    """Return the path and the checksum of each file that an object reads itself, from its canonical form."""
-    sums = part.get("sha256") or ()
-    paths = part.get("path", part.get("prompts")), *(part.get("profiles") or ())
-    pairs = zip(paths, [sums] if isinstance(sums, str) else sums, strict=False)
+def _list_own_files(part: Mapping[str, Any]) -> list[tuple[str, str]]:
+    """Return the path and the checksum of each file that an object reads itself, from its canonical form.
+
+    The main file is under "path", or under "prompts" for a language model. A domain can have more files, under
+    "profiles". The entry "sha256" is one checksum, or a list in the order of these files.
+    """
+    checksums: Any = part.get("sha256") or ()
+    if isinstance(checksums, str):
+        checksums = [checksums]
+    main_path = part.get("path", part.get("prompts"))
+    profile_paths = part.get("profiles") or ()
+    pairs = zip([main_path, *profile_paths], checksums, strict=False)
     return [(path, checksum) for path, checksum in pairs if isinstance(path, str)]
 
 
@@ -328,34 +349,38 @@ def with_relative_paths(content: Mapping[str, Any], folder: Path) -> Any:
     >>> with_relative_paths({"files": {"/b/c.csv": "3fa9"}, "network": "file(path='/b/c.csv')"}, Path("/a"))["network"]
     "file(path='$FOLDER/../b/c.csv')"
     """
-    names = {}
-    for path in _paths(content):
+    new_paths = {}
+    for path in _collect_paths(content):
         if Path(path).parent == _STUDIES:
-            names[path] = _PACKAGED + Path(path).name
+            new_paths[path] = _PACKAGED + Path(path).name
         elif Path(path).is_absolute() and os.path.normpath(path) == path:
             with suppress(ValueError):  # on Windows, the file and the folder can be on different drives
-                names[path] = HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
-    return renamed(content, names)
+                new_paths[path] = HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
+    return renamed(content, new_paths)
 
 
 def with_absolute_paths(content: Mapping[str, Any], folder: Path) -> Any:
     """Return the content of a manifest or run file with absolute paths. This reverses `with_relative_paths`."""
-    names = {
+    new_paths = {
         path: os.path.normpath(folder.resolve() / path.removeprefix(HERE))
-        for path in _paths(content)
+        for path in _collect_paths(content)
         if path.startswith(HERE)
     }
-    sums = collect_file_checksums(content)
-    for path in _paths(content):
+
+    # The files of accord's studies are taken from this installation. Earlier versions recorded them like the user's
+    # files, with a relative path into their own installation.
+    checksums = collect_file_checksums(content)
+    for path in _collect_paths(content):
         packaged = str(_STUDIES / Path(path).name)
-        # earlier versions recorded the way to their installation
-        is_earlier = path in names and Path(path).parent.match("experiments/studies")
-        if path.startswith(_PACKAGED) or (is_earlier and has_checksum(packaged, sums.get(path, ""))):
-            names[path] = packaged
-    return renamed(content, names)
+        is_in_old_installation = path in new_paths and Path(path).parent.match("experiments/studies")
+        is_same_file = is_in_old_installation and has_checksum(packaged, checksums.get(path, ""))
+        if path.startswith(_PACKAGED) or is_same_file:
+            new_paths[path] = packaged
+    return renamed(content, new_paths)
 
 
-def _paths(content: Mapping[str, Any]) -> set[str]:
+def _collect_paths(content: Mapping[str, Any]) -> set[str]:
+    """Return the paths of all files in the content of a manifest or run file."""
     return {
         path
         for path in (*collect_file_checksums(content), *content.get("files", ()))
@@ -367,6 +392,7 @@ def renamed(content: Any, names: Mapping[str, str]) -> Any:
     """Return JSON values in which new names replace old names in all texts."""
     if not names:
         return content
+    # A name can also occur in quotes, as `written` puts it into the text of a level.
     forms = {written(old): written(new) for old, new in names.items()} | dict(names)
     # replace all names at once, because a new name can contain an old one
     pattern = re.compile("|".join(map(re.escape, sorted(forms, key=len, reverse=True))))
@@ -391,7 +417,10 @@ def without_folders(text: str) -> str:
 
 
 def _lacks_directions(settings: Any) -> bool:
-    """Return whether canonical settings have a network file without the parameter `undirected`, which is newer."""
+    """Return whether canonical settings have a network file from a version that treated all arcs as edges.
+
+    The parameter `connected` marks the file as a network. These versions did not have the parameter `undirected`.
+    """
     if isinstance(settings, Mapping):
         if settings.get("name") == "file" and "connected" in settings and "undirected" not in settings:
             return True
@@ -399,32 +428,43 @@ def _lacks_directions(settings: Any) -> bool:
     return isinstance(settings, list | tuple) and any(map(_lacks_directions, settings))
 
 
-def _replace_paths(settings: Any, replace: Any) -> Any:
-    """Return settings with other paths. An object without such a path is returned unchanged."""
+def _replace_paths(settings: Any, replace: Callable[[str], str]) -> Any:
+    """Return settings in which `replace` has been applied to each text that could be a path.
+
+    If nothing changes, the result is the same object, so that callers can test for a change with `is`.
+    """
     if isinstance(settings, str):
-        path = replace(settings)
-        if path != settings or "(" not in settings:
-            return path
-        try:
-            by_party = text_to_value(settings) if settings.startswith("{") else None
-            if isinstance(by_party, Mapping):
-                inner = _replace_paths(by_party, replace)
-                return settings if inner is by_party else inner
-            name, values, named = parse_text_form(settings)
-        except InputError:  # not the text form of an object
-            return settings
-        inner = _replace_paths(named, replace)
-        return settings if values or inner is named else {"name": name, **inner}
+        return _replace_paths_in_text(settings, replace)
     if isinstance(settings, Parameters):
         fields = {field: getattr(settings, field) for field in type(settings).model_fields}
-        inner = _replace_paths(fields, replace)
-        changes = {field: value for field, value in inner.items() if value is not fields[field]}
+        new_fields = _replace_paths(fields, replace)
+        changes = {field: value for field, value in new_fields.items() if value is not fields[field]}
         return settings.but(**changes) if changes else settings
     if isinstance(settings, Mapping):
-        inner = {key: _replace_paths(value, replace) for key, value in settings.items()}
-        return settings if all(inner[key] is settings[key] for key in settings) else inner
+        entries = {key: _replace_paths(value, replace) for key, value in settings.items()}
+        return settings if all(entries[key] is settings[key] for key in settings) else entries
     if isinstance(settings, list | tuple):
         items = [_replace_paths(value, replace) for value in settings]
-        same = all(new is old for new, old in zip(items, settings, strict=True))
-        return settings if same else type(settings)(items)
+        is_unchanged = all(new is old for new, old in zip(items, settings, strict=True))
+        return settings if is_unchanged else type(settings)(items)
     return settings
+
+
+def _replace_paths_in_text(text: str, replace: Callable[[str], str]) -> Any:
+    """Replace a text that is a path, or the paths in a text such as "file(path=a.csv)" or "{0: file(path=a.csv)}".
+
+    In the second case, the result is a mapping if a path has changed. Texts with positional parameters stay unchanged.
+    """
+    path = replace(text)
+    if path != text or "(" not in text:
+        return path
+    try:
+        by_party = text_to_value(text) if text.startswith("{") else None
+        if isinstance(by_party, Mapping):
+            new_by_party = _replace_paths(by_party, replace)
+            return text if new_by_party is by_party else new_by_party
+        name, positional, keywords = parse_text_form(text)
+    except InputError:  # not the text form of an object
+        return text
+    new_keywords = _replace_paths(keywords, replace)
+    return text if positional or new_keywords is keywords else {"name": name, **new_keywords}

@@ -19,9 +19,11 @@ def loaded_source(module: ModuleType, source: str | None = None) -> str:
     The first call stores `source`, or the current content of the module's file. Later calls return the stored text. If
     the user edits the file later, the text still matches the code that runs in this process, until it is reloaded.
     """
+    # The text is stored in the module itself, together with the module's spec. A reload gives the module a new spec,
+    # which shows that the stored text is outdated.
     variables = vars(module)
-    spec = variables.setdefault("__accord_spec__", module.__spec__)
-    if spec is not module.__spec__:  # a reload replaces it
+    stored_spec = variables.setdefault("__accord_spec__", module.__spec__)
+    if stored_spec is not module.__spec__:
         variables["__accord_spec__"] = module.__spec__
         variables.pop("__accord_source__", None)
     if source is None and "__accord_source__" not in variables:
