@@ -41,17 +41,17 @@ from ..verdict import Judgement, Property
 
 __all__ = ["Coalition"]
 
-_USUAL = 10  # default number of countries
-_MOST = 500  # greatest number of countries
+_DEFAULT_COUNTRIES = 10
+_MAX_COUNTRIES = 500
 
 
-def _numbers(value: Any) -> Any:
+def _read_numbers(value: Any) -> Any:
     """Return one number or several as a tuple."""
     value = text_to_value(value) if isinstance(value, str) else value
     return (value,) if np.ndim(value) == 0 else tuple(value)
 
 
-Numbers = Annotated[tuple[Annotated[float, Field(ge=1e-30, le=1e30)], ...], BeforeValidator(_numbers)]
+Numbers = Annotated[tuple[Annotated[float, Field(ge=1e-30, le=1e30)], ...], BeforeValidator(_read_numbers)]
 
 
 class CoalitionScenario(PartyScenario):
@@ -60,7 +60,7 @@ class CoalitionScenario(PartyScenario):
     countries: int | None = Field(
         None,
         ge=2,
-        le=_MOST,
+        le=_MAX_COUNTRIES,
         description="number of countries; none: the length of `benefits` or `costs`, or else 10",
     )
     benefits: Numbers = Field(
@@ -90,18 +90,25 @@ class CoalitionScenario(PartyScenario):
 
     @field_validator("benefits", "costs", mode="wrap")
     @classmethod
-    def _from_table(cls, value: Any, usual: Any) -> Any:
-        is_named = isinstance(value, PerParty | Mapping) or str(value).startswith(("attribute(", "{"))
-        return numbers_in(value) if is_named else usual(value)
+    def _read_numbers_by_name(cls, value: Any, handler: Any) -> Any:
+        """Accept numbers by the names of countries, or from a column of the table `parties`.
+
+        Pydantic's `handler` validates all other values as `Numbers`.
+        """
+        is_by_name = isinstance(value, PerParty | Mapping) or str(value).startswith(("attribute(", "{"))
+        return numbers_in(value) if is_by_name else handler(value)
 
     @field_serializer("benefits", "costs", mode="wrap")
-    def _plain(self, value: Any, usual: Any) -> Any:
-        return serialised(value, usual)
+    def _serialise_numbers(self, value: Any, handler: Any) -> Any:
+        return serialised(value, handler)
+
+    # The next four methods override those of `PartyScenario`, which expects a parameter `network`.
 
     def _derive_default_network(self) -> None:
         """Return None, because the countries have no network."""
 
     def _joined(self) -> Join:
+        """Return the table `parties`, joined to a complete network with one node for each of its countries."""
         assert self.parties is not None
         n = build(self.parties, np.random.default_rng(0)).n
         return self._join(Everybody(n, "the countries"))
@@ -110,6 +117,7 @@ class CoalitionScenario(PartyScenario):
         return super()._get_party_network() if self.parties is None else self._joined().network
 
     def _lists(self) -> Iterator[tuple[str, Sequence[Any]]]:
+        """Yield the parameters that list a number for each country by its position, if there is a table."""
         if self.parties is None:
             return
         for name in self.per_party:
@@ -131,8 +139,8 @@ class CoalitionScenario(PartyScenario):
     @model_validator(mode="after")
     def _fits(self) -> Self:
         n = self.size
-        if n > _MOST:
-            raise InputError(f"benefits and costs describe {n} countries; use at most {_MOST}")
+        if n > _MAX_COUNTRIES:
+            raise InputError(f"benefits and costs describe {n} countries; use at most {_MAX_COUNTRIES}")
         if self.names is not None and n != len(self.names):
             raise InputError(f"countries={n}, but the table has {len(self.names)} countries; omit countries")
         for name, numbers in zip(self.per_party, self.numbers, strict=True):
@@ -152,11 +160,12 @@ class CoalitionScenario(PartyScenario):
     @property
     def size(self) -> int:
         """The number of countries."""
-        longest = max(map(len, self.numbers)) if self.names is None else len(self.names)
-        return self.countries or (longest if longest > 1 else _USUAL)
+        listed = max(map(len, self.numbers)) if self.names is None else len(self.names)
+        return self.countries or (listed if listed > 1 else _DEFAULT_COUNTRIES)
 
     def game(self) -> Abatement:
         """Return the game that the countries play."""
+        # a single number is repeated for all countries
         benefits, costs = (numbers * (self.size // len(numbers)) for numbers in self.numbers)
         return Abatement(benefits, costs, self.minimum, self.indifferent)
 
@@ -240,20 +249,23 @@ class Coalition(AgreementModel[CoalitionScenario]):
         self.game = scenario.game()
         self._luck = self.seed.stream(Purpose.SCHEDULE)
         self.memberships = list[frozenset[int]]()
-        self._movers: dict[frozenset[int], list[int]] = {}
-        self._hold(frozenset(range(self.game.n) if scenario.start == "all" else ()))
+        self._movers_by_membership: dict[frozenset[int], list[int]] = {}
+        self._record_members(frozenset(range(self.game.n) if scenario.start == "all" else ()))
 
-    def _hold(self, members: frozenset[int]) -> None:
+    def _record_members(self, members: frozenset[int]) -> None:
         """Record the members, and find the countries that want to join or leave."""
         self.memberships.append(members)
-        if members not in self._movers:
-            self._movers[members] = self.game.movers(members)
-        self.movers = self._movers[members]
+        if members not in self._movers_by_membership:
+            self._movers_by_membership[members] = self.game.movers(members)
+        self.movers = self._movers_by_membership[members]
 
     def advance(self) -> None:
         """Let one country join or leave. If the first treaty is already stable, nothing changes."""
-        chosen = {self.movers[self._luck.integers(len(self.movers))]} if self.movers else set()
-        self._hold(self.members ^ chosen)
+        members = self.members
+        if self.movers:
+            mover = self.movers[self._luck.integers(len(self.movers))]
+            members = members ^ {mover}  # a member leaves, and any other country joins
+        self._record_members(members)
         self.running = bool(self.movers)
 
     @property
@@ -286,30 +298,32 @@ class Coalition(AgreementModel[CoalitionScenario]):
             Negotiator(self, node)
 
     def judge(self) -> list[Judgement]:
-        moved = len(self._movers) > 1
-        return judge(self.game, self.members, self.movers, self.clock, moved=moved)
+        has_anyone_moved = len(self._movers_by_membership) > 1
+        return judge(self.game, self.members, self.movers, self.clock, moved=has_anyone_moved)
 
-    def _compared(self) -> dict[str, Collection[int]]:
+    def _list_compared_memberships(self) -> dict[str, Collection[int]]:
         """Return the members now, without cooperation and with full cooperation, by the suffix of their columns."""
         return {"": self.members, "_alone": (), "_full": range(self.game.n)}
 
     def outcome(self) -> dict[str, Any]:
-        compared = self._compared()
-        welfare = {end: sum(self.game.payoffs(members)) for end, members in compared.items()}
-        abatement = {end: sum(self.game.abatements(members)) for end, members in compared.items()}
+        compared = self._list_compared_memberships()
+        welfare = {suffix: sum(self.game.payoffs(members)) for suffix, members in compared.items()}
+        abatement = {suffix: sum(self.game.abatements(members)) for suffix, members in compared.items()}
+        gain = welfare[""] - welfare["_alone"]
+        full_gain = welfare["_full"] - welfare["_alone"]
         return {
             "countries": self.game.n,
             "members": len(self.members),
             "member_nodes": self.format_party_names(sorted(self.members)),
-            **{f"abatement{end}": float(total) for end, total in abatement.items()},
-            **{f"welfare{end}": float(total) for end, total in welfare.items()},
-            "gap_closed": float((welfare[""] - welfare["_alone"]) / (welfare["_full"] - welfare["_alone"])),
+            **{f"abatement{suffix}": float(total) for suffix, total in abatement.items()},
+            **{f"welfare{suffix}": float(total) for suffix, total in welfare.items()},
+            "gap_closed": float(gain / full_gain),
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the number of countries that want to move, and the members, abatement and welfare in each step."""
         history = self.memberships
-        movers = [len(self._movers[members]) for members in history]
+        movers = [len(self._movers_by_membership[members]) for members in history]
         abatement = [float(sum(self.game.abatements(members))) for members in history]
         welfare = [float(sum(self.game.payoffs(members))) for members in history]
         return {
@@ -327,7 +341,10 @@ class Coalition(AgreementModel[CoalitionScenario]):
             "benefit": game.benefits,
             "cost": game.costs,
             "abatement": game.abatements(self.members),
-            **{f"payoff{end}": game.payoffs(members) for end, members in self._compared().items()},
+            **{
+                f"payoff{suffix}": game.payoffs(members)
+                for suffix, members in self._list_compared_memberships().items()
+            },
             "incentive": game.incentives(self.members),
         }
         return {

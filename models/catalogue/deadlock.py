@@ -30,7 +30,7 @@ from ..verdict import Judgement, Kind, Property, Status
 
 __all__ = ["Deadlock"]
 
-_ROUNDS = 10  # number of rounds in `rounds`
+_KEPT_ROUNDS = 10  # the attribute `rounds` keeps this many of the latest rounds
 
 
 class DeadlockScenario(Scenario):
@@ -128,51 +128,54 @@ class Deadlock(AgreementModel[DeadlockScenario]):
     def setup(self) -> None:
         """Let all processes wait for each other."""
         n = self.scenario.processes
-        next_one = (np.arange(n) + 1) % n
-        self.network = Network.from_edges(n, next_one, np.arange(n), name="processes", directed=True)
+        next_process = (np.arange(n) + 1) % n
+        self.network = Network.from_edges(n, next_process, np.arange(n), name="processes", directed=True)
         self.ages = self.seed.stream(Purpose.PLACEMENT).permutation(n)
         self.finished = np.zeros(n, dtype=bool)
         self.restarts = np.zeros(n, dtype=np.int64)
         self.alone: int | None = None
-        self._latest = (self.finished, self.finished, self.finished)
-        self.rounds: deque[NDArray[np.int8]] = deque([np.zeros(n, dtype=np.int8)], maxlen=_ROUNDS)
+        # three masks of the processes: finished before the latest round, backed off in it, and finished after it
+        self._latest_round = (self.finished, self.finished, self.finished)
+        self.rounds: deque[NDArray[np.int8]] = deque([np.zeros(n, dtype=np.int8)], maxlen=_KEPT_ROUNDS)
         self._luck = self.seed.stream(Purpose.COIN)
-        self._ended = "open"
-        self._recovered = np.nan
-        self._steps = [(n, 0)]
+        self._ending = "open"
+        self._recovery_time = np.nan
+        self._steps = [(n, 0)]  # for each step: unfinished processes, and restarts so far
 
     def advance(self) -> None:
         """Play one round."""
         backs_off = np.zeros_like(self.finished)
-        if not self.finished.any():
+        is_deadlocked = not self.finished.any()
+        if is_deadlocked:
             backs_off, self.alone = self.scenario.recovery.respond(self.ages, self._luck)
 
-        # a process finishes if the resource that it needs is free, and it has kept its own
-        free = np.roll(self.finished | backs_off, -1)
-        finishing = free & ~backs_off & ~self.finished
+        # A process finishes if the resource of the next process is free, and it has kept its own.
+        is_next_free = np.roll(self.finished | backs_off, -1)
+        finishing = is_next_free & ~backs_off & ~self.finished
         if self.alone is not None:
-            finishing = np.zeros_like(free)
+            finishing = np.zeros_like(is_next_free)
 
-        self._latest = (self.finished.copy(), backs_off, self.finished | finishing)
+        self._latest_round = (self.finished.copy(), backs_off, self.finished | finishing)
         self.restarts += backs_off
-        if finishing.any() and not self.finished.any():
-            self._recovered = float(self.clock)
+        if is_deadlocked and finishing.any():
+            self._recovery_time = float(self.clock)
         self.finished |= finishing
         self.rounds.append(np.where(self.finished, 2, backs_off).astype(np.int8))
         self._steps.append((int((~self.finished).sum()), int(self.restarts.sum())))
 
         if self.finished.all():
-            self._ended = "finished"
+            self._ending = "finished"
         elif self.alone is not None:
-            self._ended = "inconsistent"
+            self._ending = "inconsistent"
         elif not self.finished.any() and not self.scenario.recovery.is_random:
-            self._ended = "repeats"
-        self.running = self._ended == "open"
+            # nothing has changed, so a recovery without chance would do the same again
+            self._ending = "repeats"
+        self.running = self._ending == "open"
 
     @property
     def states(self) -> list[str]:
         """The states of the processes in the latest round: before it, after some processes backed off, and after it."""
-        before, backs_off, after = self._latest
+        before, backs_off, after = self._latest_round
         during = np.where(before, "finished", np.where(backs_off, "backed-off", "waits"))
         first, last = (np.where(finished, "finished", "waits") for finished in (before, after))
         return [" ".join(states.tolist()) for states in (first, during, last)]
@@ -188,15 +191,16 @@ class Deadlock(AgreementModel[DeadlockScenario]):
             Party(self, node)
 
     def judge(self) -> list[Judgement]:
-        planned = self.scenario.recovery.needs_agreement and self.finished.any()
-        together = Judgement(Status.HELD, vacuous=not planned)
-        owned = Judgement(Status.HELD, vacuous=not self.finished.any())
+        # A judgement is vacuous if the run never put the property to the test.
+        had_common_plan = self.scenario.recovery.needs_agreement and self.finished.any()
+        agreement = Judgement(Status.HELD, vacuous=not had_common_plan)
+        validity = Judgement(Status.HELD, vacuous=not self.finished.any())
         if self.alone is not None:
-            together = Judgement(Status.VIOLATED, self.clock, (self.alone,))
-            victim = int(self.ages.argmax())
+            agreement = Judgement(Status.VIOLATED, self.clock, (self.alone,))
+            victim = int(self.ages.argmax())  # the youngest process
             if self.alone != victim:
                 reason = "a process took a resource whose owner did not know the plan"
-                owned = Judgement(Status.VIOLATED, self.clock, (self.alone, victim), reason)
+                validity = Judgement(Status.VIOLATED, self.clock, (self.alone, victim), reason)
 
         waiting = tuple(np.flatnonzero(~self.finished).tolist())
         reasons = {
@@ -204,19 +208,19 @@ class Deadlock(AgreementModel[DeadlockScenario]):
             "inconsistent": "the recovery failed, because a resource has two owners or none",
         }
         if not waiting:
-            ends = Judgement(Status.HELD, self.clock)
-        elif self._ended in reasons:
-            ends = Judgement(Status.VIOLATED, self.clock, waiting, reasons[self._ended])
+            termination = Judgement(Status.HELD, self.clock)
+        elif self._ending in reasons:
+            termination = Judgement(Status.VIOLATED, self.clock, waiting, reasons[self._ending])
         else:
-            ends = Judgement(Status.INCONCLUSIVE, reason="some processes have not finished yet")
-        return [together, owned, ends]
+            termination = Judgement(Status.INCONCLUSIVE, reason="some processes have not finished yet")
+        return [agreement, validity, termination]
 
     # Columns ------------------------------------------------------------------------------------
 
     def outcome(self) -> dict[str, Any]:
         return {
-            "ended": self._ended,
-            "recovery_time": self._recovered,
+            "ended": self._ending,
+            "recovery_time": self._recovery_time,
             "restarts": int(self.restarts.sum()),
             "finished": int(self.finished.sum()),
         }

@@ -141,19 +141,23 @@ class Disks(StoreModel[DisksScenario]):
 
     # Claims that clients checked ------------------------------------------------------------------
 
+    # `simulation.ledgers[node]` has entries (time, index, content). The content is a write for a server, and a
+    # checked claim for a client. A command is a read if its value is None, and otherwise a write.
+
     def told(self) -> Iterator[CheckedClaim]:
         """Yield each claim that an honest client checked, with the true content of the block."""
-        for client, work in zip(self.party_setup.clients, self.party_setup.work, strict=True):
+        for client, commands in zip(self.party_setup.clients, self.party_setup.work, strict=True):
             if client in self.party_setup.liars:
                 continue
-            held: dict[int, Value] = {}
-            number = 0
+            # Follow the client's own writes up to the command of each claim. A block that was never written has 0.
+            true_blocks: dict[int, Value] = {}
+            next_command = 0
             for time, _, claim in self.simulation.ledgers[client]:
-                for command in work[number : claim.command.number]:
+                for command in commands[next_command : claim.command.number]:
                     if command.value is not None:
-                        held[command.key] = command.value
-                number = claim.command.number
-                yield CheckedClaim(time, client, claim, held.get(claim.command.key, 0))
+                        true_blocks[command.key] = command.value
+                next_command = claim.command.number
+                yield CheckedClaim(time, client, claim, true_blocks.get(claim.command.key, 0))
 
     def audits(self) -> Iterator[Audit]:
         """Yield each claim that an honest client checked, with its proof. The latest claim comes first."""
@@ -162,9 +166,10 @@ class Disks(StoreModel[DisksScenario]):
             for time, _, claim in reversed(self.simulation.ledgers[client]):
                 yield time, client, claim
 
-        last_first = merge(*map(list_claims, self._owners), key=itemgetter(0), reverse=True)
-        for time, client, claim in last_first:
+        latest_first = merge(*map(list_claims, self._honest_clients), key=itemgetter(0), reverse=True)
+        for time, client, claim in latest_first:
             machine = self.simulation.machines[client]
+            # a `Relay` forwards messages, and wraps the machine of the protocol
             owner = machine.machine if isinstance(machine, Relay) else machine
             assert _is_owner(owner), "an audit needs a client with the attributes hashing and compared"
             yield Audit(
@@ -187,29 +192,29 @@ class Disks(StoreModel[DisksScenario]):
         account = Account(
             answers=self.answers(),
             asked=self.simulation.invoked,
-            owners=self._owners,
+            owners=self._honest_clients,
             written={node: self.simulation.ledgers[node] for node in self.truthful_servers},
             checked=list(self.told()),
         )
         return judge(account)
 
     @cached_property
-    def _owners(self) -> list[int]:
+    def _honest_clients(self) -> list[int]:
         return [client for client in self.party_setup.clients if client not in self.party_setup.liars]
 
     def outcome(self) -> dict[str, Any]:
         checked = list(self.told())
-        believed = [check.claim for check in checked if check.claim.believed]
+        accepted = [check.claim for check in checked if check.claim.believed]
         rejected = [check.claim for check in checked if not check.claim.believed]
         lies = [check.claim for check in checked if check.is_lie]
-        hashes = [claim.hashes for claim in believed]
-        proof_lengths = [claim.length for claim in believed]
+        hashes = [claim.hashes for claim in accepted]
+        proof_lengths = [claim.length for claim in accepted]
 
         hashes_by_read: defaultdict[Command, int] = defaultdict(int)
         for check in checked:
             if check.claim.command.value is None:
                 hashes_by_read[check.claim.command] += check.claim.hashes
-        answered = [total for read, total in hashes_by_read.items() if read in self.returned]
+        hashes_of_answered_reads = [total for read, total in hashes_by_read.items() if read in self.returned]
 
         return {
             **super().outcome(),
@@ -220,7 +225,7 @@ class Disks(StoreModel[DisksScenario]):
             "accepted_false": sum(claim.believed for claim in lies),
             "hashes": _mean(hashes),
             "hashes_max": max(map(float, hashes), default=nan),
-            "hashes_read": _mean(answered),
+            "hashes_read": _mean(hashes_of_answered_reads),
             "proof_bytes": _mean(proof_lengths),
         }
 

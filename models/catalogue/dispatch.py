@@ -50,9 +50,9 @@ from ..verdict import Judgement, Property
 
 __all__ = ["Dispatch"]
 
-_USUAL_LIMIT = 50_000  # default limit of a run without an estimate of its length
-_MOST_ROUNDS = 500_000  # greatest default limit of a run with such an estimate
-_LONG = 50  # number of rounds after the last event from which it pays to prepare a faster form of the rounds
+_USUAL_LIMIT = 50_000  # default step limit, unless an estimate of the run's length asks for more
+_MAX_DEFAULT_LIMIT = 500_000  # greatest default step limit that an estimate can ask for
+_ROUNDS_BEFORE_SHORTCUT = 50  # number of rounds after the last event from which it pays to prepare `FewUnits`
 
 Values = NDArray[np.float64]
 
@@ -156,8 +156,8 @@ class Dispatch(DealingModel[DispatchScenario]):
         """Place the units, let the traitors claim their costs, and start from equal shares of the demand."""
         scenario = self.scenario
         units: Units = build(scenario.case, np.random.default_rng(0))
-        links = build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK))
-        network = scenario.seat(links, units)
+        unordered = build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK))
+        network = scenario.seat(unordered, units)  # node k is now unit k
         self.course = situations(events_of(scenario.events), units, network)
         if scenario.network.is_random:
             scenario.check_course(self.course)
@@ -165,101 +165,113 @@ class Dispatch(DealingModel[DispatchScenario]):
 
         self.deals = []
         self._luck = self.seed.stream(Purpose.CONDUCT)
-        self._fate = self._luck.random(len(self.liars))
-        self._rule: Rule = scenario.rule.facing(scenario.traitors)
+        self._delivery_draws = self._luck.random(len(self.liars))  # decide which liars deliver
+        self._rule: Rule = scenario.rule.facing(scenario.traitors)  # set up for this number of traitors
         self._padding = Padding(self._rule, warns=self.issues_warnings)
-        self._feedback = scenario.gentle(self.course)
+        self._feedback = scenario.gentle(self.course)  # change of a price for each MW of missing power
         self._leader = scenario.find_leader(network)
-        self._coming = {situation.start: situation for situation in self.course[1:]}
+        self._situations_by_start = {situation.start: situation for situation in self.course[1:]}
         self._supply = Supply(units)
-        # traitors, before the latest failure of a link
-        self._exposed: set[int] = set()
-        self._spoken: set[int] = set()
-        self._claims = self._claimed_costs(units)
-        self._equip(units)
-        self._link(network)
-        self._limit = scenario.max_steps or self.course[-1].start + self._usual_limit()
-        self._long = self.course[-1].start + _LONG
-        self._few: FewUnits | None = None
+
+        # `_quotes` starts anew whenever the network changes. These sets keep what the earlier networks showed: the
+        # traitors that contradicted themselves, and those that quoted any price.
+        self._exposed_earlier: set[int] = set()
+        self._spoke_earlier: set[int] = set()
+        self._cost_claims = self._collect_cost_claims(units)
+        self._use_units(units)
+        self._use_network(network)
+
+        last_event = self.course[-1].start
+        self._step_limit = scenario.max_steps or last_event + self._choose_default_limit()
+        self._shortcut_round = last_event + _ROUNDS_BEFORE_SHORTCUT
+        self._few: FewUnits | None = None  # if it is set, it computes the same rounds faster
 
         self._at_rest = False
-        self._kept = np.ones(network.n, dtype=np.bool_)
-        self._opening = self.claimed.marginal(self._supply.reference)
+        self._delivers = np.ones(network.n, dtype=np.bool_)
+        self._opening = self.claimed.marginal(self._supply.reference)  # the first prices
         self.prices: list[Values] = []
         self.powers: list[Values] = []
         self.mismatches: list[Values] = []
         self.optima: list[Optimum] = []
-        self._earlier: list[Units] = []
-        self._hold(self._opening, np.full(units.n, units.demand / units.n))
+        self._units_by_round: list[Units] = []
+        self._quote_and_schedule(self._opening, np.full(units.n, units.demand / units.n))
 
-    def _equip(self, units: Units) -> None:
+    def _use_units(self, units: Units) -> None:
         """Use the units and the demand of a situation."""
         self.units = units
-        self.claimed = self._as_claimed(units)
+        self.claimed = self._apply_cost_claims(units)
         self.best: Optimum = optimum(units)
 
-    def _link(self, network: Network) -> None:
+    def _use_network(self, network: Network) -> None:
         """Use the network of a situation."""
         scenario = self.scenario
         self.network = network
         self._quotes = Quotes(network, self.liars, self.conduct, self.course[0].units.believed, self._luck)
         self._matrix: csr_array = scenario.weights.matrix(network)
+        # Arrange the weights like the quotes that each unit hears. A neighbour that says nothing has no weight.
         weights = csr_array(self._matrix[np.arange(network.n), self._quotes.neighbours]).toarray()
-        self._heeded = np.where(self._quotes.silent, 0.0, weights)
+        self._quote_weights = np.where(self._quotes.silent, 0.0, weights)
         self._table = NeighbourTable(self._rule, self._quotes.silent, self._padding)
 
-    def _usual_limit(self) -> int:
+    def _choose_default_limit(self) -> int:
         """Return the step limit for the final situation. Large cases on a ring need many rounds."""
         scenario = self.scenario
         _, units, network = self.course[-1]
         expected = inf
+        # there is an estimate only for linear averaging without a leader, and it is slow for many units
         if scenario.rule.is_linear and scenario.leader is None and units.n <= LARGEST:
             weights = scenario.weights.matrix(network).toarray()
-            expected = expected_rounds(self._as_claimed(units), weights, self._feedback, scenario.rest)
-        return max(_USUAL_LIMIT, ceil(2 * expected)) if expected <= _MOST_ROUNDS / 2 else _USUAL_LIMIT
+            expected = expected_rounds(self._apply_cost_claims(units), weights, self._feedback, scenario.rest)
 
-    def _hold(self, wanted: Values, target: Values) -> None:
+        # Allow twice the expected number of rounds, unless this is unknown or too long.
+        if expected <= _MAX_DEFAULT_LIMIT / 2:
+            return max(_USUAL_LIMIT, ceil(2 * expected))
+        return _USUAL_LIMIT
+
+    def _quote_and_schedule(self, honest_prices: Values, target: Values) -> None:
         """Quote the new prices, schedule the most profitable powers, and estimate the mismatches.
 
-        `wanted` has the prices that the units quote if they are honest. `target` has the power at which each unit would
+        The units would quote `honest_prices` if none of them lied. `target` has the power at which each unit would
         see no mismatch. The mismatch of a unit is this power minus its scheduled power. If there is a leader, `target`
         is not used: the leader's mismatch is the demand minus all scheduled powers, and every other unit's is 0.
         """
-        held = self._quotes.say(self.clock + 1, wanted, self._opening)
-        powers = self._supply.schedule(self.claimed, held)
-        self._append(held, powers, target - powers)
+        prices = self._quotes.say(self.clock + 1, honest_prices, self._opening)
+        powers = self._supply.schedule(self.claimed, prices)
+        self._record_round(prices, powers, target - powers)
 
-    def _append(self, held: Values, powers: Values, missing: Values) -> None:
+    def _record_round(self, prices: Values, powers: Values, missing: Values) -> None:
         """Record a round. If there is a leader, its measurement replaces the estimated mismatches."""
         leader = self._leader
         if leader is not None:
             missing = np.where(np.arange(self.units.n) == leader, self.units.demand - powers.sum(), 0.0)
-        self.prices.append(held)
+        self.prices.append(prices)
         self.powers.append(powers)
         self.mismatches.append(missing)
         self.optima.append(self.best)
-        self._earlier.append(self.units)
+        self._units_by_round.append(self.units)
 
     def advance(self) -> None:
         """Play one round: each unit averages prices, corrects the average for the mismatch and schedules its power."""
         price, power, missing = self.prices[-1], self.powers[-1], self.mismatches[-1]
-        if self.clock == self._long:
-            self._few = self._few_units()
+        if self.clock == self._shortcut_round:
+            self._few = self._build_shortcut()
         if self._few is not None:
-            self._append(*self._few.after(price, power, missing))
+            self._record_round(*self._few.after(price, power, missing))
         else:
-            averaged = self._table.apply_rule(price, self._quotes.heard(price), self._heeded)
+            averaged = self._table.apply_rule(price, self._quotes.heard(price), self._quote_weights)
+            # Each unit averages its estimate of the missing power with those of its neighbours.
             target = self._matrix @ missing + power
-            if self.clock in self._coming:
-                target += self._enter(self._coming[self.clock]) / self.units.n
-            self._hold(averaged + self._feedback * missing, target)
+            if self.clock in self._situations_by_start:
+                demand_change = self._enter_situation(self._situations_by_start[self.clock])
+                target += demand_change / self.units.n
+            self._quote_and_schedule(averaged + self._feedback * missing, target)
 
-        if self._is_still(price):
+        if self._have_prices_settled(price):
             self._at_rest = True
-        if self._at_rest or self.clock >= self._limit:
-            self._sign()
+        if self._at_rest or self.clock >= self._step_limit:
+            self._sign_schedule()
 
-    def _few_units(self) -> FewUnits | None:
+    def _build_shortcut(self) -> FewUnits | None:
         """Return a faster form of the remaining rounds; None if there is none."""
         fits = self.course[0].units.is_quadratic and FewUnits.fits(
             self.claimed, self._rule, self.scenario.conduct, self._quotes, self._matrix
@@ -275,56 +287,60 @@ class Dispatch(DealingModel[DispatchScenario]):
             step=self.clock + 1,
         )
 
-    def _is_still(self, before: Values) -> bool:
+    def _have_prices_settled(self, before: Values) -> bool:
         """Return whether the prices have come to rest in this round."""
         now = self.prices[-1]
         rest = self.scenario.rest
         if abs(now.item(0) - before.item(0)) >= rest:  # one unit decides most rounds, which saves time
             return False
         # Prices react to an event only in the next round. They can also stand still while one unit without curvature
-        # takes over the power of another one.
+        # takes over the power of another one. `pull` is the gap between price and marginal cost that still moves it.
         change = max(np.abs(now - before).max(), self._supply.pull)
         return bool(change < rest) and self.clock > self.course[-1].start
 
-    def _enter(self, situation: Situation) -> float:
+    def _enter_situation(self, situation: Situation) -> float:
         """Begin a new situation, and return the change of the demand."""
         change = situation.units.demand - self.units.demand
-        self._equip(situation.units)
+        self._use_units(situation.units)
         if situation.network is not self.network:
             lies = self._quotes.lies
-            self._exposed |= lies.exposed
-            self._spoken |= {*lies.speakers.tolist()} - {*lies.silent}
-            self._link(situation.network)
+            self._exposed_earlier |= lies.exposed
+            self._spoke_earlier |= set(lies.speakers.tolist()) - set(lies.silent)
+            self._use_network(situation.network)
         return change
 
-    def _sign(self) -> None:
+    def _sign_schedule(self) -> None:
         """Sign the schedule, and catch the traitors that do not deliver, contradict themselves or stay silent."""
-        signed = self.powers[-1]
-        broken = self.liars[~honoured_by(self.conduct, self.liars, self._fate)]
-        self._kept[broken] = False
-        ending = Ending.BREACHED if len(broken) else Ending.AGREED
-        self.deals.append(Deal(tuple(range(self.units.n)), tuple(signed.tolist()), self.clock, ending))
+        schedule = self.powers[-1]
+        defaulters = self.liars[~honoured_by(self.conduct, self.liars, self._delivery_draws)]
+        self._delivers[defaulters] = False
+        ending = Ending.BREACHED if len(defaulters) else Ending.AGREED
+        self.deals.append(Deal(tuple(range(self.units.n)), tuple(schedule.tolist()), self.clock, ending))
 
-        for by, nodes in (
-            (Catch.SETTLEMENT, broken.tolist()),
-            (Catch.COMPARISON, sorted(self._exposed | self._quotes.lies.exposed)),
-            (Catch.SILENCE, sorted({*self._quotes.lies.silent} - self._spoken)),
-        ):
-            for node in nodes:
-                self.catch(node, by)
+        lies = self._quotes.lies
+        exposed = self._exposed_earlier | lies.exposed
+        always_silent = set(lies.silent) - self._spoke_earlier
+        for node in defaulters.tolist():
+            self.catch(node, Catch.SETTLEMENT)
+        for node in sorted(exposed):
+            self.catch(node, Catch.COMPARISON)
+        for node in sorted(always_silent):
+            self.catch(node, Catch.SILENCE)
         self.running = False
 
-    def _claimed_costs(self, units: Units) -> dict[int, list[float]]:
+    def _collect_cost_claims(self, units: Units) -> dict[int, list[float]]:
         """Return the marginal costs that each liar claims at its two power limits."""
-        truth = units.marginal(np.array([units.low, units.high])).T[self.liars]
+        truth = units.marginal(np.array([units.low, units.high])).T[self.liars]  # (liars, 2)
+        # `believed` is the range of credible prices. All units are sellers, and each liar makes two claims.
         low, high = (np.full(truth.size, end) for end in units.believed)
-        asked = Claims(truth.ravel(), np.zeros(truth.size, dtype=np.bool_), low, high)
-        claimed: Any = claims_of(self.conduct, self.liars.repeat(2), asked).reshape(truth.shape)
+        buys = np.zeros(truth.size, dtype=np.bool_)
+        claims = Claims(truth.ravel(), buys, low, high)
+        claimed: Any = claims_of(self.conduct, self.liars.repeat(2), claims).reshape(truth.shape)
         return dict(zip(self.liars.tolist(), claimed.tolist(), strict=True))
 
-    def _as_claimed(self, units: Units) -> Units:
+    def _apply_cost_claims(self, units: Units) -> Units:
         """Return the units with their claimed costs."""
-        for node, costs in self._claims.items():
+        for node, costs in self._cost_claims.items():
             units = units.claiming(node, costs)
         return units
 
@@ -336,16 +352,17 @@ class Dispatch(DealingModel[DispatchScenario]):
         return self.prices[-1].copy()
 
     def _account(self) -> Account:
+        """Return the facts of the run that the judge needs."""
         return Account(
             units=self.units,
             best=self.best,
             prices=self.prices,
             powers=self.powers,
-            kept=self._kept,
+            kept=self._delivers,
             honest=self.honest,
             tolerance=self.scenario.tolerance,
             at_rest=self._at_rest,
-            earlier=self._earlier,
+            earlier=self._units_by_round,
         )
 
     @property
@@ -365,15 +382,15 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def quotes(self, node: int) -> dict[int, float]:
         """Return the prices that a unit quotes to its neighbours in the next round, by neighbour; NaN means silence."""
-        held = float(self.prices[-1][node])
-        return self._quotes.of(node) or dict.fromkeys(map(int, self.neighbours(node)), held)
+        own_price = float(self.prices[-1][node])
+        return self._quotes.of(node) or dict.fromkeys(map(int, self.neighbours(node)), own_price)
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return (*super().cautions_of_run(), *self._padding.cautions)
 
     def gains(self) -> Values:
         """Return each unit's payment minus its true variable cost, (n,)."""
-        return self._paid() - self.units.running_costs(self.delivered)
+        return self._compute_payments() - self.units.running_costs(self.delivered)
 
     def dues(self) -> Values:
         """Return the gain that each unit has in the least-cost dispatch if no party lies, (n,)."""
@@ -381,9 +398,9 @@ class Dispatch(DealingModel[DispatchScenario]):
         paid = payments(self.units, powers, price, self.scenario.payment)
         return paid - self.units.running_costs(powers)
 
-    def _paid(self) -> Values:
+    def _compute_payments(self) -> Values:
         paid = payments(self.claimed, self.powers[-1], self.price, self.scenario.payment)
-        return np.where(self._kept, paid, 0.0)
+        return np.where(self._delivers, paid, 0.0)
 
     def judge(self) -> list[Judgement]:
         return judge(self._account())
@@ -409,17 +426,18 @@ class Dispatch(DealingModel[DispatchScenario]):
             "optimal_cost": self.best.cost,
             "excess_cost": (cost - self.best.cost) / abs(self.best.cost) if self.best.cost else float("nan"),
             "misallocation": misallocation(self.units, self.delivered),
-            "paid": float(self._paid().sum()),
+            "paid": float(self._compute_payments().sum()),
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the prices, the power and the cost in each round, and the optimum of that round."""
         prices, powers = np.array(self.prices), np.array(self.powers)
-        demand = np.array([units.demand for units in self._earlier])
+        demand = np.array([units.demand for units in self._units_by_round])
 
+        # The costs are computed at once for all consecutive rounds with the same units. `c` has the fixed costs.
         costs = []
         start = 0
-        for units, rounds in groupby(self._earlier):
+        for units, rounds in groupby(self._units_by_round):
             stop = start + len([*rounds])
             costs.append((units.running_costs(powers[start:stop]) + units.c).sum(axis=1))
             start = stop

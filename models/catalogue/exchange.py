@@ -156,31 +156,32 @@ class Exchange(DealingModel[ExchangeScenario]):
         """Build the network and give the parties their endowments."""
         scenario = self.scenario
         self.place(build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK)))
-        self.rule = scenario.exchange
+        self.rule = scenario.exchange  # `rule.priced` is True for barter, and False if parties exchange money
         n = self.network.n
         self.quantity = ("marginal rates of substitution" if self.rule.priced else "wealth", "1")
         self.pairs = Pairs(self.network)
 
-        initial = self.seed.stream(Purpose.INITIAL)
+        initial_rng = self.seed.stream(Purpose.INITIAL)
         endowment = scenario.endowment.on(self.network)
-        self.units, self.unit = counted(self.rule, endowment, n, initial, scenario.debt)
+        self.units, self.unit = counted(self.rule, endowment, n, initial_rng, scenario.debt)
         self.credit = int(scenario.debt / self.unit)
         self.units += self.credit
-        self.exponents = self.rule.exponents(n, initial)
+        self.exponents = self.rule.exponents(n, initial_rng)
         self._first_holdings = self.holdings
 
         self.terms = Terms(self.rule, self.conduct, self.liars, self.pairs, self.units, self.exponents)
         self.population = Population(self.units, self.terms)
         self.audit = Audit(self.terms, scenario.tolerance, self.units)
-        self._lots = self.seed.stream(Purpose.SCHEDULE)
-        self._luck = self.seed.stream(Purpose.COIN)
-        self._draws = self.seed.stream(Purpose.CONDUCT)
+        self._meeting_rng = self.seed.stream(Purpose.SCHEDULE)
+        self._luck = self.seed.stream(Purpose.COIN)  # for rules with chance
+        self._traitor_rng = self.seed.stream(Purpose.CONDUCT)
 
-        self._latest: Encounters | None = None
-        self._quoted = np.full(self.network.n, nan)
+        self._latest: Encounters | None = None  # the encounters of the latest step
+        self._latest_quotes = np.full(self.network.n, nan)
         self._history = History(n)
         self._ginis = [gini(self.wealth)] if Detail.STEPS in self.record else []
-        self._past = [self._looks()] if self.record & {Detail.PARTIES, Detail.TRAJECTORIES} else []
+        records_parties = bool(self.record & {Detail.PARTIES, Detail.TRAJECTORIES})
+        self._snapshots = [self._take_snapshot()] if records_parties else []
 
     # Holdings -----------------------------------------------------------------------------------
 
@@ -188,8 +189,8 @@ class Exchange(DealingModel[ExchangeScenario]):
     def holdings(self) -> Values:
         """The amount of each good that each party has, (n, goods)."""
         units = self.units - self.credit if self.credit else self.units
-        held: Values = units.T.astype(np.float64) * self.unit
-        return held
+        amounts: Values = units.T.astype(np.float64) * self.unit
+        return amounts
 
     @property
     def wealth(self) -> Values:
@@ -210,7 +211,8 @@ class Exchange(DealingModel[ExchangeScenario]):
         if not self.rule.priced:
             return self.wealth
         if self.scenario.conduct.quotes:
-            return self._quoted.copy()
+            return self._latest_quotes.copy()
+        # `odds` describes the preferences that the parties claim
         return self.rule.rates(self.units, self.terms.odds)
 
     def gains(self) -> Values:
@@ -222,15 +224,17 @@ class Exchange(DealingModel[ExchangeScenario]):
 
         If parties exchange money, there is no price, and the function returns the expected gain.
         """
-        first = self._first_holdings
+        initial = self._first_holdings
         components = self.network.components
         if self.scenario.tax:  # the tax levels the expected wealth of all parties, even of unconnected ones
-            return np.asarray(first.mean() - first[:, 0])
+            return np.asarray(initial.mean() - initial[:, 0])
+
+        # Parties can only exchange within their component of the network.
         due = np.empty(self.network.n)
         for component in range(components.max() + 1):
-            among = components == component
-            due[among] = self.rule.due(first[among], self.exponents[among])
-        return due - self.rule.wealth(first, self.exponents)
+            members = components == component
+            due[members] = self.rule.due(initial[members], self.exponents[members])
+        return due - self.rule.wealth(initial, self.exponents)
 
     def parties(self) -> None:
         """Create a `Holder` for each node."""
@@ -249,6 +253,7 @@ class Exchange(DealingModel[ExchangeScenario]):
         if has_false_quotes:
             step.honest_rates = self.terms.honest_rates(self.units)
 
+        # a wave is a set of encounters that have no party in common
         for wave in waves(first, second, self.network.n):
             self.population.play(step, wave, self.clock)
         if self.scenario.tax:
@@ -256,10 +261,10 @@ class Exchange(DealingModel[ExchangeScenario]):
 
         if has_false_quotes:
             for speakers, listeners in ((first, second), (second, first)):
-                insists = self.terms.lies[speakers] & ~self.terms.lies[listeners]
-                self._quoted[speakers[insists]] = step.price[insists]
+                lies_to_honest = self.terms.lies[speakers] & ~self.terms.lies[listeners]
+                self._latest_quotes[speakers[lies_to_honest]] = step.price[lies_to_honest]
         self._latest = step
-        self._watch(step)
+        self._record_step(step)
 
     def draw(self, steps: int = 1) -> tuple[Nodes, Nodes, Values, Values]:
         """Draw the first parties, the second parties, the luck and the traitors' draws in the encounters of some steps.
@@ -267,25 +272,27 @@ class Exchange(DealingModel[ExchangeScenario]):
         `Encounters` describes these arrays. Here, they have one more axis, which is the first: (steps, ...).
         """
         pairs = max(self.network.n // 2, 1)
-        first, second = self.pairs.draw(self._lots, pairs, steps)
+        first, second = self.pairs.draw(self._meeting_rng, pairs, steps)
         luck = self._luck.random((steps, pairs)) if self.rule.needs_luck else np.zeros((steps, pairs))
-        return first, second, luck, self._draws.random((steps, 4, pairs if self.terms.any_lie else 0))
+        # Both parties of an encounter have one draw for honouring the deal, and one for their quote.
+        draws = self._traitor_rng.random((steps, 4, pairs if self.terms.any_lie else 0))
+        return first, second, luck, draws
 
     # Records ------------------------------------------------------------------------------------
 
-    def _watch(self, step: Encounters) -> None:
+    def _record_step(self, step: Encounters) -> None:
         """Check whether the run is over, catch traitors, and record the step."""
         self.audit.note(self.units, step, self.clock)
         if Detail.STEPS in self.record:
             self._ginis.append(gini(self.wealth))
         if Detail.DEALS in self.record:
-            self._history.note(step, self._outcomes(step))
+            self._history.note(step, self._read_deal_outcomes(step))
         self.running = not self.audit.settled
-        self._catch()
+        self._catch_traitors()
         if Detail.TRAJECTORIES in self.record:
-            self._past.append(self._looks())
+            self._snapshots.append(self._take_snapshot())
 
-    def _catch(self) -> None:
+    def _catch_traitors(self) -> None:
         """Record the traitors that broke a deal, and after the last step those that never quoted a price."""
         met, spoke, defaulted = self.population.flags
         for node in np.flatnonzero(defaulted).tolist():
@@ -308,10 +315,10 @@ class Exchange(DealingModel[ExchangeScenario]):
         self.clock = len(exchanges)
         self.running = False
         self.audit.kept += exchanges
-        self.audit.apart += [nan] * len(exchanges)
+        self.audit.apart += [nan] * len(exchanges)  # the disagreement is missing if parties exchange money
         self.audit.breached += breached
         self._ginis += ginis
-        self._catch()
+        self._catch_traitors()
 
     @classmethod
     @guard_batch_simulation
@@ -323,16 +330,18 @@ class Exchange(DealingModel[ExchangeScenario]):
             return super().run_many(scenario, seeds, record)
 
         records = []
-        left = list(seeds)
-        while left:
-            model = cls(scenario, rng=left[0], record=record)
-            group = left[: batch.group_size(model.units)]
+        remaining = list(seeds)
+        while remaining:
+            model = cls(scenario, rng=remaining[0], record=record)
+            group = remaining[: batch.group_size(model.units)]
             models = [model, *(cls(scenario, rng=seed, record=record) for seed in group[1:])]
+            # `batch.play` finishes all models, and `run` then has nothing left to do. It gives up if it notices a
+            # violation, and the runs are then repeated one by one.
             if len(group) == 1 or batch.play(models, scenario.max_steps, record, model.scenario.tax):
                 records += [member.run().recorded() for member in models]
             else:
                 records += super().run_many(scenario, group, record)
-            left = left[len(group) :]
+            remaining = remaining[len(group) :]
         return records
 
     @property  # computed on demand, because a run can have millions of deals
@@ -341,19 +350,19 @@ class Exchange(DealingModel[ExchangeScenario]):
         step = self._latest
         if step is None:
             return []
-        past = (self.clock - 1) * len(step.first)
-        outcomes = self._outcomes(step)
+        earlier_encounters = (self.clock - 1) * len(step.first)
+        outcomes = self._read_deal_outcomes(step)
         return [
             Deal(
-                (int(step.first[at]), int(step.second[at])),
-                float(outcomes[at]),
-                past + at,
-                Ending.BREACHED if step.broken[at] else Ending.AGREED,
+                (int(step.first[index]), int(step.second[index])),
+                float(outcomes[index]),
+                earlier_encounters + index,
+                Ending.BREACHED if step.broken[index] else Ending.AGREED,
             )
-            for at in np.flatnonzero(step.signed).tolist()
+            for index in np.flatnonzero(step.signed).tolist()
         ]
 
-    def _outcomes(self, step: Encounters) -> Values:
+    def _read_deal_outcomes(self, step: Encounters) -> Values:
         """Return the price of each encounter, or the amount of money that the first party gives."""
         return step.price if self.rule.priced else np.multiply(step.moved, self.unit, dtype=np.float64)
 
@@ -373,10 +382,10 @@ class Exchange(DealingModel[ExchangeScenario]):
     def outcome(self) -> dict[str, Any]:
         wealth = self.wealth
         price = spread = competitive_price = nan
-        logs = np.log(self.terms.rates(self.units)[self.terms.honest])
+        log_rates = np.log(self.terms.rates(self.units)[self.terms.honest])
         if self.rule.priced:
-            price = float(np.exp(logs.mean()))
-            spread = float(logs.max() - logs.min())
+            price = float(np.exp(log_rates.mean()))
+            spread = float(log_rates.max() - log_rates.min())
             competitive_price = walras_price(self._first_holdings, self.exponents)
 
         return {
@@ -406,7 +415,7 @@ class Exchange(DealingModel[ExchangeScenario]):
         """Return the columns of the frame `deals`, which is empty unless the model records deals."""
         return self._history.columns(self.format_party_names)
 
-    def _looks(self) -> dict[str, NDArray[Any]]:
+    def _take_snapshot(self) -> dict[str, NDArray[Any]]:
         """Return the current columns of the frame `parties`."""
         rates = self.terms.rates(self.units) if self.rule.priced else np.full(self.network.n, nan)
         return {**self.build_shared_party_columns(), "wealth": self.wealth, "rate": rates}
@@ -416,7 +425,8 @@ class Exchange(DealingModel[ExchangeScenario]):
 
         If the model does not record parties, return only the current step.
         """
-        past = self._past
-        if not past or past[-1]["step"][0] != self.clock:
-            past = [*past, self._looks()]
-        return {name: np.concatenate([columns[name] for columns in past]) for name in past[0]}
+        snapshots = self._snapshots
+        has_current_step = bool(snapshots) and snapshots[-1]["step"][0] == self.clock
+        if not has_current_step:
+            snapshots = [*snapshots, self._take_snapshot()]
+        return {name: np.concatenate([snapshot[name] for snapshot in snapshots]) for name in snapshots[0]}

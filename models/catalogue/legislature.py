@@ -38,10 +38,11 @@ from ..verdict import Judgement, Property
 
 __all__ = ["Legislature"]
 
-_ROUNDING = 1e-9
+_ROUNDING = 1e-9  # a share still meets a demand if it is smaller by this fraction
 
 
 def _describe_first_node(scenario: LegislatureScenario) -> str:
+    """Return the special role of node 0, which reports mention; empty if the order of the nodes gives it none."""
     return "the first node proposes" if scenario.recognition in ("fixed", "rotating") else ""
 
 
@@ -98,23 +99,25 @@ class Legislature(AgreementModel[LegislatureScenario]):
         self.continuation = scenario.continuation(self.seed.stream(Purpose.NETWORK))
         self.network: Network = self.continuation.network
         self.quota = self.continuation.quota
-        self._lots = self.seed.stream(Purpose.SCHEDULE)
-        self._luck = self.seed.stream(Purpose.COIN)
+        self._proposer_rng = self.seed.stream(Purpose.SCHEDULE)
+        self._luck = self.seed.stream(Purpose.COIN)  # for partners, mistaken votes and break-offs
         self.proposals: list[Proposal] = []
         self.deal: Deal | None = None
 
     def advance(self) -> None:
         """Play one round: a proposal and a vote."""
-        number = len(self.proposals)
-        proposal = self.propose(number, self.continuation.drawn_proposer(number, self._lots))
+        round_number = len(self.proposals)
+        proposal = self.propose(
+            round_number, self.continuation.drawn_proposer(round_number, self._proposer_rng)
+        )
         proposal = proposal._replace(votes=self.vote(proposal))
         self.proposals.append(proposal)
         if self.count(proposal.votes) >= self.quota:
-            self._close(Ending.AGREED, tuple(proposal.shares.tolist()))
-        elif number + 1 == self.scenario.deadline:
-            self._close(Ending.DEADLINE)
+            self._end_negotiation(Ending.AGREED, tuple(proposal.shares.tolist()))
+        elif round_number + 1 == self.scenario.deadline:
+            self._end_negotiation(Ending.DEADLINE)
         elif self.scenario.break_off and self._luck.random() < self.scenario.break_off:
-            self._close(Ending.BROKEN_OFF)
+            self._end_negotiation(Ending.BROKEN_OFF)
 
     def propose(self, number: int, proposer: int) -> Proposal:
         """Return the proposal of a member, who buys the necessary votes and keeps the rest of the dollar.
@@ -130,7 +133,8 @@ class Legislature(AgreementModel[LegislatureScenario]):
         shares[partners] = self.scenario.generosity * prices[partners]
         shares /= max(shares.sum(), 1.0)
         shares[proposer] = max(1 - shares.sum(), 0.0)
-        return Proposal(number, proposer, partners, shares, np.zeros(n, dtype=bool))
+        no_votes_yet = np.zeros(n, dtype=bool)
+        return Proposal(number, proposer, partners, shares, no_votes_yet)
 
     def vote(self, proposal: Proposal) -> NDArray[np.bool_]:
         """Return whether each member votes for a proposal, (n,).
@@ -138,10 +142,11 @@ class Legislature(AgreementModel[LegislatureScenario]):
         The proposer votes for its own proposal. Every other member votes for it if the share meets the member's demand.
         The votes of these other members can be reversed by mistake.
         """
-        asked = self.scenario.demand * self.continuation.after(proposal.round)
-        votes: NDArray[np.bool_] = proposal.shares >= asked * (1 - _ROUNDING)
+        demands = self.scenario.demand * self.continuation.after(proposal.round)
+        votes: NDArray[np.bool_] = proposal.shares >= demands * (1 - _ROUNDING)
         if self.scenario.tremble:
-            votes ^= self._luck.random(len(votes)) < self.scenario.tremble
+            is_mistaken = self._luck.random(len(votes)) < self.scenario.tremble
+            votes ^= is_mistaken
         votes[proposal.proposer] = True
         return votes
 
@@ -149,7 +154,7 @@ class Legislature(AgreementModel[LegislatureScenario]):
         """Return the number of votes for a proposal."""
         return int(self.continuation.weights[votes].sum())
 
-    def _close(self, ending: Ending, division: tuple[float, ...] | None = None) -> None:
+    def _end_negotiation(self, ending: Ending, division: tuple[float, ...] | None = None) -> None:
         self.deal = Deal(tuple(range(self.network.n)), division, self.proposals[-1].round, ending)
         self.running = False
 
@@ -190,7 +195,7 @@ class Legislature(AgreementModel[LegislatureScenario]):
     # Columns ------------------------------------------------------------------------------------
 
     def outcome(self) -> dict[str, Any]:
-        ended = {
+        common = {
             "nodes": self.network.n,
             "needed": self.quota,
             "ended": "open" if self.deal is None else self.deal.ending.value,
@@ -198,24 +203,25 @@ class Legislature(AgreementModel[LegislatureScenario]):
         }
         passed = self.passed
         if passed is None:
-            return {**dict.fromkeys(self.outcomes, nan), **ended, "proposer_label": "", "welfare": 0.0}
-        partners = passed.shares[passed.partners]
+            return {**dict.fromkeys(self.outcomes, nan), **common, "proposer_label": "", "welfare": 0.0}
+        partner_shares = passed.shares[passed.partners]
         return {
-            **ended,
+            **common,
             "round": float(passed.round),
             "proposer": float(passed.proposer),
             "proposer_label": self.label(passed.proposer),
             "proposer_share": float(passed.shares[passed.proposer]),
-            "partner_share": float(partners.mean()) if len(partners) else nan,
+            "partner_share": float(partner_shares.mean()) if len(partner_shares) else nan,
             "coalition": float(np.count_nonzero(passed.shares)),
             "votes": float(self.continuation.weights[passed.votes].sum()),
             "gini": gini(passed.shares),
-            "welfare": self._welfare(passed),
+            "welfare": self._compute_welfare(passed),
         }
 
-    def _welfare(self, passed: Proposal) -> float:
+    def _compute_welfare(self, passed: Proposal) -> float:
+        """Return the sum of the discounted shares."""
         scenario = self.scenario
-        if not scenario.discounts.by_name:
+        if not scenario.discounts.by_name:  # all members have the same discount factor
             return float(scenario.discount**passed.round)
         discounts = scenario.discounts.of("discounts", self.network.node_labels, scenario.discount)
         return float(passed.shares @ np.power(discounts, passed.round))

@@ -46,6 +46,8 @@ from ..verdict import DealCounts, Judgement, Property
 __all__ = ["Matching"]
 
 Values = NDArray[np.float64]
+
+# Statements count as equal if they differ by at most this share of the greatest value of a deal.
 _ROUNDING = 1e-9
 
 
@@ -71,11 +73,12 @@ class MatchingScenario(DealingScenario):
         if not self.network.is_random:
             network = build_undirected_network(self.topology, np.random.default_rng(0))
             self.check_parties_fit_network(network)
-            idle = [note for note in network.notes if note.startswith("columns not used")]
-            if idle and network.edge_weights is None and getattr(self.network, "weight", None):
+            unused_notes = [note for note in network.notes if note.startswith("columns not used")]
+            if unused_notes and network.edge_weights is None and getattr(self.network, "weight", None):
                 raise InputError(
-                    f"network={self.network}: there is no column 'weight' with the values of deals ({idle[0]}); name "
-                    "the column, as in file(path=..., weight=price), or use weight=none if all values are 1"
+                    f"network={self.network}: there is no column 'weight' with the values of deals "
+                    f"({unused_notes[0]}); name the column, as in file(path=..., weight=price), or use weight=none if "
+                    "all values are 1"
                 )
         return self
 
@@ -175,94 +178,114 @@ class Matching(DealingModel[MatchingScenario]):
         self.links = Links.of(self.network)
 
         self._luck = self.seed.stream(Purpose.CONDUCT)
-        self._lying = np.flatnonzero(np.isin(self.links.sources, self.liars))
-        brought = self._claims()
-        self._hidden = self.links.worths / 2 - brought
-        self.claimed = self.links.but(brought + brought[self.links.reverse])
+        # Arrays of the shape (2m,) have an entry for both directions of each link. `links.reverse` has the index of
+        # the opposite direction. The source of a link contributes half of its value, but a liar can claim otherwise.
+        self._links_of_liars = np.flatnonzero(np.isin(self.links.sources, self.liars))
+        contributions = self._claim_contributions()
+        self._hidden_values = self.links.worths / 2 - contributions
+        self.claimed = self.links.but(contributions + contributions[self.links.reverse])
         self.play = scenario.matching.begin(self.claimed, self.seed.stream(Purpose.SCHEDULE))
 
-        self._opening: Values | None = None
+        # Some liars, the `speakers`, also lie about their alternatives.
         self._lies = Lies(self.network, self.liars, self.conduct, self._luck)
-        self._quoting = self._lying[np.isin(self.links.sources[self._lying], self._lies.speakers)]
-        self._steps = [(nan, 0)]
-        self._snapshots = [self._snapshot()] if self.record & {Detail.PARTIES, Detail.TRAJECTORIES} else []
+        self._links_of_speakers = self._links_of_liars[
+            np.isin(self.links.sources[self._links_of_liars], self._lies.speakers)
+        ]
+        self._opening: Values | None = None  # the first honest statements on their links
+
+        self._steps = [(nan, 0)]  # for each step: disagreement, and honoured deals so far
+        records_parties = bool(self.record & {Detail.PARTIES, Detail.TRAJECTORIES})
+        self._snapshots = [self._take_snapshot()] if records_parties else []
         self.running = not self.play.over
 
-    def _claims(self) -> Values:
+    def _claim_contributions(self) -> Values:
         """Return the contribution that the source of each link claims, (2m,). Each link occurs in both directions."""
-        brought = self.links.worths / 2
-        if len(self._lying):
-            truth = brought[self._lying]
+        contributions = self.links.worths / 2
+        if len(self._links_of_liars):
+            truth = contributions[self._links_of_liars]
             k = len(truth)
-            claims = Claims(truth, np.ones(k, dtype=bool), np.zeros(k), np.full(k, self.links.top))
-            brought = brought.copy()
-            brought[self._lying] = claims_of(self.conduct, self.links.sources[self._lying], claims)
-        return brought
+            # Like a buyer, a liar gains from a low claim. It can claim up to the greatest value of any deal.
+            claims = Claims(
+                truth, buys=np.ones(k, dtype=bool), low=np.zeros(k), high=np.full(k, self.links.top)
+            )
+            contributions = contributions.copy()
+            contributions[self._links_of_liars] = claims_of(
+                self.conduct, self.links.sources[self._links_of_liars], claims
+            )
+        return contributions
 
     def advance(self) -> None:
         """Play one round."""
-        signed = self.play.round(self._tell)
-        gains, kept = self._settle(signed)
+        signed = self.play.round(self._make_statements)
+        gains, honoured = self._settle_deals(signed)
         self.play.book(signed, gains)
         self.running = not self.play.over
         if self.play.over:
             for node in self._lies.silent:
                 self.catch(node, Catch.SILENCE)
-        self._steps.append((self.play.moved, self._steps[-1][1] + kept))
+        self._steps.append((self.play.moved, self._honoured_deals + honoured))
         if Detail.TRAJECTORIES in self.record:
-            self._snapshots.append(self._snapshot())
+            self._snapshots.append(self._take_snapshot())
 
-    def _tell(self, own: Values) -> Values:
+    @property
+    def _honoured_deals(self) -> int:
+        """The number of deals so far that both parties have honoured."""
+        _, count = self._steps[-1]
+        return count
+
+    def _make_statements(self, truthful: Values) -> Values:
         """Return the statements of all parties to their neighbours, (2m,).
 
-        In a statement, a party tells a neighbour how much it could get without this neighbour. The array `own` has the
-        statements that the parties would make if they were honest.
+        In a statement, a party tells a neighbour how much it could get without this neighbour. The array `truthful`
+        has the statements that the parties would make if they were honest.
         """
         if not len(self._lies.speakers):
-            return own
-        lying = self._quoting
+            return truthful
+        quoting = self._links_of_speakers
         links = self.links
         if self._opening is None:
-            self._opening = own[lying].copy()
+            self._opening = truthful[quoting].copy()
 
         quotes = self._lies.tell(
             self.clock,
-            own=own[lying],
+            own=truthful[quoting],
             opening=self._opening,
-            listener=own[links.reverse[lying]],
-            believed=(0.0, self.claimed.worths[lying]),
-            honest=np.delete(own, self._lying),
+            listener=truthful[links.reverse[quoting]],
+            believed=(0.0, self.claimed.worths[quoting]),
+            honest=np.delete(truthful, self._links_of_liars),
             seen=_ROUNDING * links.top,
         )
 
-        if self.scenario.matching.same_to_all:
+        if self.scenario.matching.same_to_all:  # only then do different statements prove a lie
             for node in sorted(self._lies.exposed):
                 self.catch(node, Catch.COMPARISON)
-        statements = own.copy()
+        statements = truthful.copy()
         # a credible statement lies between 0 and the claimed value of the link
-        statements[lying] = np.clip(quotes, 0.0, self.claimed.worths[lying])
+        statements[quoting] = np.clip(quotes, 0.0, self.claimed.worths[quoting])
         return statements
 
-    def _settle(self, signed: Signed) -> tuple[Values, int]:
+    def _settle_deals(self, signed: Signed) -> tuple[Values, int]:
         """Record the signed deals, and catch traitors that break one.
 
         Return the true gains of the two parties of each deal, (k, 2), and the number of deals that both honoured.
         """
         links = self.links
-        back = links.reverse[signed.links]
+        reverse_links = links.reverse[signed.links]
         ends = np.stack([links.sources[signed.links], links.targets[signed.links]], axis=1)
-        amounts = signed.shares + self._hidden[np.stack([signed.links, back], axis=1)]
-        kept = np.ones(len(ends), dtype=bool)
+        # each party gets its agreed share, and the value that it has hidden
+        gains = signed.shares + self._hidden_values[np.stack([signed.links, reverse_links], axis=1)]
+        is_honoured = np.ones(len(ends), dtype=bool)
 
-        lies = np.isin(ends, self.liars)
-        if lies.any():
-            broken = lies & ~honoured_by(self.conduct, ends, self._luck.random(ends.shape))
-            kept[broken.any(axis=1)] = False
-            for node in np.unique(ends[broken & ~lies[:, ::-1]]).tolist():
+        is_liar = np.isin(ends, self.liars)
+        if is_liar.any():
+            breaks = is_liar & ~honoured_by(self.conduct, ends, self._luck.random(ends.shape))
+            is_honoured[breaks.any(axis=1)] = False
+            has_honest_partner = ~is_liar[:, ::-1]
+            for node in np.unique(ends[breaks & has_honest_partner]).tolist():
                 self.catch(node, Catch.SETTLEMENT)
-            amounts[~kept] = 0.0
-        self._deals.add(ends, signed.shares, signed.periods, kept)
-        return amounts, int(kept.sum())
+            gains[~is_honoured] = 0.0
+        self._deals.add(ends, signed.shares, signed.periods, is_honoured)
+        return gains, int(is_honoured.sum())
 
     @property
     def deals(self) -> list[Deal]:  # type: ignore[override]  # other models assign a list
@@ -277,6 +300,7 @@ class Matching(DealingModel[MatchingScenario]):
         """Return the columns of the frame `deals`."""
         steps = np.repeat(np.arange(1, self.clock + 1), [len(round_.kept) for round_ in self._deals])
         columns = build_deal_columns(self, self.deals, steps)
+        # the outcome of a deal is a pair of amounts, which becomes two columns
         columns["outcome"], columns["rest"] = columns["outcome"].reshape(-1, 2).T
         return columns
 
@@ -300,7 +324,8 @@ class Matching(DealingModel[MatchingScenario]):
         scenario = self.scenario
         if scenario.network.is_random or self.has_own_code:
             return scenario.matching.theory(self.links)
-        return _same(Same(scenario.topology), Same(scenario.matching))
+        # `Same` turns a part of the scenario into a key for the cache
+        return _compute_cached_theory(Same(scenario.topology), Same(scenario.matching))
 
     @property
     def opinions(self) -> Values:
@@ -327,12 +352,12 @@ class Matching(DealingModel[MatchingScenario]):
     # Columns ------------------------------------------------------------------------------------
 
     def count_deals(self) -> DealCounts:
-        return DealCounts(self._steps[-1][1], self.breached)
+        return DealCounts(self._honoured_deals, self.breached)
 
     def outcome(self) -> dict[str, Any]:
         return {
             **self.shared(),
-            "deals": self._steps[-1][1],
+            "deals": self._honoured_deals,
             "odd_cycle": self.format_party_names(self._theory.odd_cycle),
         }
 
@@ -347,16 +372,17 @@ class Matching(DealingModel[MatchingScenario]):
         model does not record parties, there are only rows for the current step.
         """
         snapshots = self._snapshots
-        if not snapshots or snapshots[-1]["step"][0] != self.clock:
-            snapshots = [*snapshots, self._snapshot()]
+        has_current_step = bool(snapshots) and snapshots[-1]["step"][0] == self.clock
+        if not has_current_step:
+            snapshots = [*snapshots, self._take_snapshot()]
         return {name: np.concatenate([snapshot[name] for snapshot in snapshots]) for name in snapshots[0]}
 
-    def _snapshot(self) -> dict[str, NDArray[Any]]:
+    def _take_snapshot(self) -> dict[str, NDArray[Any]]:
         return {**self.build_shared_party_columns(), "asked": self.play.asked}
 
 
 @lru_cache(maxsize=32)
-def _same(topology: Same, matching: Same) -> Theory:
+def _compute_cached_theory(topology: Same, matching: Same) -> Theory:
     """Return the theoretical results for a network that is the same in every run."""
     network = build_undirected_network(topology.part, np.random.default_rng(0))
     theory: Theory = matching.part.theory(Links.of(network))

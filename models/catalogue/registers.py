@@ -32,7 +32,7 @@ from ..verdict import Judgement, Property, Status
 if TYPE_CHECKING:
     from ...agents.stores.registers.base import RegisterProtocol
 else:
-    # The field accepts all protocols, so that the check of `problems` can explain a misfit.
+    # At run time, the field accepts all protocols. The check of `problems` then explains why a protocol does not fit.
     RegisterProtocol = Protocol
 
 __all__ = ["Registers"]
@@ -114,36 +114,38 @@ class Registers(StoreModel[RegistersScenario]):
 
     def setup(self) -> None:
         super().setup()
+        # For each key: the version with the highest stamp so far, and the servers that have stored it.
         self._newest: dict[int, Version] = {}
         self._holders: dict[int, set[int]] = {}
-        # for each server: number of keys whose latest value it stores
-        self._current: Counter[int] = Counter()
-        self._seen = [0] * self.network.n
+        # For each server: the number of keys whose newest version it stores, and of its ledger entries already read.
+        self._up_to_date_keys: Counter[int] = Counter()
+        self._entries_read = [0] * self.network.n
 
     def noted(self) -> None:
         """Record the versions that servers have stored since the last step."""
         for node in range(self.network.n):
-            entered = self.simulation.ledgers[node]
-            for _, _, version in entered.since(self._seen[node]):
-                self._kept(node, version)
-            self._seen[node] = len(entered)
+            entries = self.simulation.ledgers[node]
+            for _, _, version in entries.since(self._entries_read[node]):
+                self._record_version(node, version)
+            self._entries_read[node] = len(entries)
         super().noted()
 
-    def _kept(self, node: int, version: Version) -> None:
+    def _record_version(self, node: int, version: Version) -> None:
         """Record that a server has stored a version."""
         key = version.key
         newest = self._newest.get(key)
         if newest is None or version.stamp > newest.stamp:
-            self._current.subtract(self._holders.get(key, ()))
+            # the holders of the previous version are now out of date
+            self._up_to_date_keys.subtract(self._holders.get(key, ()))
             self._newest[key] = version
             self._holders[key] = set()
         if version.stamp == self._newest[key].stamp:
             self._holders[key].add(node)
-            self._current[node] += 1
+            self._up_to_date_keys[node] += 1
 
     def disagreement(self) -> float:
         """Return the number of honest servers that lack the latest value of at least one key."""
-        return sum(self._current[node] < len(self._newest) for node in self.honest_servers)
+        return sum(self._up_to_date_keys[node] < len(self._newest) for node in self.honest_servers)
 
     def ledger(self, node: int) -> list[Version]:
         """Return the versions that a server stores, in order of their keys."""
@@ -155,17 +157,19 @@ class Registers(StoreModel[RegistersScenario]):
 
     def outcome(self) -> dict[str, Any]:
         history = self.history
-        overlapping = self.scenario.protocol.promise > Consistency.SAFE
-        results = [end[2] for command, end in self.returned.items() if command.value is None]
-        seen = (
+        # a safe register may return any value to a read that overlaps a write
+        checks_overlapping_reads = self.scenario.protocol.promise > Consistency.SAFE
+        # a command without a value is a read
+        results = [response.result for command, response in self.returned.items() if command.value is None]
+        satisfied_levels = (
             level.name.lower()
-            for level in sorted(Consistency, reverse=True)
+            for level in sorted(Consistency, reverse=True)  # the strongest comes first
             if CHECKS[level](history, initial=0).status is Status.HELD
         )
         return {
             **super().outcome(),
             "answered_reads": len(results),
-            "wrong_reads": len(wrong_reads(history, initial=0, overlapping=overlapping)),
+            "wrong_reads": len(wrong_reads(history, initial=0, overlapping=checks_overlapping_reads)),
             "blank_reads": sum(result is None for result in results),
-            "consistency_seen": next(seen, "none"),
+            "consistency_seen": next(satisfied_levels, "none"),
         }

@@ -186,25 +186,26 @@ class Sampling(AgreementModel[SamplingScenario]):
         n = scenario.voters
         liars = scenario.traitors
         honest = n - liars
-        first = np.arange(honest) < round(scenario.split * honest)
-        self._ones = np.zeros(n, dtype=np.bool_)
-        self._ones[liars:] = self.seed.stream(Purpose.INITIAL).permutation(first)
+        starts_with_one = np.arange(honest) < round(scenario.split * honest)
+        # Opinions are stored as truth values. The liars are the first voters, so `[liars:]` selects the honest ones.
+        self._holds_one = np.zeros(n, dtype=np.bool_)
+        self._holds_one[liars:] = self.seed.stream(Purpose.INITIAL).permutation(starts_with_one)
 
         self.traitors: NDArray[np.intp] = np.arange(liars)
-        self._stated = np.nan
+        self._mean_lie = np.nan
         self.decided = np.zeros(n, dtype=np.bool_)
-        self._first = self._ones.copy()
-        self._last = self._ones.copy()  # the opinion of the latest success
-        self._row = np.zeros(n, dtype=np.int64)
+        self._initial_opinions = self._holds_one.copy()
+        self._last_success_opinion = self._holds_one.copy()
+        self._streak = np.zeros(n, dtype=np.int64)
         self._lead = np.zeros(n, dtype=np.int64)  # successes of opinion 1 minus successes of opinion 0
         self._luck = self.seed.stream(Purpose.SCHEDULE)
         self._luck_of_liars = self.seed.stream(Purpose.CONDUCT)
 
         self._messages = 0
-        self._at = 0
+        self._decision_step = 0  # at the end of a run in which all decide, the step of the last decision
         # the step in which an honest voter first decided each opinion
         self._first_decisions: dict[bool, int] = {}
-        self._steps = [self._measured()]
+        self._steps = [self._measure_shares()]
 
     def advance(self) -> None:
         """Let all undecided voters ask a sample of the others."""
@@ -212,41 +213,48 @@ class Sampling(AgreementModel[SamplingScenario]):
         liars = scenario.traitors
         active = ~self.decided
         active[:liars] = False
-        self._messages += 2 * scenario.k * int(active.sum())
+        self._messages += 2 * scenario.k * int(active.sum())  # questions and answers
 
-        ones = int(self._ones[liars:].sum())
-        zeros = len(self._ones) - liars - ones
+        ones = int(self._holds_one[liars:].sum())
+        zeros = len(self._holds_one) - liars - ones
 
-        # the chances of a success for opinion 1 and for opinion 0, by the opinion of the asking voter
+        lies = self._count_lies(ones, zeros)
+        (ones_told_to_zeros, zeros_told_to_zeros), (ones_told_to_ones, _) = lies
+        if ones_told_to_zeros or zeros_told_to_zeros:  # otherwise, no liar answers
+            self._mean_lie = (zeros * ones_told_to_zeros + ones * ones_told_to_ones) / (
+                (zeros + ones) * liars
+            )
+
+        # The row is the opinion of the asking voter. The columns are its chances of a success for 1 and for 0.
         chances = np.zeros((2, 2))
-        lies = self._lies_to(ones, zeros)
-        if any(lies[0]):
-            self._stated = (zeros * lies[0][0] + ones * lies[1][0]) / ((zeros + ones) * liars)
-        for opinion, (for_one, for_zero) in enumerate(lies):
-            if (zeros, ones)[opinion]:
-                answers = ones - opinion + for_one, zeros - (1 - opinion) + for_zero
+        for opinion, (false_ones, false_zeros) in enumerate(lies):
+            holders = ones if opinion else zeros
+            if holders:
+                # a voter does not ask itself
+                answers = ones - opinion + false_ones, zeros - (1 - opinion) + false_zeros
                 chances[opinion] = [self._chance(count) for count in answers]
 
-        opinions = self._ones.astype(np.intp)
+        # The two successes exclude each other, so one random number decides: low for 1, and high for 0.
+        opinions = self._holds_one.astype(np.intp)
         luck = self._luck.random(len(opinions))
         for_one = active & (luck < chances[opinions, 0])
         for_zero = active & (luck >= 1 - chances[opinions, 1])
-        self._learn(for_one, for_zero, active)
+        self._update_voters(for_one, for_zero, active)
 
         if self.decided[liars:].any() and active.any():
-            self._at = self.clock
-            chosen = self._ones[liars:][self.decided[liars:]]
-            for opinion in (chosen.min(), chosen.max()):
+            self._decision_step = self.clock
+            decisions = self._holds_one[liars:][self.decided[liars:]]
+            for opinion in (decisions.min(), decisions.max()):
                 self._first_decisions.setdefault(bool(opinion), self.clock)
-        self._steps.append(self._measured())
+        self._steps.append(self._measure_shares())
         self.running = not self.decided[liars:].all()
 
     def _chance(self, answers: int) -> float:
         """Return the chance of a success for an opinion with which this many other voters answer."""
-        block, place = divmod(answers, _BLOCK)
-        return float(_chances(len(self._ones) - 1, self.scenario.k, self.scenario.alpha, block)[place])
+        block, offset = divmod(answers, _BLOCK)
+        return float(_chances(len(self._holds_one) - 1, self.scenario.k, self.scenario.alpha, block)[offset])
 
-    def _lies_to(self, ones: int, zeros: int) -> list[tuple[int, int]]:
+    def _count_lies(self, ones: int, zeros: int) -> list[tuple[int, int]]:
         """Return how many liars answer with 1 and with 0 to voters with opinion 0, and to voters with opinion 1.
 
         `ones` and `zeros` are the numbers of honest voters with these opinions.
@@ -257,50 +265,55 @@ class Sampling(AgreementModel[SamplingScenario]):
         if lie == "opposite":
             return [(liars, 0), (0, liars)]
         if lie == "random":
-            for_one = int(self._luck_of_liars.binomial(liars, 0.5))
+            false_ones = int(self._luck_of_liars.binomial(liars, 0.5))
         elif lie == "balance":  # both opinions get equally many answers, if there are enough liars
-            for_one = min(max((liars + zeros - ones + 1) // 2, 0), liars)
+            false_ones = min(max((liars + zeros - ones + 1) // 2, 0), liars)
         else:
-            for_one = liars if ones < zeros else 0
-        return [(for_one, liars - for_one)] * 2
+            false_ones = liars if ones < zeros else 0
+        return [(false_ones, liars - false_ones)] * 2
 
-    def _learn(
+    def _update_voters(
         self, for_one: NDArray[np.bool_], for_zero: NDArray[np.bool_], active: NDArray[np.bool_]
     ) -> None:
-        """Update opinions and counters after a round, and let voters decide."""
+        """Update opinions and counters after a round, and let voters decide.
+
+        `for_one` and `for_zero` mark the voters with a success for this opinion. `active` marks those that asked.
+        """
         scenario = self.scenario
         success = for_one | for_zero
-        self._row = np.where(success & (for_one == self._last), self._row + 1, success.astype(np.int64))
-        self._last = np.where(success, for_one, self._last)
+        # A success for the other opinion starts a new streak at 1, and a round without success resets it to 0.
+        continues_streak = success & (for_one == self._last_success_opinion)
+        self._streak = np.where(continues_streak, self._streak + 1, success.astype(np.int64))
+        self._last_success_opinion = np.where(success, for_one, self._last_success_opinion)
         if scenario.rule == "snowball":
             self._lead += for_one
             self._lead -= for_zero
-            self._ones = np.where(for_one & (self._lead > 0), True, self._ones)
-            self._ones = np.where(for_zero & (self._lead < 0), False, self._ones)
+            self._holds_one = np.where(for_one & (self._lead > 0), True, self._holds_one)
+            self._holds_one = np.where(for_zero & (self._lead < 0), False, self._holds_one)
         else:
-            self._ones = np.where(success, for_one, self._ones)
-        ready = self._row >= scenario.beta if scenario.rule != "slush" else self.clock >= scenario.beta
+            self._holds_one = np.where(success, for_one, self._holds_one)
+        ready = self._streak >= scenario.beta if scenario.rule != "slush" else self.clock >= scenario.beta
         self.decided |= active & ready
 
-    def _measured(self) -> tuple[float, float]:
+    def _measure_shares(self) -> tuple[float, float]:
         """Return the shares of honest voters with the less frequent opinion, and of those that have decided."""
         honest = slice(self.scenario.traitors, None)
-        share = float(self._ones[honest].mean())
+        share = float(self._holds_one[honest].mean())
         return min(share, 1 - share), float(self.decided[honest].mean())
 
     @property
     def opinions(self) -> NDArray[np.float64]:
         """The current opinion of each voter, (n,)."""
-        return self._ones.astype(float)
+        return self._holds_one.astype(float)
 
     @property
     def mean_quotes(self) -> NDArray[np.float64]:
         """The mean answer of all liars in the last round, for each voter, (n,); NaN means silence."""
-        return np.full(len(self._ones), self._stated)
+        return np.full(len(self._holds_one), self._mean_lie)
 
     def parties(self) -> None:
         """Create a `Negotiator` or a `Traitor` for each voter."""
-        for voter in range(len(self._ones)):
+        for voter in range(len(self._holds_one)):
             (Traitor if voter < self.scenario.traitors else Negotiator)(self, voter)
 
     def judge(self) -> list[Judgement]:
@@ -308,41 +321,46 @@ class Sampling(AgreementModel[SamplingScenario]):
 
     def _judge_agreement(self) -> Judgement:
         honest = slice(self.scenario.traitors, None)
-        chosen = self._ones[honest][self.decided[honest]]
-        if chosen.any() and not chosen.all():
-            return Judgement(Status.VIOLATED, max(self._first_decisions.values()), self._examples())
-        return Judgement(Status.HELD, vacuous=len(chosen) < 2)
+        decisions = self._holds_one[honest][self.decided[honest]]
+        if decisions.any() and not decisions.all():
+            return Judgement(
+                Status.VIOLATED, max(self._first_decisions.values()), self._find_disagreeing_voters()
+            )
+        return Judgement(Status.HELD, vacuous=len(decisions) < 2)
 
     def _judge_validity(self) -> Judgement:
         honest = slice(self.scenario.traitors, None)
-        first = self._first[honest]
+        initial = self._initial_opinions[honest]
         decided = self.decided[honest]
-        began_alike = bool(first.all() or not first.any())
-        wrong = np.flatnonzero(decided & (self._ones[honest] != first[0])) + self.scenario.traitors
-        if began_alike and len(wrong):
-            return Judgement(Status.VIOLATED, self._first_decisions[not first[0]], tuple(wrong[:1].tolist()))
+        began_alike = bool(initial.all() or not initial.any())
+        changed_voters = (
+            np.flatnonzero(decided & (self._holds_one[honest] != initial[0])) + self.scenario.traitors
+        )
+        if began_alike and len(changed_voters):
+            other_opinion = not initial[0]
+            return Judgement(Status.VIOLATED, self._first_decisions[other_opinion], (int(changed_voters[0]),))
         return Judgement(Status.HELD, vacuous=not began_alike or not decided.any())
 
     def _judge_termination(self) -> Judgement:
-        left = int((~self.decided[self.scenario.traitors :]).sum())
-        if not left:
-            return Judgement(Status.HELD, self._at)
-        reason = f"{left} honest voters have not decided after {self.clock} rounds"
+        undecided = int((~self.decided[self.scenario.traitors :]).sum())
+        if not undecided:
+            return Judgement(Status.HELD, self._decision_step)
+        reason = f"{undecided} honest voters have not decided after {self.clock} rounds"
         return Judgement(Status.INCONCLUSIVE, reason=reason)
 
-    def _examples(self) -> tuple[int, ...]:
+    def _find_disagreeing_voters(self) -> tuple[int, ...]:
         """Return one honest voter that decided for 0, and one that decided for 1."""
         decided = np.flatnonzero(self.decided)
-        return tuple(int(decided[self._ones[decided] == opinion][0]) for opinion in (False, True))
+        return tuple(int(decided[self._holds_one[decided] == opinion][0]) for opinion in (False, True))
 
     # Columns ------------------------------------------------------------------------------------
 
     def outcome(self) -> dict[str, Any]:
-        less, decided = self._steps[-1]
+        minority, decided = self._steps[-1]
         return {
-            "decision_time": float(self._at) if decided == 1 else np.nan,
+            "decision_time": float(self._decision_step) if decided == 1 else np.nan,
             "decided": decided,
-            "majority": 1 - less,
+            "majority": 1 - minority,
             "messages": self._messages,
         }
 
@@ -353,14 +371,15 @@ class Sampling(AgreementModel[SamplingScenario]):
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the opinion and the counter of each voter, at the current step."""
         return {
-            **self.build_identity_columns(len(self._ones), self.traitors),
+            **self.build_identity_columns(len(self._holds_one), self.traitors),
             "opinion": self.opinions,
-            "successes": self._row.copy(),
+            "successes": self._streak.copy(),
             "decided": self.decided.copy(),
         }
 
 
-# The time of one chance grows with the number of voters, and a run needs few chances. They are thus computed in blocks.
+# The time to compute one chance grows with the number of voters, and a run needs only a few of the possible chances.
+# They are therefore computed on demand, in blocks of this size.
 _BLOCK = 32
 
 

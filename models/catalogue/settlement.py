@@ -217,28 +217,35 @@ class Settlement(DealingModel[SettlementScenario]):
     def setup(self) -> None:
         """Place the traders and the servers."""
         scenario = self.scenario
-        initial = self.seed.stream(Purpose.INITIAL)
-        self.schedules: Schedules = build(scenario.valuation, initial)
+        initial_rng = self.seed.stream(Purpose.INITIAL)
+        self.schedules: Schedules = build(scenario.valuation, initial_rng)
         self.equilibrium = equilibrium(self.schedules)
-        network, traders = scenario.seat(self.schedules, self.seed.stream(Purpose.NETWORK), initial)
+        # `traders` has the number in the schedules of the trader at each node. There, the buyers come first.
+        network, traders = scenario.seat(self.schedules, self.seed.stream(Purpose.NETWORK), initial_rng)
         self.place(network, self.schedules.sides(traders))
         self.deals = []
 
         worths = (*self.schedules.values, *self.schedules.costs)
         buys = traders < self.schedules.buyers
         self.endowments = Endowments([worths[trader] for trader in traders.tolist()], buys, scenario.tick)
-        self._due = dues(self.schedules)[traders]
-        self._sellers: dict[int, list[int]] = {}
+        self._dues_per_period = dues(self.schedules)[traders]
+        self._sellers_by_buyer: dict[int, list[int]] = {}
         for buyer in np.flatnonzero(buys).tolist():
-            self._sellers[buyer] = [node for node in network.neighbours(buyer).tolist() if not buys[node]]
+            self._sellers_by_buyer[buyer] = [
+                node for node in network.neighbours(buyer).tolist() if not buys[node]
+            ]
 
         self._luck = self.seed.stream(Purpose.CONDUCT)
-        ends = self.schedules.low, self.schedules.high
-        forwarding = Forwarding(network, super().liars, self.conduct, ends, self._luck, scenario.proofs)
+        price_range = self.schedules.low, self.schedules.high
+        # `super().liars` also has the liars whose fault begins later, unlike `self.liars`.
+        forwarding = Forwarding(
+            network, super().liars, self.conduct, price_range, self._luck, scenario.proofs
+        )
+        # The rule is set up for the most liars that are fewer than a third of the traders.
         self._rule: Rule = scenario.rule.facing(tolerated(network.n))
         self._padding = Padding(self._rule, warns=self.issues_warnings)
-        opening = np.array([float(np.mean(units)) for units in self.endowments.worths])
-        self.search = PriceSearch(buys, ends, self._rule, forwarding, opening, self._padding)
+        first_prices = np.array([float(np.mean(units)) for units in self.endowments.worths])
+        self.search = PriceSearch(buys, price_range, self._rule, forwarding, first_prices, self._padding)
 
         # the servers' votes use other keys, so that no vote is a signature of a trader
         secret = f"settlement {self.seed.number}/{self.seed.replicate}".encode()
@@ -251,18 +258,22 @@ class Settlement(DealingModel[SettlementScenario]):
         self.clearing = Clearing(
             self.book, self.committee, self.lies, scenario.proofs, self.liars.tolist(), self.catch
         )
+
+        # These lists grow by one entry in each period.
         self._prices = [self.search.prices]
-        self._gained = [np.zeros(network.n)]
+        self._gains_by_period = [np.zeros(network.n)]
         self._imbalances = list[int]()
 
     def advance(self) -> None:
         """Play a period."""
         self.book.open()
-        before = self.book.accounts.balances
-        offered = self._claim()
+        balances_before = self.book.accounts.balances
+        offered = self._claim_units()
         if self.clock == 1:
-            self.search.collect(self._bids(offered))
-        self.search.run([node for node in self.evidence if node < self.network.n])
+            self.search.collect(self._make_bids(offered))
+        # the higher ids in `evidence` belong to servers
+        convicted_traders = [node for node in self.evidence if node < self.network.n]
+        self.search.run(excluded=convicted_traders)
 
         self.clearing.traitors = frozenset(self.liars.tolist())
         self._prices.append(self.search.prices)
@@ -270,28 +281,34 @@ class Settlement(DealingModel[SettlementScenario]):
         imbalance = self.endowments.imbalance(truthful, self.search.prices[truthful], self._tolerance)
         self._imbalances.append(imbalance)
 
-        self._trade(offered)
-        self._gained.append(self.endowments.gains(*(self.book.accounts.balances - before)))
+        self._make_and_settle_deals(offered)
+        goods_change, money_change = self.book.accounts.balances - balances_before
+        self._gains_by_period.append(self.endowments.gains(goods_change, money_change))
+
+        # Traders bid only in the first period. Later, false prices count as lies that no comparison catches.
         if self.clock == 1:
-            self._compare()
+            self._compare_bids()
         else:
-            self.lies.note(Check.COMPARISON, 0, len(self.search.misquoting))
+            self.lies.note(Check.COMPARISON, caught=0, missed=len(self.search.misquoting))
         self.running = self.clock < self.scenario.periods
 
-    def _compare(self) -> None:
+    def _compare_bids(self) -> None:
         """Catch the traitors that signed no bid, or two different bids for the same unit."""
         search = self.search
         silent = search.silent
         exposed = search.contradictions
+        # a contradiction consists of a unit and its two prices
         self.clearing.convict(
             self.book.bid(node, unit, price) for node, (unit, *prices) in exposed.items() for price in prices
         )
-        for by, nodes in ((Catch.COMPARISON, exposed), (Catch.SILENCE, silent)):
-            for node in nodes:
-                self.catch(node, by)
-        self.lies.note(Check.COMPARISON, len(exposed), search.liars - len(silent) - len(exposed))
+        for node in exposed:
+            self.catch(node, Catch.COMPARISON)
+        for node in silent:
+            self.catch(node, Catch.SILENCE)
+        unnoticed = search.liars - len(silent) - len(exposed)
+        self.lies.note(Check.COMPARISON, caught=len(exposed), missed=unnoticed)
 
-    def _claim(self) -> list[tuple[float, ...]]:
+    def _claim_units(self) -> list[tuple[float, ...]]:
         """Let traders claim what they own, and return the values or costs of the units that each may trade.
 
         A traitor that claims more units than it owns values each additional unit like its best one.
@@ -301,21 +318,22 @@ class Settlement(DealingModel[SettlementScenario]):
         claimed = owned.copy()
         if len(liars):
             truth = owned[liars].astype(float)
-            # a trader can leave units out of its bids, and needs no claim for it
-            claims = Claims(truth, np.zeros(len(liars), dtype=np.bool_), truth, 2 * truth)
+            # Like a seller, a liar gains from a high claim, for which the conduct gets a range up to twice the truth.
+            # It never claims less than it owns, because it can simply leave units out of its bids.
+            claims = Claims(truth, buys=np.zeros(len(liars), dtype=np.bool_), low=truth, high=2 * truth)
             claimed[liars] = np.ceil(np.maximum(claims_of(self.conduct, liars, claims), truth))
 
-        false = np.flatnonzero(claimed > owned).tolist()
+        overclaimers = np.flatnonzero(claimed > owned).tolist()
         if self.scenario.proofs:
             proven = self.book.proven(claimed, self.network.degrees)
             claimed = np.where(proven, claimed, owned)
-            for node in false:
+            for node in overclaimers:
                 self.catch(node, Catch.PROOF)
-            self.lies.note(Check.OWNERSHIP, len(false))
+            self.lies.note(Check.OWNERSHIP, caught=len(overclaimers))
         else:
-            for node in false:
+            for node in overclaimers:
                 self.lies.believe(self.clock, (node,), "traders believed that it owns more than it has")
-            self.lies.note(Check.OWNERSHIP, 0, len(false))
+            self.lies.note(Check.OWNERSHIP, caught=0, missed=len(overclaimers))
 
         convicted = self.evidence
         offered: list[tuple[float, ...]] = []
@@ -324,8 +342,11 @@ class Settlement(DealingModel[SettlementScenario]):
             offered.append(() if node in convicted else (*additional, *units[:count]))
         return offered
 
-    def _bids(self, offered: list[tuple[float, ...]]) -> list[tuple[float, ...]]:
-        """Return the bids that all traders would send if they lied only in their claims: values and costs."""
+    def _make_bids(self, offered: list[tuple[float, ...]]) -> list[tuple[float, ...]]:
+        """Return the bids of each trader: its true values or costs, or those that a liar claims.
+
+        The false bids that a liar sends to single neighbours are added later, when the bids are forwarded.
+        """
         bids = list(offered)
         liars = self.liars.tolist()
         truth = np.array([worth for node in liars for worth in offered[node]])
@@ -338,17 +359,18 @@ class Settlement(DealingModel[SettlementScenario]):
                 bids[node] = tuple(claimed[owners == node].tolist())
         return bids
 
-    def _trade(self, offered: list[tuple[float, ...]]) -> None:
+    def _make_and_settle_deals(self, offered: list[tuple[float, ...]]) -> None:
         """Let neighbours make deals, which traitors can break, and let the servers settle them."""
+        # `strike` makes the deals, and counts money in ticks. `clearing.apart` has the pairs that no longer trade.
         tick = self.scenario.tick
         worths = [[worth / tick for worth in units] for units in offered]
         prices = (self.search.prices / tick).tolist()
         error = self._tolerance / tick
-        agreed = strike(self._sellers, worths, prices, self.clearing.apart, error)
+        agreed = strike(self._sellers_by_buyer, worths, prices, self.clearing.apart, error)
 
         ends = np.array([(deal.buyer, deal.seller) for deal in agreed], dtype=np.intp).reshape(-1, 2)
         honours = honoured_by(self.conduct, ends, self._luck.random(ends.shape)).tolist()
-        kept: dict[int, Agreed] = {}  # the keys are indices of `self.deals`
+        unbroken: dict[int, Agreed] = {}  # the deals that nobody breaks, by their index in `self.deals`
         broken: list[Broken] = []
         liars = set(self.liars.tolist())
         for deal, honoured in zip(agreed, honours, strict=True):
@@ -358,14 +380,14 @@ class Settlement(DealingModel[SettlementScenario]):
             ending = Ending.BREACHED if breaking else Ending.UNSETTLED
             self.deals.append(Deal(parties, deal.price * tick, self.clock, ending))
             if not breaking:
-                kept[len(self.deals) - 1] = deal
+                unbroken[len(self.deals) - 1] = deal
             else:
                 broken.append((deal, breaking))
             for node in breaking:
                 self.catch(node, Catch.SETTLEMENT)
 
-        settled = self.clearing.settle(self.clock, [*kept.values()], broken)
-        for index in compress(kept, settled):
+        settled = self.clearing.settle(self.clock, [*unbroken.values()], broken)
+        for index in compress(unbroken, settled):
             self.deals[index] = self.deals[index]._replace(ending=Ending.AGREED)
 
     # State and results --------------------------------------------------------------------------
@@ -383,17 +405,19 @@ class Settlement(DealingModel[SettlementScenario]):
 
     @property
     def _lying_units(self) -> int:
+        """The number of units that the lying traders own."""
         return int(self.endowments.units[self.liars].sum())
 
     @property
-    def _unbounded(self) -> str:
+    def _why_unbounded(self) -> str:
         """The reason why no theorem limits the imbalance; empty if one does."""
         liars = len(self.liars)
-        most = ignored(self._rule)
+        ignored_prices = ignored(self._rule)
         if liars and not self.scenario.proofs:
             return "traders check no signatures and proofs"
-        if liars > most:
-            return f"{liars} traders lie, and rule={self.scenario.rule} ignores {most} prices on each side"
+        if liars > ignored_prices:
+            rule = self.scenario.rule
+            return f"{liars} traders lie, and rule={rule} ignores {ignored_prices} prices on each side"
         if not self.search.connected:
             return "the lying traders separate the honest ones"
         return ""
@@ -431,12 +455,12 @@ class Settlement(DealingModel[SettlementScenario]):
 
     def gains(self) -> Values:
         """Return the gain of each trader so far, (n,)."""
-        gains: Values = np.sum(self._gained, axis=0)
+        gains: Values = np.sum(self._gains_by_period, axis=0)
         return gains
 
     def dues(self) -> Values:
         """Return the gain that each trader would have so far in competitive equilibrium, (n,)."""
-        return self._due * self.clock
+        return self._dues_per_period * self.clock
 
     @property
     def price(self) -> float:
@@ -457,7 +481,7 @@ class Settlement(DealingModel[SettlementScenario]):
                 lies=self.lies.told,
                 imbalances=self._imbalances,
                 lying_units=self._lying_units,
-                unbounded=self._unbounded,
+                unbounded=self._why_unbounded,
                 created=clearing.created,
                 doubled=clearing.doubled,
                 halved=clearing.halved,
@@ -482,7 +506,7 @@ class Settlement(DealingModel[SettlementScenario]):
             "price_bias": price - float(np.clip(price, self.equilibrium.low, self.equilibrium.high)),
             "price_range": float(np.ptp(self._prices[-1][self.compared])),
             "imbalance": max(self._imbalances, default=0),
-            "imbalance_bound": None if self._unbounded else self._lying_units,
+            "imbalance_bound": None if self._why_unbounded else self._lying_units,
             "trades": clearing.trades,
             "surplus": surplus,
             "efficiency": efficiency,
@@ -503,12 +527,13 @@ class Settlement(DealingModel[SettlementScenario]):
         """Return step, disagreement, price, efficiency and stolen units."""
         prices = np.array(self._prices)
         greatest = self.equilibrium.surplus
-        surplus = np.sum(self._gained, axis=1)
+        surplus = np.sum(self._gains_by_period, axis=1)[1:]  # step 0 is not a period
+        efficiency = surplus / greatest if greatest else surplus * nan
         return {
             "step": np.arange(self.clock + 1),
             "disagreement": np.ptp(prices[:, self.compared], axis=1),
             "price": np.median(prices, axis=1),
-            "efficiency": np.array([nan, *(surplus[1:] / greatest if greatest else surplus[1:] * nan)]),
+            "efficiency": np.array([nan, *efficiency]),
             "stolen": np.array([0, *self.clearing.stolen]),
         }
 
@@ -520,7 +545,7 @@ class Settlement(DealingModel[SettlementScenario]):
             "buys": self.endowments.buys.copy(),
             "price": self.opinions,
             "goods": goods.copy(),
-            "money": np.round(money * self.scenario.tick, 12),
+            "money": np.round(money * self.scenario.tick, 12),  # accounts count money in ticks
         }
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
@@ -528,10 +553,10 @@ class Settlement(DealingModel[SettlementScenario]):
         if frame == "deals":
             return build_deal_columns(self, self.deals, [deal.round for deal in self.deals])
 
-        traders = self.network.n
+        first_server = self.network.n
         rows = []
         for party, evidence in sorted(self.evidence.items()):
-            label = self.label(party) if party < traders else f"server {party - traders}"
+            label = self.label(party) if party < first_server else f"server {party - first_server}"
             rows.append({**evidence.row(), "label": label})
 
         columns: dict[str, NDArray[Any]] = {}

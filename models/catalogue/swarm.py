@@ -41,7 +41,7 @@ __all__ = ["Swarm"]
 
 Values = NDArray[np.float64]
 
-_REST = 1e-3  # a robot rests if it moves less than this share of the tolerance
+_REST_SHARE = 1e-3  # a robot rests if it moves less than this share of the tolerance
 
 
 class SwarmScenario(Scenario):
@@ -86,9 +86,13 @@ class SwarmScenario(Scenario):
 
     def limited_sizes(self) -> Sizes:
         """Return the robots, and the pairs that see each other at the start. `Plane.pairs` checks later steps."""
-        # robots near the border of a square see fewer others, but at least a quarter as many
-        seen = min(np.pi * min(self.sight / self.side, 1) ** 2, 1) / (1 if self.behaviour.wraps else 4)
-        return {PARTIES: self.robots, SEEN: self.robots * (self.robots - 1) / 2 * seen}
+        # A robot sees a disc, which covers this share of the square.
+        seen_share = min(np.pi * min(self.sight / self.side, 1) ** 2, 1)
+        if not self.behaviour.wraps:
+            # robots near the border see fewer others, but at least a quarter as many
+            seen_share /= 4
+        all_pairs = self.robots * (self.robots - 1) / 2
+        return {PARTIES: self.robots, SEEN: all_pairs * seen_share}
 
     @model_validator(mode="after")
     def _fits(self) -> "SwarmScenario":
@@ -191,30 +195,31 @@ class Swarm(AgreementModel[SwarmScenario]):
         self._honest: slice = slice(scenario.traitors, None)
         self.velocities: Values = np.zeros((n, 2))
         if scenario.behaviour.is_flock:
-            self.velocities = scenario.speed * _headings(rng.uniform(0, 2 * np.pi, n))
-        self._opening = self.velocities[self.traitors].ravel()
-        self._noise = self.seed.stream(Purpose.MOTION)
+            self.velocities = scenario.speed * _make_unit_vectors(rng.uniform(0, 2 * np.pi, n))
+        self._opening = self.velocities[self.traitors].ravel()  # the first velocities of the traitors
+        self._noise_rng = self.seed.stream(Purpose.MOTION)
         self._luck = self.seed.stream(Purpose.CONDUCT)
 
+        # the smallest distance between two honest robots so far, its step, and the two robots
         self._nearest: tuple[float, int, tuple[int, ...]] = (np.inf, 0, ())
         self._at_rest = False
-        self._see()
-        self._first = self._common()
-        self._apart = -1  # the latest step at which the robots were not at their goal
-        self._steps = [self._measured()]
+        self._update_scene()
+        self._initial_goal_vectors = self._compute_goal_vectors()
+        self._last_step_apart = -1  # the latest step at which the robots were not at their goal
+        self._steps = [self._measure_step()]
 
     def advance(self) -> None:
         """Let all robots choose their velocities, and move them."""
         scenario = self.scenario
         if self.clock == 1:
-            self._see()  # the user can have changed the positions
+            self._update_scene()  # the user can have changed the positions
 
         scene = self.scene
         wanted = scenario.behaviour.velocities(scene)
         if scenario.noise:
-            wanted = _rotate_vectors(wanted, scenario.noise * (self._noise.random(len(wanted)) - 0.5))
+            wanted = _rotate_vectors(wanted, scenario.noise * (self._noise_rng.random(len(wanted)) - 0.5))
         if scenario.traitors:
-            wanted = np.concatenate([self._false_velocities(wanted), wanted[self._honest]])
+            wanted = np.concatenate([self._choose_traitor_velocities(wanted), wanted[self._honest]])
         self.velocities = _limit_lengths(wanted, scenario.speed)
 
         moves = self.velocities
@@ -222,13 +227,13 @@ class Swarm(AgreementModel[SwarmScenario]):
             moves = keep_apart(moves, scene.pairs, scene.gaps, scenario.clearance)
         self.positions = self.plane.inside(self.positions + moves)
 
-        self._see()
-        self._steps.append(self._measured())
-        self._at_rest = float(np.abs(moves).max()) <= _REST * scenario.tolerance
+        self._update_scene()
+        self._steps.append(self._measure_step())
+        self._at_rest = float(np.abs(moves).max()) <= _REST_SHARE * scenario.tolerance
         self.running = not self._at_rest
 
-    def _see(self) -> None:
-        """Find all pairs of robots that see each other."""
+    def _update_scene(self) -> None:
+        """Find all pairs of robots that see each other, and note if two honest ones are nearer than any before."""
         scenario = self.scenario
         pairs = self.plane.pairs(self.positions, scenario.sight)
         self.scene = Scene(
@@ -241,21 +246,26 @@ class Swarm(AgreementModel[SwarmScenario]):
             self.plane.wraps,
         )
         if scenario.clearance:
-            honest = (pairs >= scenario.traitors).all(axis=1)
-            distances = np.where(honest, np.hypot(*self.scene.gaps.T), np.inf)
-            if len(distances) and distances.min() < self._nearest[0]:
-                place = int(distances.argmin())
-                self._nearest = float(distances[place]), self.clock, tuple(sorted(pairs[place].tolist()))
+            is_honest_pair = (pairs >= scenario.traitors).all(axis=1)
+            distances = np.where(is_honest_pair, np.hypot(*self.scene.gaps.T), np.inf)
+            smallest_so_far, _, _ = self._nearest
+            if len(distances) and distances.min() < smallest_so_far:
+                index = int(distances.argmin())
+                self._nearest = float(distances[index]), self.clock, tuple(sorted(pairs[index].tolist()))
 
-    def _false_velocities(self, wanted: Values) -> Values:
-        """Return the velocities of the traitors, (k, 2). A silent traitor stands still."""
+    def _choose_traitor_velocities(self, wanted: Values) -> Values:
+        """Return the velocities of the traitors, (k, 2). A silent traitor stands still.
+
+        A conduct lies about single numbers. It therefore gets both parts of each traitor's velocity as separate
+        quotes, in flat arrays of the length 2k. `wanted` has the velocities that all robots would choose honestly.
+        """
         speed = self.scenario.speed
         own = wanted[self.traitors].ravel()
         honest = wanted[self._honest]
         summaries = honest.min(axis=0), honest.max(axis=0), honest.mean(axis=0)
         low, high, mean = (np.tile(summary, len(self.traitors)) for summary in summaries)
         luck = self._luck.random(len(own)) if self.scenario.conduct.needs_luck else np.zeros(len(own))
-        chosen = self.scenario.conduct.quote(
+        quotes = self.scenario.conduct.quote(
             View(
                 step=self.clock,
                 own=own,
@@ -270,16 +280,16 @@ class Swarm(AgreementModel[SwarmScenario]):
                 luck=luck,
             )
         )
-        velocities: Values = np.nan_to_num(chosen, nan=0.0).reshape(-1, 2)
+        velocities: Values = np.nan_to_num(quotes, nan=0.0).reshape(-1, 2)
         return velocities
 
-    def _common(self) -> Values:
+    def _compute_goal_vectors(self) -> Values:
         """Return the vectors of the honest robots that are equal if they have reached their goal, (h, 2)."""
         common: Values = self.scenario.behaviour.common(self.scene)
         return common[self._honest]
 
-    def _measured(self) -> tuple[float, float]:
-        """Return the disagreement and the order of the honest robots."""
+    def _measure_step(self) -> tuple[float, float]:
+        """Return the disagreement and the order of the honest robots, and note if they are not at their goal."""
         velocities = self.velocities[self._honest]
         lengths = np.hypot(*velocities.T)
         moving = lengths > 0
@@ -289,9 +299,10 @@ class Swarm(AgreementModel[SwarmScenario]):
             directions /= np.compress(moving, lengths)[:, None]
             order = float(np.hypot(*directions.mean(axis=0)))
 
-        common = self._common()
-        if not np.ptp(common, axis=0).max() <= self.scenario.tolerance:
-            self._apart = self.clock
+        common = self._compute_goal_vectors()
+        is_at_goal = np.ptp(common, axis=0).max() <= self.scenario.tolerance
+        if not is_at_goal:
+            self._last_step_apart = self.clock
         return disagreement(common), order
 
     @property
@@ -314,11 +325,12 @@ class Swarm(AgreementModel[SwarmScenario]):
         for robot in range(len(self.positions)):
             (Traitor if robot < len(self.traitors) else Negotiator)(self, robot)
 
-    def _honest_groups(self) -> NDArray[np.int32]:
+    def _find_honest_groups(self) -> NDArray[np.int32]:
         """Return the group of each honest robot, (h,). Robots of different groups do not see each other."""
+        # Number the honest robots from 0. The traitors then have negative numbers.
         pairs = self.scene.pairs - len(self.traitors)
-        honest = pairs[(pairs >= 0).all(axis=1)]
-        return self.plane.groups(self.positions[self._honest], honest)
+        honest_pairs = pairs[(pairs >= 0).all(axis=1)]
+        return self.plane.groups(self.positions[self._honest], honest_pairs)
 
     def judge(self) -> list[Judgement]:
         nearest, step, pair = self._nearest
@@ -327,16 +339,16 @@ class Swarm(AgreementModel[SwarmScenario]):
                 steps=self.clock,
                 running=self.running,
                 tolerance=self.scenario.tolerance,
-                first=self._first,
-                last=self._common(),
+                first=self._initial_goal_vectors,
+                last=self._compute_goal_vectors(),
                 nodes=np.arange(len(self.traitors), len(self.positions)),
                 at_rest=self._at_rest,
-                groups=int(self._honest_groups().max()) + 1,
+                groups=int(self._find_honest_groups().max()) + 1,
                 clearance=self.scenario.clearance,
                 nearest=nearest,
                 nearest_step=step,
                 nearest_pair=pair,
-                together_since=min(self._apart + 1, self.clock),
+                together_since=min(self._last_step_apart + 1, self.clock),
             )
         )
 
@@ -349,15 +361,18 @@ class Swarm(AgreementModel[SwarmScenario]):
         return "final_disagreement" if behaviours & {"formation", "rendezvous"} else None
 
     def outcome(self) -> dict[str, Any]:
-        sizes = np.bincount(self._honest_groups())
-        orders = np.array([order for _, order in self._steps[-(self.clock // 2 + 1) :]])
-        known = orders[~np.isnan(orders)]
+        sizes = np.bincount(self._find_honest_groups())
+        second_half = self._steps[-(self.clock // 2 + 1) :]
+        orders = np.array([order for _, order in second_half])
+        orders = orders[~np.isnan(orders)]
+        final_disagreement, _ = self._steps[-1]
+        nearest, _, nearest_pair = self._nearest
         return {
-            "order": float(known.mean()) if len(known) else np.nan,
-            "final_disagreement": self._steps[-1][0],
+            "order": float(orders.mean()) if len(orders) else np.nan,
+            "final_disagreement": final_disagreement,
             "groups": len(sizes),
             "alone": int((sizes == 1).sum()),
-            "nearest": self._nearest[0] if self._nearest[2] else np.nan,
+            "nearest": nearest if nearest_pair else np.nan,
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
@@ -373,7 +388,7 @@ class Swarm(AgreementModel[SwarmScenario]):
         }
 
 
-def _headings(angles: Values) -> Values:
+def _make_unit_vectors(angles: Values) -> Values:
     """Return vectors of length 1 with these angles, (n, 2)."""
     return np.column_stack([np.cos(angles), np.sin(angles)])
 
@@ -381,12 +396,12 @@ def _headings(angles: Values) -> Values:
 def _rotate_vectors(vectors: Values, angles: Values) -> Values:
     """Return the vectors, each turned by its angle."""
     x, y = vectors.T
-    cosines, sines = _headings(angles).T
+    cosines, sines = _make_unit_vectors(angles).T
     return np.column_stack([cosines * x - sines * y, sines * x + cosines * y])
 
 
-def _limit_lengths(vectors: Values, most: float) -> Values:
+def _limit_lengths(vectors: Values, max_length: float) -> Values:
     """Return the vectors, shortened to a greatest length."""
     lengths = np.hypot(*vectors.T)
-    shares: Values = np.divide(most, lengths, out=np.ones_like(lengths), where=lengths > most)
-    return vectors * shares[:, None]
+    factors: Values = np.divide(max_length, lengths, out=np.ones_like(lengths), where=lengths > max_length)
+    return vectors * factors[:, None]

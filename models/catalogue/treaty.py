@@ -43,7 +43,16 @@ from ..verdict import Judgement, Property, Status
 
 __all__ = ["Treaty"]
 
-_SHARED = ("nodes", "edges", "traitor_nodes", "honest_gain", "honest_due", "traitor_gain", "traitor_due")
+# the columns that a treaty shares with the other models of deals
+_SHARED_COLUMNS = (
+    "nodes",
+    "edges",
+    "traitor_nodes",
+    "honest_gain",
+    "honest_due",
+    "traitor_gain",
+    "traitor_due",
+)
 
 
 class TreatyScenario(MessageScenario, FittedScenario):
@@ -52,7 +61,7 @@ class TreatyScenario(MessageScenario, FittedScenario):
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.BROADCAST})
     has_sender: ClassVar[bool] = True
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(optional=("consent",))
-    liars: ClassVar[int] = 0
+    liars: ClassVar[int] = 0  # the number of faulty clients; a treaty has no clients
 
     protocol: Annotated[Protocol, *protocols.choice] = protocols.option(
         "ratification",
@@ -69,6 +78,7 @@ class TreatyScenario(MessageScenario, FittedScenario):
     )
     relay: bool | None = declare_relay_field()
 
+    # If the user omits the domain, it adapts to the size of the network. The nodes are sorted like its parties.
     fitted: ClassVar[str] = "domain"
     sorts_nodes: ClassVar[bool] = True
     setup_class: ClassVar[type[TreatySetup]] = TreatySetup
@@ -77,6 +87,7 @@ class TreatyScenario(MessageScenario, FittedScenario):
     def accepts(cls, parameter: str, entry: str) -> bool:
         """Return whether a parameter accepts a catalogue entry. The protocol must be a broadcast that counts votes."""
         fits = super().accepts(parameter, entry)
+        # `needed` is None for a protocol without votes, whatever the numbers of parties and traitors
         return fits and (parameter != "protocol" or protocols[entry]().needed(4, 0) is not None)
 
     def limited_sizes(self) -> Sizes:
@@ -122,7 +133,7 @@ class Treaty(MessageModel[TreatyScenario]):
     headlines = ("one_deal", "agreement", "honest_gain")
     reported_assumptions = MessageAssumptions(
         choices=("protocol", "draft"),
-        # countries with names have the places that the user gave them
+        # Shuffle the nodes only if the countries have no names. The user has chosen the nodes of named countries.
         alternatives=(declare_shuffling(lambda scenario: not scenario.domain.party_names),),
         numbered_role=lambda _: "the first node proposes",
     )
@@ -131,7 +142,7 @@ class Treaty(MessageModel[TreatyScenario]):
     quantity = ("ratified drafts", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        **{name: DealingModel.shared_outcomes[name] for name in _SHARED},
+        **{name: DealingModel.shared_outcomes[name] for name in _SHARED_COLUMNS},
         "connectivity": CONNECTIVITY,
         "proposer": Column("str", "1", "honest, or traitor if the country that drafts the deal is a traitor"),
         "needed": Column("int64", "votes", "votes that a deal needs"),
@@ -213,26 +224,29 @@ class Treaty(MessageModel[TreatyScenario]):
     def setup(self) -> None:
         """Place the parties, none of which has voted yet."""
         super().setup()
+        # the step of each vote of an honest party, by its node and the draft
         self._vote_steps: dict[tuple[int, Any], int] = {}
 
     def noted(self) -> None:
         """Record the disagreement, the number of honest parties that ratified a deal, and the number of messages."""
-        first = self.collect_decisions().first
-        apart = len({decision.value for decision in first.values()}) - 1
-        self._steps.append((float(max(apart, 0)), len(first), sum(self.simulation.sent)))
+        ratifications = self.collect_decisions().first  # the first decision of each honest party, by node
+        different_deals = len({decision.value for decision in ratifications.values()})
+        disagreement = float(max(different_deals - 1, 0))
+        self._steps.append((disagreement, len(ratifications), sum(self.simulation.sent)))
         for node in self.honest:
             for draft in self.drafts_of(node):
                 self._vote_steps.setdefault((node, draft), self.clock)
 
     def is_done(self) -> bool:
         """Return whether all honest parties have ratified and all pending events concern traitors only."""
-        everybody = self._steps[-1][1] == len(self.honest)
-        return everybody and self.simulation.has_events_only_at(self._traitors)
+        _, ratified, _ = self._steps[-1]
+        return ratified == len(self.honest) and self.simulation.has_events_only_at(self._traitors)
 
     def harm(self) -> tuple[int, ...]:
         """Return the number of violated properties, whether the run stalled, and the honest parties without a deal."""
         has_stalled = self.verdict.termination is not Status.HELD
-        return len(self.verdict.violated), has_stalled, len(self.honest) - len(self.collect_decisions().first)
+        without_deal = len(self.honest) - len(self.collect_decisions().first)
+        return len(self.verdict.violated), has_stalled, without_deal
 
     def host(self, node: int) -> type[Country]:
         """Return `Country`, the class of honest parties."""
@@ -243,7 +257,7 @@ class Treaty(MessageModel[TreatyScenario]):
         decisions = self.simulation.decisions[node]
         if not decisions:
             return "no draft ratified"
-        deal = self._deal(decisions[0])
+        deal = self._read_deal_number(decisions[0])
         return "invented deal" if np.isnan(deal) else f"deal {deal:g}"
 
     # Results --------------------------------------------------------------------------------------
@@ -252,37 +266,44 @@ class Treaty(MessageModel[TreatyScenario]):
     def opinions(self) -> NDArray[np.float64]:
         """The number of the draft that each party has ratified, (n,); NaN if it has ratified no draft."""
         by_party = self.simulation.decisions
-        drafts = [self._deal(decisions[0]) if decisions else np.nan for decisions in by_party]
+        drafts = [self._read_deal_number(decisions[0]) if decisions else np.nan for decisions in by_party]
         return np.array(drafts, dtype=np.float64)
 
     @property
     def deals(self) -> list[Deal]:
         """The ratified deals, each with its honest ratifiers, in order of time. Two or more deals are a conflict."""
-        first = self.collect_decisions().first
-        by_draft: dict[Any, list[int]] = {}
-        for node, decision in first.items():
-            by_draft.setdefault(decision.value, []).append(node)
-        return [
-            Deal(tuple(sorted(nodes)), self._deal(first[nodes[0]]), _step(first[nodes[0]]), Ending.AGREED)
-            for nodes in by_draft.values()
-        ]
+        ratifications = self.collect_decisions().first
+        ratifiers_by_draft: dict[Any, list[int]] = {}
+        for node, decision in ratifications.items():
+            ratifiers_by_draft.setdefault(decision.value, []).append(node)
 
-    def _deal(self, decision: Decision) -> float:
+        deals = []
+        for nodes in ratifiers_by_draft.values():
+            earliest = ratifications[nodes[0]]
+            step = ceil(earliest.time)
+            deals.append(Deal(tuple(sorted(nodes)), self._read_deal_number(earliest), step, Ending.AGREED))
+        return deals
+
+    def _read_deal_number(self, decision: Decision) -> float:
         """Return the number of the ratified deal; NaN if it is not a draft, because traitors invented it."""
         drafts: dict[Any, float] = dict(enumerate(self.party_setup.drafts))
         return drafts.get(decision.value, np.nan)
 
     def gains(self) -> NDArray[np.float64]:
         """Return each party's gain from the deal compared with no deal, (n,); 0 without a deal or with several."""
-        values = {decision.value for decision in self.collect_decisions().first.values()}
-        worth: dict[Any, NDArray[np.float64]] = dict(enumerate(self.party_setup.surplus))
+        ratified_drafts = {decision.value for decision in self.collect_decisions().first.values()}
+        gains_by_draft: dict[Any, NDArray[np.float64]] = dict(enumerate(self.party_setup.surplus))
         zeros = np.zeros(self.network.n)
-        return worth.get(values.pop(), zeros) if len(values) == 1 else zeros
+        if len(ratified_drafts) != 1:
+            return zeros
+        return gains_by_draft.get(ratified_drafts.pop(), zeros)  # an invented deal gains nothing
 
     def dues(self) -> NDArray[np.float64]:
         """Return each party's gain if all parties are honest, (n,)."""
-        worth = self.party_setup.surplus[0]
-        return worth if self.party_setup.approving(0) >= self.party_setup.needed else np.zeros_like(worth)
+        # an honest proposer sends draft 0
+        gains = self.party_setup.surplus[0]
+        would_pass = self.party_setup.approving(0) >= self.party_setup.needed
+        return gains if would_pass else np.zeros_like(gains)
 
     @property
     def caught(self) -> dict[int, Catch]:
@@ -291,7 +312,7 @@ class Treaty(MessageModel[TreatyScenario]):
         The dictionary maps the traitor's node to the way in which it was caught.
         """
         honest = self.honest
-        accused = {node for _, by, node, _ in self.simulation.accusations if by in honest}
+        accused = {node for _, accuser, node, _ in self.simulation.accusations if accuser in honest}
         return dict.fromkeys(sorted(accused), Catch.COMPARISON)
 
     # Judgement ------------------------------------------------------------------------------------
@@ -311,8 +332,8 @@ class Treaty(MessageModel[TreatyScenario]):
         simulation, setup = self.simulation, self.party_setup
         honest, deals = self.honest, self.deals
         times = [decision.time for decision in self.collect_decisions().first.values()]
-        only = deals[0].outcome if len(deals) == 1 else np.nan
-        deal = None if np.isnan(only) else only
+        only_deal = deals[0].outcome if len(deals) == 1 else np.nan
+        deal = None if np.isnan(only_deal) else only_deal
         return {
             **summarise_gains(
                 self.network,
@@ -329,7 +350,7 @@ class Treaty(MessageModel[TreatyScenario]):
             "honest_approvals": setup.approving(0, honest),
             "covered": not self.uncovered,
             "uncovered": self.uncovered,
-            "ended": self._ended(),
+            "ended": self._describe_ending(),
             "deal": deal,
             "deals": len(deals),
             "ratified": len(times),
@@ -344,7 +365,7 @@ class Treaty(MessageModel[TreatyScenario]):
             "events": simulation.events,
         }
 
-    def _ended(self) -> str:
+    def _describe_ending(self) -> str:
         deals = self.deals
         if len(deals) > 1:
             return "conflict"
@@ -380,7 +401,3 @@ class Treaty(MessageModel[TreatyScenario]):
         """Return the columns of the frame `deals`: each ratified deal, with the honest parties that ratified it."""
         deals = self.deals
         return build_deal_columns(self, deals, [deal.round for deal in deals])
-
-
-def _step(decision: Decision) -> int:
-    return ceil(decision.time)

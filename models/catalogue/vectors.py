@@ -55,12 +55,14 @@ class VectorsScenario(AveragingScenario):
         description="number of coordinates of an opinion; if `initial` reads several columns, their number",
     )
 
-    acting: ClassVar[tuple[str, ...]] = ()
+    acting: ClassVar[tuple[str, ...]] = ()  # no parameter accepts a class of agents
+    # the rule must work on each coordinate separately, or on all of them together
     usable: ClassVar[Collection[Coordinates]] = (Coordinates.SEPARATELY, Coordinates.TOGETHER)
-    briefs_traitors: ClassVar[bool] = False
+    briefs_traitors: ClassVar[bool] = False  # conducts that need the rules in words are refused
     has_coordinates: ClassVar[bool] = True
 
     def _assign_party_values(self) -> None:
+        """Also take the number of dimensions from `initial`, if it reads several columns of a table."""
         columns = len(self.initial.columns) if isinstance(self.initial, Attribute) else 1
         if columns > 1:
             self._set_default("dimensions", columns)
@@ -72,7 +74,7 @@ class VectorsScenario(AveragingScenario):
         super()._assign_party_values()
 
     def limited_sizes(self) -> Sizes:
-        # the placements are tried one after the other
+        # A run tries its placements of traitors one after the other, so their number multiplies only `PLACED`.
         return {
             **estimate_run_sizes(self.network, self.rule, self.traitors, self.dimensions),
             PLACED: self._placements * self.traitors,
@@ -156,18 +158,23 @@ class Vectors(AgreementModel[VectorsScenario]):
     def setup(self) -> None:
         """Build the network, place the traitors and draw the initial opinions."""
         scenario = self.scenario
+        # There is one candidate for each placement of the traitors that is tried, and usually only one.
         candidates = draw_initial_settings(scenario, self.seed)
-        places = [candidate.traitors for candidate in candidates]
-        setting = candidates[find_worst_placement(self, candidates[0].network, places, Vectors._measure_harm)]
+        placements = [candidate.traitors for candidate in candidates]
+        worst = find_worst_placement(self, candidates[0].network, placements, Vectors._measure_harm)
+        setting = candidates[worst]
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
 
+        # Does the rule conserve the mean opinion? For a linear rule, None lets the weight matrix decide.
         conserves = None if scenario.rule.is_linear else bool(scenario.rule.conserves_average)
         if self.network.delays is not None and self.network.delays.any():
             conserves = False
         rule = scenario.rule.facing(scenario.traitors)
+
+        # A batch simulates several runs of `Averaging` at once. Here, each coordinate is one run, and all end together.
         self._batch = Batch(
-            self._coordinates(setting),
+            self._build_coordinate_settings(setting),
             rule,
             scenario.conduct,
             tolerance=scenario.tolerance,
@@ -179,7 +186,7 @@ class Vectors(AgreementModel[VectorsScenario]):
             padding=Padding(rule, warns=self.issues_warnings),
         )
 
-    def _coordinates(self, setting: Setting) -> list[Setting]:
+    def _build_coordinate_settings(self, setting: Setting) -> list[Setting]:
         """Return a setting for each coordinate.
 
         The coordinates share the random numbers of the rule, so that a party hears the same neighbours in all of them.
@@ -187,16 +194,16 @@ class Vectors(AgreementModel[VectorsScenario]):
         """
         scenario = self.scenario
         network = setting.network
-        initial = self.seed.stream(Purpose.INITIAL)
-        lies = self.seed.stream(Purpose.CONDUCT)
+        initial_rng = self.seed.stream(Purpose.INITIAL)
+        conduct_rng = self.seed.stream(Purpose.CONDUCT)
         return [
             replace(
                 setting,
-                opinions=scenario.initial.coordinate(number).opinions(network, initial),
+                opinions=scenario.initial.coordinate(number).opinions(network, initial_rng),
                 luck=luck,
                 chance=self.seed.stream(Purpose.RULE),
             )
-            for number, luck in enumerate(lies.spawn(scenario.dimensions))
+            for number, luck in enumerate(conduct_rng.spawn(scenario.dimensions))
         ]
 
     def _measure_harm(self) -> tuple[int, float]:
@@ -218,12 +225,12 @@ class Vectors(AgreementModel[VectorsScenario]):
     @property
     def mean_quotes(self) -> NDArray[np.float64]:
         """The mean of the opinions that each traitor quoted in the last step, (n, dimensions); NaN means silence."""
-        said = self._batch.opinions
-        nobody = np.full(self.network.n, np.nan)
+        engine = self._batch.opinions  # has a run, a speaker and a value for each quote of a traitor
+        silence = np.full(self.network.n, np.nan)
         means = []
         for axis in self._axes:
-            is_on_axis = said.runs == axis
-            means.append(average_quotes(nobody, said.speakers[is_on_axis], said.quotes[is_on_axis]))
+            is_on_axis = engine.runs == axis
+            means.append(average_quotes(silence, engine.speakers[is_on_axis], engine.quotes[is_on_axis]))
         return np.stack(means, axis=1)
 
     @property
@@ -290,7 +297,10 @@ class Vectors(AgreementModel[VectorsScenario]):
 
 
 def _combine_judgements(judgements: tuple[Judgement, ...]) -> Judgement:
-    """Return the judgement on a property from those on its coordinates: the first of the worst ones."""
+    """Return the judgement on a property from those on its coordinates.
+
+    It is the first violated one, or else the first inconclusive one, or else the first that held and was not vacuous.
+    """
     for status in (Status.VIOLATED, Status.INCONCLUSIVE):
         for judgement in judgements:
             if judgement.status is status:
