@@ -22,7 +22,7 @@ from .units import Units
 __all__ = ["Demand", "Event", "Events", "LinkFails", "Situation", "UnitFails", "events_of", "situations"]
 
 _EXAMPLE = "demand(at=100, to=700) + unit-fails(at=200, unit=2) + link-fails(at=300, between=[0, 1])"
-_ROUNDING = 1e-9
+_ROUNDING = 1e-9  # in MW; rounding errors may put the demand so far outside the range of the units
 
 
 class Situation(NamedTuple):
@@ -46,7 +46,8 @@ class Event(Parameters, ABC):
 
     def __str__(self) -> str:
         name = next(name for name, kind in _KINDS.items() if kind is type(self))
-        return f"{name}({', '.join(f'{key}={written(value)}' for key, value in self)})"
+        arguments = ", ".join(f"{key}={written(value)}" for key, value in self)
+        return f"{name}({arguments})"
 
 
 class Demand(Event):
@@ -70,7 +71,7 @@ class UnitFails(Event):
 
     def after(self, before: Situation) -> Situation | None:
         """Return the situation in which the unit has no power."""
-        unit = _node(self.unit, before.network)
+        unit = _find_unit_node(self.unit, before.network)
         if before.units.low[unit] == before.units.high[unit] == 0:
             return None
         return before._replace(units=before.units.stopping(unit))
@@ -85,24 +86,26 @@ class LinkFails(Event):
     def after(self, before: Situation) -> Situation | None:
         """Return the situation without the link."""
         network = before.network
-        one, other = (_node(end, network) for end in self.between)
-        lost = network.link_numbers[(network.rows == one) & (network.indices == other)]
-        if not len(lost):
+        one, other = (_find_unit_node(end, network) for end in self.between)
+        # `rows` and `indices` have the two ends of each link, once for each direction.
+        joins_the_units = (network.rows == one) & (network.indices == other)
+        failing_links = network.link_numbers[joins_the_units]
+        if not len(failing_links):
             return None
-        left = network.with_links(np.arange(network.m) != lost[0])
-        if not left.is_connected:
+        remaining_network = network.with_links(np.arange(network.m) != failing_links[0])
+        if not remaining_network.is_connected:
             raise InputError(
                 f"events: {self} splits the network, and its parts cannot agree on a price; let another link fail, or "
                 f"use more links, such as network='complete(n={network.n})'"
             )
-        return before._replace(network=left)
+        return before._replace(network=remaining_network)
 
 
 _KINDS: dict[str, type[Event]] = {"demand": Demand, "unit-fails": UnitFails, "link-fails": LinkFails}
 
 
-def _node(unit: int | str, network: Network) -> int:
-    """Return the node with a name, or else with a number."""
+def _find_unit_node(unit: int | str, network: Network) -> int:
+    """Return the node of a unit. `unit` is first read as a name, and as a number if no unit has this name."""
     return find_node(unit, index_labels(network.node_labels), "unit in events", among=network.n)
 
 
@@ -116,11 +119,11 @@ def events_of(text: str | None) -> list[Event]:
         return []
 
     events = []
-    for part in split_outside_brackets(text, "+"):
-        name, values, named = parse_text_form(part.strip())
+    for event_text in split_outside_brackets(text, "+"):
+        name, arguments, keywords = parse_text_form(event_text.strip())
         if name not in _KINDS:
             raise UnknownNameError("event", name, _KINDS)
-        events.append(_KINDS[name](*values, **named))
+        events.append(_KINDS[name](*arguments, **keywords))
     return sorted(events, key=lambda event: event.at)
 
 
@@ -147,25 +150,25 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
     """
     course = [Situation(0, units, network)]
     for at, group in groupby(events, key=lambda event: event.at):
-        now = course[-1]._replace(start=at)
-        together = list(group)
-        if sum(isinstance(event, Demand) for event in together) > 1:
+        situation = course[-1]._replace(start=at)
+        events_of_round = list(group)
+        if sum(isinstance(event, Demand) for event in events_of_round) > 1:
             raise InputError(f"events: the demand changes twice in round {at}; remove one of the changes")
 
-        for event in together:
-            after = event.after(now)
+        for event in events_of_round:
+            after = event.after(situation)
             if after is None:
                 raise InputError(
                     f"events: {event} has no effect, because {event.is_needless}; change or remove it"
                 )
-            now = after
+            situation = after
 
-        least, most = now.units.low.sum(), now.units.high.sum()
-        if not least - _ROUNDING <= now.units.demand <= most + _ROUNDING:
+        least, most = situation.units.low.sum(), situation.units.high.sum()
+        if not least - _ROUNDING <= situation.units.demand <= most + _ROUNDING:
             raise InputError(
                 f"events: from round {at}, the working units produce {least:g} to {most:g} MW, and cannot meet the "
-                f"demand of {now.units.demand:g} MW; use a demand in this range, such as "
-                f"demand(at={at}, to={np.clip(now.units.demand, least, most):g})"
+                f"demand of {situation.units.demand:g} MW; use a demand in this range, such as "
+                f"demand(at={at}, to={np.clip(situation.units.demand, least, most):g})"
             )
-        course.append(now)
+        course.append(situation)
     return course

@@ -42,8 +42,10 @@ class FewUnits:
     ) -> None:
         self._lies = quotes.lies
         self._feedback = feedback
-        self._coming = _coming_quotes(quotes, opening, step)
+        self._future_quotes = _generate_quotes(quotes, opening, step)
 
+        # For each unit, `heard` has a pair for each neighbour: the index of its quote in the list `said` of the method
+        # `after`, and its weight. The arrays of `quotes` have a column for each unit and a slot for each neighbour.
         weights = matrix.toarray()
         heard = [
             [
@@ -52,9 +54,13 @@ class FewUnits:
             ]
             for node in range(units.n)
         ]
-        own_quotes = [np.flatnonzero(quotes.lies.speakers == node).tolist() for node in range(units.n)]
+        # A traitor has one quote for each neighbour in the array of all false quotes. An honest unit has none there.
+        lie_indices = [np.flatnonzero(quotes.lies.speakers == node).tolist() for node in range(units.n)]
+        # The marginal cost of a unit is b + 2a * power, for powers from `low` to `high`.
         costs = np.array([units.b, 2 * units.a, units.low, units.high]).T.tolist()
-        self._units = [*zip(range(units.n), heard, own_quotes, _rows(matrix), costs, strict=True)]
+        self._units = [
+            *zip(range(units.n), heard, lie_indices, _list_sparse_rows(matrix), costs, strict=True)
+        ]
 
     @staticmethod
     def fits(units: Units, rule: Rule, conduct: Conduct, quotes: Quotes, matrix: csr_array) -> bool:
@@ -69,25 +75,25 @@ class FewUnits:
 
     def after(self, prices: Values, powers: Values, mismatches: Values) -> tuple[Values, Values, Values]:
         """Return the prices, powers and mismatches after the next round, each (n,)."""
-        said = prices.tolist() + self._lies.quoted.tolist()
-        power = powers.tolist()
-        missing = mismatches.tolist()
-        quotes = self._lies.note(next(self._coming)).tolist()
+        said = prices.tolist() + self._lies.quoted.tolist()  # all prices, then the latest false quotes
+        old_powers = powers.tolist()
+        old_mismatches = mismatches.tolist()
+        new_lies = self._lies.note(next(self._future_quotes)).tolist()
 
         new_prices, new_powers, new_mismatches = [], [], []
-        for node, heard, own_quotes, row, (b, curvature, low, high) in self._units:
+        for node, heard, lie_indices, row, (b, curvature, low, high) in self._units:
             total = 0.0
-            if own_quotes:  # a traitor holds the mean of its quotes
-                for place in own_quotes:
-                    total += quotes[place]
-                price = total / len(own_quotes)
+            if lie_indices:  # a traitor holds the mean of its quotes
+                for index in lie_indices:
+                    total += new_lies[index]
+                price = total / len(lie_indices)
             else:
-                own = said[node]
+                own_price = said[node]
                 for source, weight in heard:
-                    pull = weight * (said[source] - own)
-                    if pull == pull:  # not NaN
+                    pull = weight * (said[source] - own_price)
+                    if pull == pull:  # a silent neighbour quotes NaN, which differs from itself
                         total += pull
-                price = own + total + self._feedback * missing[node]
+                price = own_price + total + self._feedback * old_mismatches[node]
 
             wanted = (price - b) / curvature
             if wanted < low:
@@ -99,23 +105,23 @@ class FewUnits:
 
             new_prices.append(price)
             new_powers.append(scheduled)
-            new_mismatches.append(_product(row, missing) + power[node] - scheduled)
+            new_mismatches.append(_multiply_row(row, old_mismatches) + old_powers[node] - scheduled)
         return np.array(new_prices), np.array(new_powers), np.array(new_mismatches)
 
 
-def _coming_quotes(quotes: Quotes, opening: Values, step: int) -> Iterator[Values]:
+def _generate_quotes(quotes: Quotes, opening: Values, step: int) -> Iterator[Values]:
     """Yield the traitors' quotes in each step from a given one, (l,)."""
     for first in count(step, _AT_ONCE):
         yield from quotes.in_advance(np.arange(first, first + _AT_ONCE), opening)
 
 
-def _rows(matrix: csr_array) -> list[list[tuple[int, float]]]:
+def _list_sparse_rows(matrix: csr_array) -> list[list[tuple[int, float]]]:
     """Return the columns and entries of each row, in the order in which scipy adds them."""
     entries = [*zip(matrix.indices.tolist(), matrix.data.tolist(), strict=True)]
     return [entries[matrix.indptr[row] : matrix.indptr[row + 1]] for row in range(matrix.shape[0])]
 
 
-def _product(row: list[tuple[int, float]], values: list[float]) -> float:
+def _multiply_row(row: list[tuple[int, float]], values: list[float]) -> float:
     total = 0.0  # the function `sum` rounds differently since Python 3.12
     for column, entry in row:
         total += entry * values[column]
@@ -124,8 +130,8 @@ def _product(row: list[tuple[int, float]], values: list[float]) -> float:
 
 def _rounds_alike(matrix: csr_array) -> bool:
     """Return whether scipy rounds like Python. On some processors, it multiplies and adds with only one rounding."""
-    rows = _rows(matrix)
+    rows = _list_sparse_rows(matrix)
     for probe in np.random.default_rng(0).standard_normal((20, matrix.shape[0])):
-        if (matrix @ probe).tolist() != [_product(row, probe.tolist()) for row in rows]:
+        if (matrix @ probe).tolist() != [_multiply_row(row, probe.tolist()) for row in rows]:
             return False
     return True

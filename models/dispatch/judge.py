@@ -110,67 +110,68 @@ class Account:
 
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
-    balance = _balance(account)
+    balance = _judge_balance(account)
     return [
-        _agreement(account),
-        _validity(account),
+        _judge_agreement(account),
+        _judge_validity(account),
         balance,
-        _optimality(account, balance.status is Status.HELD),
-        _termination(account),
+        _judge_optimality(account, is_balanced=balance.status is Status.HELD),
+        _judge_termination(account),
     ]
 
 
-def _agreement(account: Account) -> Judgement:
-    low, high = account.units.believed
+def _judge_agreement(account: Account) -> Judgement:
+    low, high = account.units.believed  # the range of credible prices
     honest = account.honest
     if not len(honest):
         return Judgement(Status.HELD, vacuous=True)
 
-    allowed = account.tolerance * (high - low)
-    now = account.prices[-1]
-    spread = np.ptp(now[honest])
-    if not spread <= allowed:  # also true for NaN, after an overflow of prices
-        apart = np.zeros(len(now), dtype=np.bool_)
-        apart[honest] = np.abs(now[honest] - np.median(now[honest])) > allowed / 2
-        return account.broken(apart, f"the prices of honest units differ by {spread:.4g}")
-    return account.held(bool(np.ptp(account.prices[0][honest]) <= allowed))
+    allowed_spread = account.tolerance * (high - low)
+    prices = account.prices[-1]
+    spread = np.ptp(prices[honest])
+    if not spread <= allowed_spread:  # also true for NaN, after an overflow of prices
+        # The witnesses are the honest units whose prices are far from the median.
+        is_outlier = np.zeros(len(prices), dtype=np.bool_)
+        is_outlier[honest] = np.abs(prices[honest] - np.median(prices[honest])) > allowed_spread / 2
+        return account.broken(is_outlier, f"the prices of honest units differ by {spread:.4g}")
+    return account.held(vacuous=bool(np.ptp(account.prices[0][honest]) <= allowed_spread))
 
 
-def _validity(account: Account) -> Judgement:
+def _judge_validity(account: Account) -> Judgement:
     powers = account.powers
     for step, scheduled in enumerate(powers):
         units = account.earlier[step] if account.earlier else account.units
-        beyond = (scheduled < units.low) | (scheduled > units.high)
-        if beyond.any():
+        is_outside_limits = (scheduled < units.low) | (scheduled > units.high)
+        if is_outside_limits.any():
             reason = "a unit was scheduled outside its limits"
-            return Judgement(Status.VIOLATED, step, tuple(np.flatnonzero(beyond).tolist()), reason)
+            return Judgement(Status.VIOLATED, step, tuple(np.flatnonzero(is_outside_limits).tolist()), reason)
     return Judgement(Status.HELD, vacuous=bool((powers[0] == powers[-1]).all()))
 
 
-def _balance(account: Account) -> Judgement:
+def _judge_balance(account: Account) -> Judgement:
     demand = account.units.demand
     supply = float(account.delivered.sum())
-    allowed = account.tolerance * max(abs(demand), 1.0)
-    if abs(supply - demand) > allowed:
+    allowed_error = account.tolerance * max(abs(demand), 1.0)
+    if abs(supply - demand) > allowed_error:
         reason = f"{supply:.6g} MW are delivered, but the demand is {demand:.6g} MW"
         return account.broken(~account.kept, reason)
-    return account.held(bool(abs(account.powers[0].sum() - demand) <= allowed))
+    return account.held(vacuous=bool(abs(account.powers[0].sum() - demand) <= allowed_error))
 
 
-def _optimality(account: Account, balanced: bool) -> Judgement:
+def _judge_optimality(account: Account, is_balanced: bool) -> Judgement:
     units, best = account.units, account.best
-    allowed = account.tolerance * max(abs(best.cost), 1.0)
+    allowed_excess = account.tolerance * max(abs(best.cost), 1.0)
     excess = units.cost(account.delivered) - best.cost
-    if not balanced and excess <= allowed:
+    if not is_balanced and excess <= allowed_excess:
         return Judgement(Status.INCONCLUSIVE, reason="the demand is not met, so costs cannot be compared")
-    if excess > allowed:
-        away = np.abs(account.delivered - best.powers) > account.tolerance * units.demand
+    if excess > allowed_excess:
+        is_off_optimum = np.abs(account.delivered - best.powers) > account.tolerance * units.demand
         reason = f"the dispatch costs {excess:.4g} per hour more than the least cost, {best.cost:.6g}"
-        return account.broken(away, reason)
-    return account.held(bool(abs(units.cost(account.powers[0]) - best.cost) <= allowed))
+        return account.broken(is_off_optimum, reason)
+    return account.held(vacuous=bool(abs(units.cost(account.powers[0]) - best.cost) <= allowed_excess))
 
 
-def _termination(account: Account) -> Judgement:
+def _judge_termination(account: Account) -> Judgement:
     if account.at_rest:
-        return account.held(bool((account.prices[0] == account.prices[-1]).all()))
+        return account.held(vacuous=bool((account.prices[0] == account.prices[-1]).all()))
     return Judgement(Status.INCONCLUSIVE, reason=f"not finished at round {len(account.prices) - 1}")

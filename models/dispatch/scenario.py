@@ -28,10 +28,10 @@ from .units import Units
 
 __all__ = ["DispatchScenario"]
 
-_ROUNDING = 1e-12
-_GROWING = 1e-7  # smaller growth can be a rounding error of the eigenvalues
+_ROUNDING = 1e-12  # a smaller limit of the feedback is 0, apart from rounding errors
+_GROWTH_TOLERANCE = 1e-7  # smaller growth can be a rounding error of the eigenvalues
 _SAME_PRICE = 1e-9  # closer prices differ only by rounding
-_HALVINGS = 40
+_MAX_HALVINGS = 40  # how often the search for a feedback without oscillation halves the feedback
 _CALM = 0.5  # default feedback, as a share of the limit beyond which prices oscillate
 
 
@@ -104,11 +104,11 @@ class DispatchScenario(DealingScenario):
         return super().accepts(parameter, entry)
 
     def _derive_default_network(self) -> None:
-        """Keep the usual ring, also with a table."""
+        """Return None, so that the default network stays a ring even if `parties` has a table."""
 
     def _needed_nodes(self) -> int:
-        units: int = build(self.case, np.random.default_rng(0)).n
-        return units
+        unit_count: int = build(self.case, np.random.default_rng(0)).n
+        return unit_count
 
     @model_validator(mode="before")
     @classmethod
@@ -123,7 +123,8 @@ class DispatchScenario(DealingScenario):
             n = build(case, np.random.default_rng(0)).n
         except InputError:  # the validation of the field `case` raises the same error with the field's name
             return settings
-        return {**settings, "network": f"ring(n={n})" if n > 2 else f"complete(n={max(n, 2)})"}
+        network = f"ring(n={n})" if n > 2 else "complete(n=2)"
+        return {**settings, "network": network}
 
     @model_validator(mode="after")
     def _fits(self) -> "DispatchScenario":
@@ -158,7 +159,7 @@ class DispatchScenario(DealingScenario):
 
     def cautions(self) -> list[str]:
         """Also warn if the optimal price is not unique, at the start or after an event."""
-        for start, units in self._units_by_round().items():
+        for start, units in self._list_units_by_round().items():
             low, high = optimal_prices(units)
             if not isclose(low, high, rel_tol=_SAME_PRICE, abs_tol=_SAME_PRICE):
                 since = f"from round {start}, " if start else ""
@@ -169,7 +170,7 @@ class DispatchScenario(DealingScenario):
                 ]
         return super().cautions()
 
-    def _units_by_round(self) -> dict[int, Units]:
+    def _list_units_by_round(self) -> dict[int, Units]:
         """Return the units and their demand, by the round from which they apply."""
         units: Units = build(self.case, np.random.default_rng(0))
         events = [event for event in events_of(self.events) if not isinstance(event, LinkFails)]
@@ -183,10 +184,10 @@ class DispatchScenario(DealingScenario):
         if self.payment == "vcg":
             try:
                 payments(units, optimum(units).powers, 0.0, self.payment)
-            except InputError as missed:
+            except InputError as error:
                 raise InputError(
                     "payment=vcg: if any single unit is missing, the other units must still meet the demand; use "
-                    f"payment=uniform, or change the case ({missed})"
+                    f"payment=uniform, or change the case ({error})"
                 ) from None
 
     def check_course(self, course: Sequence[Situation]) -> None:
@@ -204,18 +205,18 @@ class DispatchScenario(DealingScenario):
 
         feedback = self.gentle(course)
         for situation in course:
-            if obstacle := self._obstacle(course[0].units, situation, feedback):
+            if obstacle := self._describe_obstacle(course[0].units, situation, feedback):
                 since = f"from round {situation.start}, " if situation.start else ""
                 warn_at_user_line(
                     f"dispatch cannot converge to the optimum: {since}{obstacle}", RuntimeWarning
                 )
                 return
 
-    def _obstacle(self, first: Units, now: Situation, feedback: float) -> str:
+    def _describe_obstacle(self, initial_units: Units, situation: Situation, feedback: float) -> str:
         """Return why prices cannot converge to the optimum, with a fix; empty if theory knows no reason."""
-        if not now.network.is_connected:
+        if not situation.network.is_connected:
             return f"network={self.network} has parts that never hear each other; use a connected network"
-        matrix = self.weights.matrix(now.network)
+        matrix = self.weights.matrix(situation.network)
         if self.leader is None and not np.allclose(matrix.sum(axis=0), 1):
             return (
                 f"weights={self.weights} does not conserve the sum of the estimates of the mismatch on this network; "
@@ -223,22 +224,25 @@ class DispatchScenario(DealingScenario):
             )
 
         # Other rules are not linear, and the quotes of traitors do not follow the feedback.
+        # With more than `LARGEST` units, the function `growth` would take too long.
         has_false_quotes = self.traitors and self.conduct.quotes
-        if not self.rule.is_linear or has_false_quotes or first.n > LARGEST:
+        if not self.rule.is_linear or has_false_quotes or initial_units.n > LARGEST:
             return ""
         weights = matrix.toarray()
-        if self.leader is None and feedback < feedback_limit(first, weights):
+        if self.leader is None and feedback < feedback_limit(initial_units, weights):
             return ""
 
-        slopes = Supply(first).slopes
-        leader = self.find_leader(now.network)
-        for halved in range(_HALVINGS):
-            smaller = float(f"{feedback / 2**halved:.2g}") if halved else feedback
-            if growth(now.units, weights, smaller, leader, slopes) <= 1 + _GROWING:
-                if not halved:
+        # `growth` is the factor by which the distance from the optimum changes in a round. Halve the feedback until
+        # this factor is at most 1. The halved values are rounded to two digits.
+        slopes = Supply(initial_units).slopes
+        leader = self.find_leader(situation.network)
+        for halvings in range(_MAX_HALVINGS):
+            trial_feedback = float(f"{feedback / 2**halvings:.2g}") if halvings else feedback
+            if growth(situation.units, weights, trial_feedback, leader, slopes) <= 1 + _GROWTH_TOLERANCE:
+                if halvings == 0:
                     return ""
-                # a value just below the limit would converge very slowly
-                return f"prices oscillate with feedback={feedback:.3g}; use feedback={smaller / 2:.2g}"
+                # Suggest half of this value, because prices converge very slowly just below the limit.
+                return f"prices oscillate with feedback={feedback:.3g}; use feedback={trial_feedback / 2:.2g}"
         return f"prices oscillate with weights={self.weights}; use weights='metropolis'"
 
     def seat(self, network: Network, units: Units) -> Network:

@@ -47,17 +47,20 @@ class Supply:
     """
 
     def __init__(self, units: Units) -> None:
-        self._flat = units.a == 0
-        self.slopes: Values = np.divide(0.5, units.a, out=np.zeros(units.n), where=~self._flat)
-        if self._flat.any():
-            ends = units.marginal(np.array([units.low, units.high]))
-            spread = float(np.ptp(ends)) or float(np.abs(ends).max()) or 1.0
-            span = float((units.high - units.low).max()) or 1.0
+        # A unit costs a * power**2 + b * power plus a constant, so its best power rises by 1 / (2a) if its price rises
+        # by one. Units with linear or piecewise linear costs have a = 0, and are called flat here.
+        self._is_flat = units.a == 0
+        self.slopes: Values = np.divide(0.5, units.a, out=np.zeros(units.n), where=~self._is_flat)
+        if self._is_flat.any():
+            costs_at_limits = units.marginal(np.array([units.low, units.high]))
+            # The alternatives after `or` keep both ranges positive.
+            cost_range = float(np.ptp(costs_at_limits)) or float(np.abs(costs_at_limits).max()) or 1.0
+            power_range = float((units.high - units.low).max()) or 1.0
             # The steepest unit limits the feedback, so a smaller slope would only cost time.
-            self.slopes[self._flat] = max(_STEEPNESS * span / spread, self.slopes.max())
+            self.slopes[self._is_flat] = max(_STEEPNESS * power_range / cost_range, self.slopes.max())
         self.reference: Values = np.clip(units.demand / units.n, units.low, units.high)
         self.pull = 0.0
-        self._is_needed = bool(self._flat.any())
+        self._has_flat_units = bool(self._is_flat.any())
 
     def schedule(self, units: Units, prices: Values) -> Values:
         """Return the power of each unit at its price, (n,), and move the references.
@@ -65,19 +68,20 @@ class Supply:
         `units` has the present limits and the claimed costs.
         """
         powers = units.schedule(prices)
-        if not self._is_needed:
+        if not self._has_flat_units:
             return powers
 
         self.reference = np.clip(self.reference, units.low, units.high)  # a unit may have failed
         wanted = self.reference + self.slopes * (prices - units.b)
         for unit, curve in units.curves.items():
-            # Dearer pieces want less power, so at most one piece is partly used.
+            # A piecewise linear curve has a marginal cost for each piece in `slopes`, and the ends of the pieces in
+            # `powers`. A dearer piece leads to a lower wanted power, so at most one piece is partly used.
             wanted_by_piece = self.reference[unit] + self.slopes[unit] * (prices[unit] - curve.slopes)
             wanted[unit] = np.minimum(wanted_by_piece, curve.powers[1:]).max()
 
-        flat = self._flat & (units.a == 0)
-        powers = np.where(flat, np.clip(wanted, units.low, units.high), powers)
-        away = np.where(flat, powers - self.reference, 0.0)
-        self.pull = float(np.abs(away / self.slopes).max())
-        self.reference = self.reference + MEMORY * away
+        is_still_flat = self._is_flat & (units.a == 0)  # the claimed costs must be flat as well
+        powers = np.where(is_still_flat, np.clip(wanted, units.low, units.high), powers)
+        excess_over_reference = np.where(is_still_flat, powers - self.reference, 0.0)
+        self.pull = float(np.abs(excess_over_reference / self.slopes).max())
+        self.reference = self.reference + MEMORY * excess_over_reference
         return powers

@@ -26,9 +26,10 @@ if TYPE_CHECKING:
 
 __all__ = ["fits", "group_size", "play"]
 
-_PARTIES = 10_000  # the arrays of larger populations do not fit into the processor's cache
-_STEPS = 50  # random numbers are drawn for so many steps at once
-_EXACT = 2**53  # floats represent smaller whole numbers exactly, so the order of summation does not matter
+_MAX_PARTIES = 10_000  # the arrays of larger populations do not fit into the processor's cache
+_STEPS_PER_DRAW = 50  # random numbers are drawn for so many steps at once
+# Floats represent smaller whole numbers exactly, so the order of summation does not matter.
+_EXACT_FLOAT_LIMIT = 2**53
 
 
 def fits(scenario: ExchangeScenario, record: Collection[str]) -> bool:
@@ -46,7 +47,7 @@ def fits(scenario: ExchangeScenario, record: Collection[str]) -> bool:
 
 def group_size(units: NDArray[np.int64]) -> int:
     """Return how many runs with these holdings, (goods, n), can be simulated together; 1 for large networks."""
-    return max(_PARTIES // int(units.shape[1]), 1)
+    return max(_MAX_PARTIES // int(units.shape[1]), 1)
 
 
 def play(models: Sequence["Exchange"], limit: int, record: Collection[str], tax: float = 0.0) -> bool:
@@ -58,46 +59,54 @@ def play(models: Sequence["Exchange"], limit: int, record: Collection[str], tax:
     runs = len(models)
     n = models[0].population.units.shape[1]
     population = Population.joined([model.population for model in models])
-    held = population.units.reshape(-1, runs, n)
-    totals = held.sum(axis=2)
-    exact = n * int(totals.max()) < _EXACT and not any(model.credit for model in models)
+    # This is a view with the shape (goods, runs, n), so it follows the exchanges.
+    holdings = population.units.reshape(-1, runs, n)
+    money = holdings[0]
+    totals = holdings.sum(axis=2)
+    are_sums_exact = n * int(totals.max()) < _EXACT_FLOAT_LIMIT and not any(model.credit for model in models)
 
-    kept, broken, ginis = [], [], []
-    for start in range(0, limit, _STEPS):
-        steps = min(_STEPS, limit - start)
+    # Each list gets one array for each step, with one number for each run.
+    kept_counts, broken_counts, ginis = [], [], []
+    for start in range(0, limit, _STEPS_PER_DRAW):
+        steps = min(_STEPS_PER_DRAW, limit - start)
         drawn = [model.draw(steps) for model in models]
         for model, (first, second, *_) in zip(models, drawn, strict=True):
             if not model.pairs.linked(first, second).all():
                 return False
 
+        # `first`, `second` and `luck` get the shape (steps, runs, k) for k encounters, and `draws` (steps, 4, runs, k).
         first, second, luck, draws = (np.stack(arrays, axis=-2) for arrays in zip(*drawn, strict=True))
-        offsets = np.arange(runs)[:, None] * n
-        for number in range(steps):
-            step = Encounters((first[number] + offsets).ravel(), (second[number] + offsets).ravel())
-            step.luck = luck[number].ravel()
-            step.draws = draws[number].reshape(4, -1)
-            for wave in waves(step.first, step.second, runs * n, runs):
-                population.play(step, wave, start + number + 1)
+        offsets = np.arange(runs)[:, None] * n  # the first node of each run in the joined population
+        for row in range(steps):
+            encounters = Encounters((first[row] + offsets).ravel(), (second[row] + offsets).ravel())
+            encounters.luck = luck[row].ravel()
+            encounters.draws = draws[row].reshape(4, -1)
+            # A wave is a group of encounters that have no party in common.
+            for wave in waves(encounters.first, encounters.second, runs * n, runs):
+                population.play(encounters, wave, start + row + 1)
             if tax:
-                redistribute(held[0], tax)
-            if held.min() < 0 or (held.sum(axis=2) != totals).any():
+                redistribute(money, tax)
+            if holdings.min() < 0 or (holdings.sum(axis=2) != totals).any():
                 return False
-            kept.append(np.count_nonzero(step.kept.reshape(runs, -1), axis=1))
-            broken.append(np.count_nonzero(step.broken.reshape(runs, -1), axis=1))
+            kept_counts.append(np.count_nonzero(encounters.kept.reshape(runs, -1), axis=1))
+            broken_counts.append(np.count_nonzero(encounters.broken.reshape(runs, -1), axis=1))
             if Detail.STEPS in record:
-                ginis.append(_ginis(held[0]) if exact else _rounded_ginis(held[0], models))
+                if are_sums_exact:
+                    ginis.append(_compute_ginis_at_once(money))
+                else:
+                    ginis.append(_compute_ginis_one_by_one(money, models))
 
-    exchanges = np.array(kept).T.tolist()
-    breached = np.sum(broken, axis=0).tolist()
+    exchanges = np.array(kept_counts).T.tolist()
+    breached = np.sum(broken_counts, axis=0).tolist()
     inequality = np.array(ginis).reshape(-1, runs).T.tolist()
     for run, model in enumerate(models):
-        model.population.units[:] = held[:, run]
+        model.population.units[:] = holdings[:, run]
         model.population.flags[:] = population.flags[:, run * n : (run + 1) * n]
         model.ended(exchanges[run], breached[run], inequality[run])
     return True
 
 
-def _ginis(coins: NDArray[np.int64]) -> NDArray[np.float64]:
+def _compute_ginis_at_once(coins: NDArray[np.int64]) -> NDArray[np.float64]:
     """Return the Gini coefficient of each run, (runs,), for the coins of its parties, (runs, n)."""
     values = np.sort(coins, axis=1)
     n = coins.shape[1]
@@ -106,6 +115,9 @@ def _ginis(coins: NDArray[np.int64]) -> NDArray[np.float64]:
     return ginis
 
 
-def _rounded_ginis(money: NDArray[np.int64], models: Sequence["Exchange"]) -> NDArray[np.float64]:
+def _compute_ginis_one_by_one(money: NDArray[np.int64], models: Sequence["Exchange"]) -> NDArray[np.float64]:
     """Return the Gini coefficients one by one, so that sums are rounded in the same way as in single runs."""
-    return np.array([gini((row - run.credit) * run.unit) for row, run in zip(money, models, strict=True)])
+    # A row counts multiples of `unit`, and includes the debt limit `credit`.
+    return np.array(
+        [gini((row - model.credit) * model.unit) for row, model in zip(money, models, strict=True)]
+    )

@@ -25,7 +25,8 @@ from .pairs import Nodes, Pairs
 
 __all__ = ["Encounters", "Outcome", "Terms"]
 
-_ONE = np.ones(1)
+# Parties that exchange money have no preferences between goods, so their odds are placeholders.
+_ODDS_FOR_MONEY: tuple[Values, Values] = np.ones(1), np.ones(1)
 _MOST_LINKS = 1_000_000  # in networks with more links, the search for possible exchanges would take too long
 
 
@@ -67,10 +68,10 @@ class Encounters:
     broken: NDArray[np.bool_] = field(init=False)
 
     def __post_init__(self) -> None:
-        pairs = len(self.first)
-        self.luck, self.price = np.zeros((2, pairs))
-        self.moved = np.zeros(pairs, dtype=np.int64)
-        self.broken = np.zeros(pairs, dtype=bool)
+        count = len(self.first)
+        self.luck, self.price = np.zeros((2, count))
+        self.moved = np.zeros(count, dtype=np.int64)
+        self.broken = np.zeros(count, dtype=bool)
 
     @property
     def signed(self) -> NDArray[np.bool_]:
@@ -151,21 +152,23 @@ class Terms:
         self.lies = np.isin(np.arange(len(exponents)), traitors)
         self.honest: Any = ~self.lies if 0 < len(traitors) < len(exponents) else slice(None)
         self.any_lie = bool(len(traitors))
-        self._quotes = self.any_lie and conduct.quotes
-        self._quoting = np.isin(np.arange(len(exponents)), quoters(conduct, traitors))
+        self._has_false_quotes = self.any_lie and conduct.quotes
+        self._is_quoter = np.isin(np.arange(len(exponents)), quoters(conduct, traitors))
 
         self._true_odds = exponents / (1 - exponents)
         self.odds = self._true_odds
         rates = self.rates(units)
-        self._hull = self.honest_rates(units)[:2]
+        lowest_rate, highest_rate, _ = self.honest_rates(units)
+        self._initial_rate_range = lowest_rate, highest_rate
         if rule.priced and self.any_lie:
             truth = rates[traitors]
             price = walras_price(units.T.astype(np.float64), exponents)
             low, high = (np.full(len(truth), end) for end in (rates.min(), rates.max()))
+            # A traitor wants to buy the first good if its true rate is above the equilibrium price.
             claimed = claims_of(conduct, traitors, Claims(truth, truth > price, low, high))
             self.odds = self.odds.copy()
-            self.odds[traitors] *= claimed / truth
-        self._opening = rates * self.odds / self._true_odds
+            self.odds[traitors] *= claimed / truth  # a rate is proportional to the odds
+        self._opening = rates * self.odds / self._true_odds  # the claimed rates at the start
 
     @classmethod
     def joined(cls, terms: Sequence["Terms"]) -> "Terms":
@@ -192,35 +195,42 @@ class Terms:
         """
         ends = step.first[wave], step.second[wave]
         held = units.take(ends[0], axis=1), units.take(ends[1], axis=1)
-        odds = (self.odds.take(ends[0]), self.odds.take(ends[1])) if self.rule.priced else (_ONE, _ONE)
+        odds = (self.odds.take(ends[0]), self.odds.take(ends[1])) if self.rule.priced else _ODDS_FOR_MONEY
         amounts: tuple[Held, Held] = held
         if not self.rule.whole:
             amounts = held[0].astype(np.float64), held[1].astype(np.float64)
 
         price = self.rule.price(*amounts, *odds)
         luck = step.luck[wave]
-        if self._quotes:
-            price = self._insisted(step, wave, clock, amounts, odds, price)
-            named = price > 0
-            pairs = TradingPairs(*amounts, *odds, np.where(named, price, 1.0), luck)
-            moved = self.rule.transfer(pairs) * named
+        if self._has_false_quotes:
+            price = self._impose_quotes(step, wave, clock, amounts, odds, price)
+            has_price = price > 0
+            # Encounters without a price are computed with the price 1, and their transfers are then set to 0.
+            pairs = TradingPairs(*amounts, *odds, np.where(has_price, price, 1.0), luck)
+            moved = self.rule.transfer(pairs) * has_price
         else:
             moved = self.rule.transfer(TradingPairs(*amounts, *odds, price, luck))
 
         breaks = np.zeros((2, len(ends[0])), dtype=bool)
         if self.any_lie:
-            lies = self.lies[ends[0]], self.lies[ends[1]]
-            for nodes, holdings, lying, handed_over in zip(ends, held, lies, (moved, -moved), strict=True):
+            are_traitors = self.lies[ends[0]], self.lies[ends[1]]
+            for nodes, holdings, lying, handed_over in zip(
+                ends, held, are_traitors, (moved, -moved), strict=True
+            ):
                 # A traitor refuses deals that do not increase its true utility.
-                at = np.flatnonzero(lying)
-                better = self.rule.better(holdings[:, at], self._true_odds[nodes[at]], handed_over[:, at])
-                moved[:, at[~better]] = 0
+                with_traitor = np.flatnonzero(lying)
+                gains = self.rule.better(
+                    holdings[:, with_traitor],
+                    self._true_odds[nodes[with_traitor]],
+                    handed_over[:, with_traitor],
+                )
+                moved[:, with_traitor[~gains]] = 0
             for side, handed_over in enumerate((moved, -moved)):
-                delivers = lies[side] & (handed_over > 0).any(axis=0)
-                breaks[side] = delivers & ~honoured_by(self.conduct, ends[side], step.draws[side][wave])
+                must_deliver = are_traitors[side] & (handed_over > 0).any(axis=0)
+                breaks[side] = must_deliver & ~honoured_by(self.conduct, ends[side], step.draws[side][wave])
         return Outcome(ends, held, price, moved, breaks)
 
-    def _insisted(
+    def _impose_quotes(
         self,
         step: Encounters,
         wave: Nodes | slice,
@@ -231,38 +241,43 @@ class Terms:
     ) -> Values:
         """Return the price of each encounter if traitors insist on their own quotes; NaN if a party stays silent."""
         ends = step.first[wave], step.second[wave]
+        # Each of these pairs has one array for the first parties (side 0), and one for the second parties (side 1).
         asked = price.copy(), price.copy()
-        lies = self._quoting[ends[0]], self._quoting[ends[1]]
-        for side, other in ((0, 1), (1, 0)):
-            at = np.flatnonzero(lies[side])
-            if not len(at):
+        are_quoters = self._is_quoter[ends[0]], self._is_quoter[ends[1]]
+        for side, other_side in ((0, 1), (1, 0)):
+            with_quoter = np.flatnonzero(are_quoters[side])
+            if not len(with_quoter):
                 continue
-            speaker, listener = ends[side][at], ends[other][at]
-            rate = self.rule.rates(held[other], odds[other])
-            low, high = (np.full(len(at), end) for end in self._hull)
-            honest_low, honest_high, honest_mean = (np.full(len(at), value) for value in step.honest_rates)
+            speaker, listener = ends[side][with_quoter], ends[other_side][with_quoter]
+            rate = self.rule.rates(held[other_side], odds[other_side])
+            low, high = (np.full(len(with_quoter), end) for end in self._initial_rate_range)
+            honest_low, honest_high, honest_mean = (
+                np.full(len(with_quoter), value) for value in step.honest_rates
+            )
             view = View(
                 step=clock,
-                own=price[at],
+                own=price[with_quoter],
                 opening=self._opening[speaker],
-                listener=rate[at],
+                listener=rate[with_quoter],
                 low=low,
                 high=high,
                 honest_low=honest_low,
                 honest_high=honest_high,
                 honest_mean=honest_mean,
                 turn=self.pairs.turn(speaker, listener),
-                luck=step.draws[2 + side][wave][at],
+                luck=step.draws[2 + side][wave][with_quoter],
             )
-            asked[side][at] = quotes_of(self.conduct, speaker, view)
+            asked[side][with_quoter] = quotes_of(self.conduct, speaker, view)
 
         for quotes in asked:
             if self.rule.priced:  # An impossible price prevents a deal, but it is not silence.
                 quotes[(quotes <= 0) | np.isinf(quotes)] = 0.0
             else:  # Money has no price, so a traitor can only choose whether it speaks.
                 quotes[~np.isnan(quotes)] = 1.0
-        between = np.sqrt(asked[0]) * np.sqrt(asked[1])
-        return np.select([lies[0] & lies[1], lies[0]], [between, asked[0]], asked[1])
+        geometric_mean = np.sqrt(asked[0]) * np.sqrt(asked[1])
+        is_first_quoter, is_second_quoter = are_quoters
+        one_sided_price = np.where(is_first_quoter, asked[0], asked[1])
+        return np.where(is_first_quoter & is_second_quoter, geometric_mean, one_sided_price)
 
     def nothing_left(self, units: Units, tolerance: float, clock: int) -> bool:
         """Return True if no two neighbours would make another exchange, given these holdings.
@@ -271,13 +286,18 @@ class Terms:
         breached. The result is False if the network has too many links to check, or if quotes are random.
         """
         network = self.pairs.network
-        if network.m > _MOST_LINKS or (self._quotes and self.conduct.needs_luck):
+        if network.m > _MOST_LINKS or (self._has_false_quotes and self.conduct.needs_luck):
             return False
 
         first, second, _ = network.edge_list
         step = Encounters(first.astype(np.int64), second.astype(np.int64), self.honest_rates(units))
+        # With the largest possible draws, a traitor breaks only the deals that it is certain to break.
         step.draws = np.full((4, len(step.first)), np.nextafter(1, 0))
-        met = self.meet(units, step, slice(None), clock)
-        rates = (self.rule.rates(held, self.odds[end]) for end, held in zip(met.ends, met.held, strict=True))
-        apart = abs(np.log(np.divide(*rates))) > tolerance
-        return not (met.moved.any(axis=0) & ~met.breaks.any(axis=0) & apart).any()
+        outcome = self.meet(units, step, slice(None), clock)
+        rates = (
+            self.rule.rates(held, self.odds[end])
+            for end, held in zip(outcome.ends, outcome.held, strict=True)
+        )
+        rates_differ = abs(np.log(np.divide(*rates))) > tolerance
+        would_exchange = outcome.moved.any(axis=0) & ~outcome.breaks.any(axis=0)
+        return not (would_exchange & rates_differ).any()

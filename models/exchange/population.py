@@ -35,24 +35,26 @@ class Population:
     def play(self, step: Encounters, wave: Nodes, clock: int) -> None:
         """Play some encounters that have no party in common."""
         terms = self.terms
-        met = terms.meet(self.units, step, wave, clock)
-        step.moved[wave] = met.moved[0]
+        outcome = terms.meet(self.units, step, wave, clock)
+        step.moved[wave] = outcome.moved[0]  # only the first good is recorded
         if terms.rule.priced:
-            step.price[wave] = met.price
+            step.price[wave] = outcome.price
 
-        delivered = met.moved
+        delivered = outcome.moved
         if terms.any_lie:
             met_honest, spoke, defaulted = self.flags
-            for side, (nodes, others) in enumerate((met.ends, met.ends[::-1])):
-                seen = terms.lies[nodes] & ~terms.lies[others]
-                met_honest[nodes[seen]] = True
-                spoke[nodes[seen & ~np.isnan(met.price)]] = True
-                defaulted[nodes[seen & met.breaks[side]]] = True
-            broken = met.breaks.any(axis=0)
+            # Look at each encounter from the side of its first party, and then from that of its second party.
+            for side, (nodes, partners) in enumerate((outcome.ends, outcome.ends[::-1])):
+                traitor_meets_honest = terms.lies[nodes] & ~terms.lies[partners]
+                met_honest[nodes[traitor_meets_honest]] = True
+                spoke[nodes[traitor_meets_honest & ~np.isnan(outcome.price)]] = True
+                defaulted[nodes[traitor_meets_honest & outcome.breaks[side]]] = True
+            broken = outcome.breaks.any(axis=0)
             step.broken[wave] = broken
-            delivered = np.where(broken, 0, met.moved)
+            delivered = np.where(broken, 0, outcome.moved)
 
-        first, second = met.ends
-        for good, row in enumerate(self.units):
-            row[first] = met.held[0][good] - delivered[good]
-            row[second] = met.held[1][good] + delivered[good]
+        first, second = outcome.ends
+        first_held, second_held = outcome.held
+        for good, amounts in enumerate(self.units):
+            amounts[first] = first_held[good] - delivered[good]
+            amounts[second] = second_held[good] + delivered[good]
