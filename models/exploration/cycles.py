@@ -29,15 +29,17 @@ def endless(
     Both are lists of states. The last state of the beginning is also the first and the last state of the cycle. Return
     None if there is no such run among the visited states.
     """
+    # `done` is the finished search. States are integers, and so are sets of events, with one bit for each event.
     if not done.cyclic:
         return None
-    for states in _components(system, done, is_undecided):
+    for states in _find_undecided_components(system, done, is_undecided):
         moves = _list_moves_within(system, states)
         happening = reduce(or_, (event for _, _, event in moves), 0)
         always_pending = reduce(and_, map(system.required, states))
-        if not always_pending & ~happening:
+        postponed_forever = always_pending & ~happening
+        if not postponed_forever:
             first = min(states, key=done.numbers.__getitem__)
-            return done.path(first), _cycle(system, moves, first)
+            return done.path(first), _build_fair_cycle(system, moves, first)
     return None
 
 
@@ -49,24 +51,30 @@ def _list_moves_within(system: System, states: set[int]) -> list[tuple[int, int,
     return moves
 
 
-def _components(system: System, done: Search, is_undecided: Callable[[int], bool]) -> Iterator[set[int]]:
+def _find_undecided_components(
+    system: System, search: Search, is_undecided: Callable[[int], bool]
+) -> Iterator[set[int]]:
     """Return the sets of strongly connected undecided states that have events between them."""
-    numbers = done.numbers
+    numbers = search.numbers
     before, after = array("L"), array("L")
     for state, number in numbers.items():
         if is_undecided(state):
-            quiet_successors, _ = system.successors(state)
-            known = [numbers[successor] for successor in quiet_successors if successor in numbers]
-            before.extend([number] * len(known))
-            after.extend(known)
+            quiet_successors, _ = system.successors(state)  # those in which nobody has just decided
+            visited_successors = [
+                numbers[successor] for successor in quiet_successors if successor in numbers
+            ]
+            before.extend([number] * len(visited_successors))
+            after.extend(visited_successors)
 
     sources, targets = np.array(before, dtype=np.int64), np.array(after, dtype=np.int64)
     links = coo_array((np.ones(len(sources)), (sources, targets)), shape=(len(numbers), len(numbers)))
-    labels = connected_components(links, connection="strong")[1]
-    inside = set(labels[sources[labels[sources] == labels[targets]]].tolist())
+    _, labels = connected_components(links, connection="strong")
+    # A component has a cycle if some link begins and ends in it.
+    is_internal = labels[sources] == labels[targets]
+    cyclic_labels = set(labels[sources[is_internal]].tolist())
 
-    components: dict[int, set[int]] = {label: set() for label in inside}
-    if not inside:
+    components: dict[int, set[int]] = {label: set() for label in cyclic_labels}
+    if not cyclic_labels:
         return iter(())
     for state, label in zip(numbers, labels.tolist(), strict=True):
         if label in components:
@@ -74,15 +82,18 @@ def _components(system: System, done: Search, is_undecided: Callable[[int], bool
     return iter(components.values())
 
 
-def _cycle(system: System, moves: list[tuple[int, int, int]], first: int) -> list[int]:
+def _build_fair_cycle(system: System, moves: list[tuple[int, int, int]], first: int) -> list[int]:
     """Return a closed walk on which no event stays pending all the time."""
     graph = nx.DiGraph((before, after) for before, after, _ in moves)
     walk = [first]
-    waiting = system.required(first)
+    waiting = system.required(first)  # the events that have been pending during the whole walk
 
     def ends_some_wait(move: tuple[int, int, int]) -> bool:
         _, after, event = move
-        return not waiting or bool(waiting & (event | ~system.required(after)))
+        if not waiting:  # the walk needs at least one move, and any move will do
+            return True
+        happened_or_dropped = event | ~system.required(after)
+        return bool(waiting & happened_or_dropped)
 
     while waiting or len(walk) == 1:
         before, after, event = next(filter(ends_some_wait, moves))

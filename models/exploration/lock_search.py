@@ -61,25 +61,27 @@ class LockSearch:
         self.numbers: dict[LockState, int] = {first: 0}
         self.stopped = ""
         self._states = [first]
-        self._parents = [(0, 0)]  # the previous state, and the thread that acted
-        self._after = array("q")  # for each state, the next state if each thread acts
-        self._ends: list[int] = []  # states without next states, because the search ended there
+        self._parents = [(0, 0)]  # for each state, the number of the previous state and the thread that acted
+        self._successors = array("q")  # a flat table (states, threads) with the number of the next state
+        self._unexplored: list[
+            int
+        ] = []  # the states at which the search ended; they count as their own successors
 
-        end = monotonic() + budget.seconds
+        deadline = monotonic() + budget.seconds
         for number, state in enumerate(self._states):  # the list grows
-            if not self.stopped and (len(self._states) > budget.states or monotonic() > end):
+            if not self.stopped and (len(self._states) > budget.states or monotonic() > deadline):
                 self.stopped = "states" if len(self._states) > budget.states else "seconds"
             if self.stopped or TURNS in state.turns:
-                self._ends.append(number)
-                self._after.extend([number] * threads)
+                self._unexplored.append(number)
+                self._successors.extend([number] * threads)
                 continue
 
-            for thread, (_, after) in enumerate(self._moves(state)):
+            for thread, (_, after) in enumerate(self._list_moves(state)):
                 if after not in self.numbers:
                     self.numbers[after] = len(self._states)
                     self._states.append(after)
                     self._parents.append((number, thread))
-                self._after.append(self.numbers[after])
+                self._successors.append(self.numbers[after])
 
     def overlapping(self) -> LockState | None:
         """Return the first state with two threads in the critical section, or None if there is none."""
@@ -87,20 +89,22 @@ class LockSearch:
 
     def stuck(self) -> LockState | None:
         """Return the first state after which no thread can ever enter, or None if there is none."""
-        after, enters, _ = self._moved
+        after, enters, _ = self._transitions
         size = len(after)
-        ends: NDArray[np.bool_] = np.any(enters, axis=1, keepdims=False)
-        ends[self._ends] = True  # unknown operations follow
-        # walk back from all these states, starting from an additional state
-        known = np.arange(size)
-        graph = _graph(
-            np.append(after.ravel(), np.full(ends.sum(), size)),
-            np.append(known.repeat(after.shape[1]), known[ends]),
-            size + 1,
-        )
-        lacking = np.ones(size + 1, dtype=bool)
-        lacking[breadth_first_order(graph, size, return_predecessors=False)] = False
-        return self._states[int(np.argmax(lacking))] if lacking.any() else None
+        # An entry can follow a state if a thread enters next. It may also follow an unexplored state.
+        may_enter: NDArray[np.bool_] = np.any(enters, axis=1, keepdims=False)
+        may_enter[self._unexplored] = True
+
+        # Reverse all operations, and add a root with a link to each of these states. One search from the root then
+        # finds every state that can lead to an entry.
+        root = size
+        numbers = np.arange(size)
+        sources = np.append(after.ravel(), np.full(may_enter.sum(), root))
+        targets = np.append(numbers.repeat(after.shape[1]), numbers[may_enter])
+        backwards = _build_adjacency(sources, targets, size + 1)
+        is_stuck = np.ones(size + 1, dtype=bool)
+        is_stuck[breadth_first_order(backwards, root, return_predecessors=False)] = False
+        return self._states[int(np.argmax(is_stuck))] if is_stuck.any() else None
 
     def starving(self) -> tuple[LockState, tuple[str, ...]] | None:
         """Return an infinite run in which a thread waits forever while others enter, or None if there is none.
@@ -108,25 +112,28 @@ class LockSearch:
         The run repeats some operations forever. Return the state before these operations, and the operations. Each
         thread performs at least one of them.
         """
-        after, enters, waits = self._moved
+        after, enters, waits = self._transitions
         size, threads = after.shape
+        # An operation is a pair of a state and a thread. It leads from its entry in `before` to its entry in `after`.
         before = np.arange(size)[:, None].repeat(threads, axis=1)
         for waiting in waits.T:
             allowed = waiting[:, None] & waiting[after]  # the operations during which this thread waits
-            links = _graph(before[allowed], after[allowed], size)
-            parts = connected_components(links, connection="strong")[1]
-            allowed &= parts[before] == parts[after]
+            links = _build_adjacency(before[allowed], after[allowed], size)
+            _, components = connected_components(links, connection="strong")
+            allowed &= components[before] == components[after]  # only these can repeat forever
 
-            needed = [*allowed.T, (allowed & enters).any(axis=1)]  # an operation of each thread, and an entry
-            has = np.zeros((size, len(needed)), dtype=bool)
-            for place, is_possible in enumerate(needed):
-                has[parts[is_possible], place] = True
+            # The run needs a component with an operation of each thread, and with an entry. For each of these needs,
+            # `needs` says in which states it can be met. `meets_need` has one row for each label of a component.
+            needs = [*allowed.T, (allowed & enters).any(axis=1)]
+            meets_need = np.zeros((size, len(needs)), dtype=bool)
+            for need, is_possible in enumerate(needs):
+                meets_need[components[is_possible], need] = True
 
-            has_all = has.all(axis=1)
-            if has_all.any():
-                allowed &= parts[before] == np.argmax(has_all)
+            meets_all_needs = meets_need.all(axis=1)
+            if meets_all_needs.any():
+                allowed &= components[before] == np.argmax(meets_all_needs)
                 by_thread = [allowed & (np.arange(threads) == thread) for thread in range(threads)]
-                return self._walk(allowed, [*by_thread, allowed & enters])
+                return self._find_closed_walk(allowed, [*by_thread, allowed & enters])
         return None
 
     def path(self, state: LockState) -> tuple[str, ...]:
@@ -135,7 +142,7 @@ class LockSearch:
         steps = []
         while number:
             number, thread = self._parents[number]
-            steps.append(self._text(number, thread))
+            steps.append(self._describe_operation(number, thread))
         return tuple(reversed(steps))
 
     def graph(self) -> "nx.DiGraph[int]":
@@ -147,83 +154,101 @@ class LockSearch:
         for number, state in enumerate(self._states):
             step = graph.nodes[self._parents[number][0]]["step"] + 1 if number else 0
             graph.add_node(number, step=step, decisions=" ".join(map(str, state.inside)), crashed="")
-        for number, following in enumerate(self._moved[0].tolist()):
+        successors, _, _ = self._transitions
+        for number, following in enumerate(successors.tolist()):
             for thread, after in enumerate(following):
                 if after != number:
-                    graph.add_edge(number, after, event=self._text(number, thread))
+                    graph.add_edge(number, after, event=self._describe_operation(number, thread))
         return graph
 
     @cached_property
-    def _moved(self) -> tuple[NDArray[np.int64], NDArray[np.bool_], NDArray[np.bool_]]:
-        """For each state and thread: the state after its next operation, whether it then enters, whether it waits."""
+    def _transitions(self) -> tuple[NDArray[np.int64], NDArray[np.bool_], NDArray[np.bool_]]:
+        """Three arrays with the shape (states, threads), about the next operation of a thread in a state.
+
+        They have the number of the state after the operation, whether the thread enters the critical section with this
+        operation, and whether the thread is waiting to enter before it.
+        """
         shape = len(self._states), len(self._threads)
-        after = np.array(self._after, dtype=np.int64).reshape(shape)
+        after = np.array(self._successors, dtype=np.int64).reshape(shape)
         waits = self._are_in_phase(Phase.ENTER)
         inside = self._are_in_phase(Phase.INSIDE)
-        return after, inside[after, np.arange(shape[1])] & waits, waits
+        is_inside_after = inside[after, np.arange(len(self._threads))]
+        return after, is_inside_after & waits, waits
 
     def _are_in_phase(self, phase: Phase) -> NDArray[np.bool_]:
         """Return for each state and thread whether the thread is in a phase."""
         return np.array([[thread.phase == phase for thread in state.threads] for state in self._states])
 
-    def _walk(
+    def _find_closed_walk(
         self, allowed: NDArray[np.bool_], needed: Iterable[NDArray[np.bool_]]
     ) -> tuple[LockState, tuple[str, ...]]:
-        """Return a closed walk through connected states, with at least one of the operations in each array."""
-        after = self._moved[0]
-        actors = {
+        """Return the first state and the operations of a closed walk that uses only `allowed` operations.
+
+        Each array selects operations, and has the shape (states, threads). The walk has at least one operation from
+        each array in `needed`.
+        """
+        after, _, _ = self._transitions
+        thread_of_link = {
             (before, int(after[before, thread])): thread for before, thread in np.argwhere(allowed).tolist()
         }
-        graph = nx.DiGraph(actors.keys())
-        first = at = min(graph)
+        graph = nx.DiGraph(thread_of_link.keys())
+        first = current = min(graph)
         walk: list[tuple[int, int]] = []  # a state, and the thread that acts
 
-        def go(path: Sequence[int]) -> None:
-            walk.extend((before, actors[before, then]) for before, then in pairwise(path))
+        def follow_path(path: Sequence[int]) -> None:
+            walk.extend((before, thread_of_link[before, then]) for before, then in pairwise(path))
 
         for operations in needed:
             if not any(operations[step] for step in walk):
-                paths = nx.single_source_shortest_path(graph, at)
+                paths = nx.single_source_shortest_path(graph, current)
+                # Go to the nearest state in which one of these operations is possible, and perform it.
                 before, thread = min(np.argwhere(operations).tolist(), key=lambda step: len(paths[step[0]]))
-                go(paths[before])
+                follow_path(paths[before])
                 walk.append((before, thread))
-                at = int(after[before, thread])
-        go(nx.shortest_path(graph, at, first))
-        return self._states[first], tuple(self._text(*step) for step in walk)
+                current = int(after[before, thread])
+        follow_path(nx.shortest_path(graph, current, first))
+        return self._states[first], tuple(self._describe_operation(*step) for step in walk)
 
-    def _text(self, number: int, thread: int) -> str:
+    def _describe_operation(self, number: int, thread: int) -> str:
         """Return the operation that a thread performs in a state."""
-        return self._moves(self._states[number])[thread][0]
+        description, _ = self._list_moves(self._states[number])[thread]
+        return description
 
-    def _moves(self, state: LockState) -> list[tuple[str, LockState]]:
+    def _list_moves(self, state: LockState) -> list[tuple[str, LockState]]:
         """Return the next operation of each thread, with the state after it."""
         words = dict(state.words)
         moves = []
-        for thread, own in zip(self._threads, state.threads, strict=True):
-            if own.phase is Phase.INSIDE:
-                after = self._next(state, thread, own._replace(phase=Phase.LEAVE), words)
+        for thread, thread_state in zip(self._threads, state.threads, strict=True):
+            if thread_state.phase is Phase.INSIDE:
+                after = self._build_next_state(state, thread, thread_state._replace(phase=Phase.LEAVE), words)
                 moves.append((f"{thread} leaves", after))
                 continue
 
-            operation = self._lock.operation(thread, own)
+            operation = self._lock.operation(thread, thread_state)
             is_mailbox = operation.kind in (Kind.SEND, Kind.RECEIVE)
             content = words.get(operation.word, () if is_mailbox else 0)
-            new = self._lock.after(thread, own, content)
-            after = self._next(state, thread, new, words | {operation.word: operation.result(content)})
+            new_thread_state = self._lock.after(thread, thread_state, content)
+            after = self._build_next_state(
+                state, thread, new_thread_state, words | {operation.word: operation.result(content)}
+            )
             text = f"{thread}: {operation}"
-            if new.phase is Phase.INSIDE:
+            if new_thread_state.phase is Phase.INSIDE:
                 text += " and enters"
             moves.append((text, after))
         return moves
 
-    def _next(self, state: LockState, thread: Thread, own: State, words: dict[Hashable, Any]) -> LockState:
+    def _build_next_state(
+        self, state: LockState, thread: Thread, thread_state: State, words: dict[Hashable, Any]
+    ) -> LockState:
+        """Return the common state after a thread has reached `thread_state`, and the memory contains `words`."""
         threads, turns = list(state.threads), list(state.turns)
-        threads[thread.number] = own
-        if turns and own.phase is Phase.INSIDE:
+        threads[thread.number] = thread_state
+        if turns and thread_state.phase is Phase.INSIDE:
             turns[thread.number] += 1
+        # Numbers that grow with each turn, such as tickets, begin at 0 again, so that equal situations are one state.
         states, words = self._lock.from_zero(tuple(threads), words)
         return LockState(states, frozenset(words.items()), tuple(turns))
 
 
-def _graph(sources: NDArray[np.int64], targets: NDArray[np.int64], size: int) -> csr_array:
+def _build_adjacency(sources: NDArray[np.int64], targets: NDArray[np.int64], size: int) -> csr_array:
     return csr_array((np.ones(len(sources), dtype=np.int8), (sources, targets)), shape=(size, size))

@@ -27,7 +27,7 @@ class StateJudge:
         self._system = system
         self._setup = setup
         self._properties = frozenset(properties)
-        self._known: dict[Any, frozenset[str]] = {}
+        self._violated_by_outcome: dict[Any, frozenset[str]] = {}
         self.decisions: set[Value] = set()
 
     def violated(self, state: int) -> frozenset[str]:
@@ -35,14 +35,16 @@ class StateJudge:
         system = self._system
         decisions = system.decisions(state)
         crashed = system.crashed(state)
-        is_over = not system.required(state)
+        is_over = not system.required(state)  # no event between honest parties is pending
 
-        key = decisions, crashed, is_over
-        if key not in self._known:
+        outcome = decisions, crashed, is_over
+        if outcome not in self._violated_by_outcome:
             self.decisions.update(value for values in decisions for value in values)
             faulty = {*system.traitors, *crashed}
-            self._known[key] = violations(self._setup, decisions, faulty, over=is_over) & self._properties
-        return self._known[key]
+            self._violated_by_outcome[outcome] = (
+                violations(self._setup, decisions, faulty, over=is_over) & self._properties
+            )
+        return self._violated_by_outcome[outcome]
 
     def is_undecided(self, state: int) -> bool:
         """Return whether an honest party has not decided."""
@@ -62,7 +64,9 @@ def violations(
     protocol = setup.scenario.protocol
     everybody = range(setup.parties)
     honest = [node for node in everybody if node not in faulty]
+    # Only the values of the decisions matter here, so their other fields are placeholders.
     records = [[Decision(0.0, value, None) for value in values] for values in decisions]
+    bound_by_safety = everybody if is_safety_required_of_traitors(setup.scenario) else honest
     account = Account(
         problem=protocol.problem,
         inputs=setup.inputs,
@@ -70,7 +74,7 @@ def violations(
         decisions=records,
         over=over,
         tolerance=protocol.tolerance,
-        bound=everybody if is_safety_required_of_traitors(setup.scenario) else honest,
+        bound=bound_by_safety,
         fallback=protocol.fallback,
         claims=setup.values if setup.scenario.traitors else (),
     )

@@ -28,6 +28,7 @@ from typing import Any, NamedTuple
 
 import networkx as nx
 import numpy as np
+from numpy.typing import NDArray
 
 from ...agents.messages.base import Protocol
 from ...agents.messages.machine import Decide, Machine, Message, Seat, Send, State, Value
@@ -50,10 +51,19 @@ Parties = tuple[Party, ...]
 
 
 class _Option(NamedTuple):
-    """What can happen to a party in a phase: whom it hears, in order, and its state for each result of its coins."""
+    """One thing that can happen to a party in a phase.
+
+    `heard` has the senders that it hears, in order. `results` has one entry for each way in which its coins can fall:
+    the probability, the coins, and the party afterwards.
+    """
 
     heard: tuple[int, ...]
     results: tuple[tuple[float, tuple[Coin, ...], Party], ...]
+
+
+def _build_idle_option(party: Party) -> _Option:
+    """Return the option in which a party hears nobody and stays as it is."""
+    return _Option(heard=(), results=((1.0, (), party),))
 
 
 def has_rounds(protocol: Protocol) -> bool:
@@ -97,23 +107,25 @@ class RoundGraph:
     budget: Budget = Budget()  # noqa: RUF009  # immutable
     phases: dict[Parties, list[dict[Parties, float]]] = field(default_factory=dict)
     stopped: str = ""
+    # Each `Party` gets a number. `_next` maps the numbers of all parties after a phase to the state that they form.
     _numbers: dict[Party, int] = field(default_factory=dict, repr=False)
     _next: dict[tuple[int, ...], Parties] = field(default_factory=dict, repr=False)
 
     def __post_init__(self) -> None:
         waiting = deque(self.initial(inputs) for inputs in self.inputs)
-        end = monotonic() + self.budget.seconds
+        deadline = monotonic() + self.budget.seconds
         while waiting:
             state = waiting.popleft()
             if state in self.phases:
                 continue
-            if len(self.phases) >= self.budget.states or monotonic() > end:
+            if len(self.phases) >= self.budget.states or monotonic() > deadline:
                 self.stopped = "states" if len(self.phases) >= self.budget.states else "seconds"
                 return
 
+            # Choices that lead to the same states with the same probabilities count as one.
             distinct: dict[frozenset[tuple[Parties, float]], dict[Parties, float]] = {}
-            for options in self._choices(state, alike=self.alike):
-                after = self._after(options)
+            for options in self._list_choices(state, alike=self.alike):
+                after = self._compute_next_states(options)
                 distinct.setdefault(frozenset(after.items()), after)
             self.phases[state] = list(distinct.values())
             waiting += [successor for after in self.phases[state] for successor in after]
@@ -122,14 +134,14 @@ class RoundGraph:
 
     def initial(self, inputs: tuple[Value, ...]) -> Parties:
         """Return the state after all parties have started."""
-        return self._canonical(self._started(inputs))
+        return self._sort_if_alike(self._start_parties(inputs))
 
-    def _started(self, inputs: tuple[Value, ...]) -> Parties:
+    def _start_parties(self, inputs: tuple[Value, ...]) -> Parties:
         parties = []
-        for node, machine in enumerate(self._machines(inputs)):
+        for node, machine in enumerate(self._create_machines(inputs)):
             (reaction,) = reactions(machine, None, START, prompt=False)
-            parties.append(self._party(node, Party(None), reaction))
-        return self._fresh(parties)
+            parties.append(self._apply_reaction(node, Party(None), reaction))
+        return self._rewind_to_first_round(parties)
 
     def is_decided(self, state: Parties) -> bool:
         """Return whether all parties have decided."""
@@ -139,83 +151,91 @@ class RoundGraph:
         """Return whether nothing can change any more: all parties have decided, or the others wait forever."""
         return self.phases.get(state) == [{state: 1.0}]
 
-    def _machines(self, inputs: Sequence[Value]) -> list[Machine]:
+    def _create_machines(self, inputs: Sequence[Value]) -> list[Machine]:
         n = len(inputs)
         return [self.protocol.machine(Seat(node, n, self.f, value)) for node, value in enumerate(inputs)]
 
-    def _party(self, node: int, before: Party, reaction: Reaction) -> Party:
+    def _apply_reaction(self, node: int, before: Party, reaction: Reaction) -> Party:
         decided = tuple(effect.value for effect in reaction.effects if isinstance(effect, Decide))
         sent = tuple(effect.message for effect in reaction.effects if isinstance(effect, Send))
         return Party(reaction.state, before.decisions + decided, (*before.sent, *sent))
 
-    def _canonical(self, state: Parties) -> Parties:
+    def _sort_if_alike(self, state: Parties) -> Parties:
         return tuple(sorted(state, key=repr)) if self.alike else state
 
-    def _fresh(self, parties: Sequence[Party]) -> Parties:
+    def _rewind_to_first_round(self, parties: Sequence[Party]) -> Parties:
         """Return the state without old messages, and as if its round were the first."""
         phases = self._list_undecided_phases(parties)
         if not phases:
             return tuple(Party(None, party.decisions) for party in parties)
 
-        now = max(phases)
-        rounds = (now - 2) // 2
+        # Round r has the phases 2r and 2r + 1, and the first round is r = 1.
+        current_phase = max(phases)
+        past_rounds = (current_phase - 2) // 2
         renumber = self.protocol.renumbered
-        fresh = []
+        rewound = []
         for party in parties:
-            state = renumber(party.state, rounds)
-            sent = tuple(renumber(message, rounds) for message in party.sent if self._phase(message) >= now)
-            fresh.append(Party(state, party.decisions, sent))
-        return tuple(fresh)
+            state = renumber(party.state, past_rounds)
+            sent = tuple(
+                renumber(message, past_rounds)
+                for message in party.sent
+                if self._read_phase(message) >= current_phase
+            )
+            rewound.append(Party(state, party.decisions, sent))
+        return tuple(rewound)
 
     def _list_undecided_phases(self, parties: Sequence[Party]) -> list[int]:
         """Return the phases of the messages that the undecided parties have sent."""
         phases: list[int] = []
         for party in parties:
             if not party.decisions:
-                phases += map(self._phase, party.sent)
+                phases += map(self._read_phase, party.sent)
         return phases
 
-    def _phase(self, message: Message) -> int:
+    def _read_phase(self, message: Message) -> int:
         return self.protocol.phase(message) or 0
 
     # Phases -----------------------------------------------------------------------------------------
 
-    def _choices(self, state: Parties, *, alike: bool = False) -> Iterator[tuple[_Option, ...]]:
+    def _list_choices(self, state: Parties, *, alike: bool = False) -> Iterator[tuple[_Option, ...]]:
         """Return the possible choices of the adversary in a phase, with one option for each party.
 
         If equal parties are `alike`, choices that only exchange them are left out, and the options have another order.
         """
         if self.is_decided(state):
-            return iter([tuple(_Option((), ((1.0, (), party),)) for party in state)])
-        machines = self._machines([0] * len(state))
-        said = self._said(state)
-        options = [self._options(machines[node], party, said) for node, party in enumerate(state)]
+            return iter([tuple(_build_idle_option(party) for party in state)])
+        machines = self._create_machines([0] * len(state))
+        messages = self._collect_messages(state)
+        options = [self._list_options(machines[node], party, messages) for node, party in enumerate(state)]
         if not alike:
             return product(*options)
+        # Equal parties form a group. It only matters how often each option occurs within a group.
         groups = [(options[state.index(party)], count) for party, count in Counter(state).items()]
-        chosen = product(*(combinations_with_replacement(shared, count) for shared, count in groups))
-        return (tuple(chain(*parts)) for parts in chosen)
+        selections = product(*(combinations_with_replacement(shared, count) for shared, count in groups))
+        return (tuple(chain(*options_by_group)) for options_by_group in selections)
 
-    def _said(self, state: Parties) -> dict[int, Message]:
+    def _collect_messages(self, state: Parties) -> dict[int, Message]:
         """Return the message of each party in the current phase."""
-        now = self._now(state)
-        said = {}
+        current_phase = self._find_current_phase(state)
+        messages = {}
         for sender, party in enumerate(state):
             for message in party.sent:
-                if self._phase(message) == now:
-                    said[sender] = message
-        return said
+                if self._read_phase(message) == current_phase:
+                    messages[sender] = message
+        return messages
 
-    def _now(self, state: Parties) -> int:
+    def _find_current_phase(self, state: Parties) -> int:
         return min(self._list_undecided_phases(state), default=0)
 
-    def _options(self, machine: Machine, party: Party, said: dict[int, Message]) -> list[_Option]:
+    def _list_options(self, machine: Machine, party: Party, messages: dict[int, Message]) -> list[_Option]:
         """Return what can happen to a party, without options that lead to the same results."""
         if party.decisions:
-            return [_Option((), ((1.0, (), party),))]
+            return [_build_idle_option(party)]
 
         node = machine.seat.node
         options: dict[Any, _Option] = {}
+        # Try all orders of the messages. An entry has the senders heard so far, and the party's state after them. An
+        # order ends as soon as the party flips a coin or has an effect, such as a message or a decision.
         waiting: list[tuple[tuple[int, ...], State]] = [((), party.state)]
         seen = set[Any]()
         while waiting:
@@ -224,27 +244,27 @@ class RoundGraph:
                 continue
             seen.add(state)
 
-            hears_itself = self.prompt and node in said and not heard
-            senders = [node] if hears_itself else [*(said.keys() - set(heard))]
+            hears_itself = self.prompt and node in messages and not heard
+            senders = [node] if hears_itself else [*(messages.keys() - set(heard))]
             for sender in senders:
-                possible = [*reactions(machine, state, sender, said[sender], prompt=False)]
-                if len(possible) == 1 and not possible[0].effects:
-                    waiting.append(((*heard, sender), possible[0].state))
+                possible_reactions = [*reactions(machine, state, sender, messages[sender], prompt=False)]
+                if len(possible_reactions) == 1 and not possible_reactions[0].effects:
+                    waiting.append(((*heard, sender), possible_reactions[0].state))
                     continue
                 results = tuple(
-                    (reaction.chance, reaction.coins, self._party(node, party, reaction))
-                    for reaction in possible
+                    (reaction.chance, reaction.coins, self._apply_reaction(node, party, reaction))
+                    for reaction in possible_reactions
                 )
                 without_coins = tuple((chance, after) for chance, _, after in results)
                 options.setdefault(without_coins, _Option((*heard, sender), results))
 
         if not options:  # too few messages are left, so that the party waits forever
-            return [_Option((), ((1.0, (), party),))]
+            return [_build_idle_option(party)]
         return list(options.values())
 
-    def _after(self, options: tuple[_Option, ...]) -> dict[Parties, float]:
+    def _compute_next_states(self, options: tuple[_Option, ...]) -> dict[Parties, float]:
         """Return the next states and their probabilities for one choice of the adversary."""
-        # numbers are much faster to compare than states
+        # Each party is replaced by its number, because numbers are much faster to compare.
         numbers = self._numbers
         results = [
             [(chance, numbers.setdefault(party, len(numbers))) for chance, _, party in option.results]
@@ -253,15 +273,16 @@ class RoundGraph:
 
         chances: dict[tuple[int, ...], float] = {}
         for combination in product(*results):
-            parties = [number for _, number in combination]
-            key = tuple(sorted(parties) if self.alike else parties)
+            party_numbers = [number for _, number in combination]
+            key = tuple(sorted(party_numbers) if self.alike else party_numbers)
             chances[key] = chances.get(key, 0.0) + prod([chance for chance, _ in combination])
 
         after: dict[Parties, float] = {}
         for key, chance in chances.items():
             if key not in self._next:
-                known = list(numbers)
-                self._next[key] = self._canonical(self._fresh([known[number] for number in key]))
+                party_by_number = list(numbers)
+                parties = [party_by_number[number] for number in key]
+                self._next[key] = self._sort_if_alike(self._rewind_to_first_round(parties))
             after[self._next[key]] = after.get(self._next[key], 0.0) + chance
         return after
 
@@ -272,21 +293,23 @@ class RoundGraph:
         """The graph of all states at the beginning of a round. A decided state is followed by itself."""
         graph: nx.DiGraph[Parties] = nx.DiGraph()
         for state in self.phases:
-            if self._begins(state):
-                graph.add_edges_from((state, after) for after in self._after_round(state))
+            if self._begins_round(state):
+                graph.add_edges_from((state, after) for after in self._find_states_after_round(state))
         return graph
 
-    def _begins(self, state: Parties) -> bool:
-        return self.is_decided(state) or self._now(state) % 2 == 0
+    def _begins_round(self, state: Parties) -> bool:
+        return self.is_decided(state) or self._find_current_phase(state) % 2 == 0
 
-    def _after_round(self, state: Parties) -> set[Parties]:
+    def _find_states_after_round(self, state: Parties) -> set[Parties]:
+        """Return the states with which the next round can begin, which are at most two phases away."""
         reached = {successor for after in self.phases[state] for successor in after}
         ends = set()
         for successor in reached:
-            if self._begins(successor):
+            if self._begins_round(successor):
                 ends.add(successor)
             else:
-                for last in {far for after in self.phases[successor] for far in after}:
+                two_phases_later = {last for after in self.phases[successor] for last in after}
+                for last in two_phases_later:
                     ends.add(last)
         return ends
 
@@ -302,21 +325,22 @@ class RoundGraph:
         The list has the states at the beginning of each phase. Its last state is one of the earlier states, so that the
         run can repeat the part between them forever. The adversary can force this run, whatever the coins show.
         """
-        safe = self._safe()
-        if state not in safe:
+        stalling = self._find_stalling_states()
+        if state not in stalling:
             return None
         path = [state]
         while len(set(path)) == len(path):
             successors: set[Parties] = set()
             for after in self.phases[path[-1]]:
-                if safe.issuperset(after):
+                if stalling.issuperset(after):
                     successors.update(after)
+            # Prefer a state that closes the cycle. Ties are broken by the text of the state.
             path.append(min(successors, key=lambda successor: (successor not in path, repr(successor))))
         return path
 
     def path(self, start: Parties, state: Parties) -> list[Parties]:
         """Return the states at the beginning of each phase on a shortest way to a state."""
-        path: list[Parties] = nx.shortest_path(self._graph(), start, state)
+        path: list[Parties] = nx.shortest_path(self._build_phase_graph(), start, state)
         return path
 
     def choices(self, path: Sequence[Parties]) -> list[Choice | Coin]:
@@ -325,18 +349,19 @@ class RoundGraph:
         The path begins with the initial state for the first entry of `inputs`.
         """
         events: list[Choice | Coin] = [Choice(node, START, None) for node in range(len(path[0]))]
-        state = self._started(self.inputs[0])
+        state = self._start_parties(self.inputs[0])
         for number, after in enumerate(path[1:]):
-            said = self._said(state)
+            messages = self._collect_messages(state)
             options, coins, state = next(self._find_ways(state, after))
-            rounds = number // 2
+            # All states look like the first round, so messages and coins must get their true rounds back.
+            past_rounds = number // 2
             for node, option in enumerate(options):
                 for sender in option.heard:
-                    message = self.protocol.renumbered(said[sender], -rounds)
+                    message = self.protocol.renumbered(messages[sender], -past_rounds)
                     if sender != node or not self.prompt:
                         events.append(Choice(node, sender, message))
                 events += [
-                    coin._replace(key=coin.key + rounds) if isinstance(coin.key, int) else coin
+                    coin._replace(key=coin.key + past_rounds) if isinstance(coin.key, int) else coin
                     for coin in coins[node]
                 ]
         return events
@@ -345,70 +370,85 @@ class RoundGraph:
         self, state: Parties, after: Parties
     ) -> Iterator[tuple[tuple[_Option, ...], list[tuple[Coin, ...]], Parties]]:
         """Yield the options and the coins that lead to a state that counts as `after`, and this state."""
-        for options in self._choices(state):
-            for coins, then in self._results(options):
-                if self._canonical(then) == after:
+        for options in self._list_choices(state):
+            for coins, then in self._list_coin_results(options):
+                if self._sort_if_alike(then) == after:
                     yield options, coins, then
 
-    def _results(self, options: tuple[_Option, ...]) -> Iterator[tuple[list[tuple[Coin, ...]], Parties]]:
+    def _list_coin_results(
+        self, options: tuple[_Option, ...]
+    ) -> Iterator[tuple[list[tuple[Coin, ...]], Parties]]:
         """Return the coins of each party and the next state, for each result of the coin flips."""
         for results in product(*(option.results for option in options)):
-            yield [coins for _, coins, _ in results], self._fresh([party for _, _, party in results])
+            parties = [party for _, _, party in results]
+            yield [coins for _, coins, _ in results], self._rewind_to_first_round(parties)
 
-    def _safe(self) -> set[Parties]:
+    def _find_stalling_states(self) -> set[Parties]:
         """Return the states from which the adversary can prevent that all parties decide, whatever the coins show."""
-        safe = {state for state in self.phases if not self.is_decided(state)}
+        stalling = {state for state in self.phases if not self.is_decided(state)}
 
-        def can_stay_safe(state: Parties) -> bool:
-            return any(safe.issuperset(after) for after in self.phases[state])
+        def can_keep_stalling(state: Parties) -> bool:
+            return any(stalling.issuperset(after) for after in self.phases[state])
 
         while True:
-            still_safe = set(filter(can_stay_safe, safe))
-            if still_safe == safe:
-                return safe
-            safe = still_safe
+            still_stalling = set(filter(can_keep_stalling, stalling))
+            if still_stalling == stalling:
+                return stalling
+            stalling = still_stalling
 
     def expected_rounds(self) -> dict[Parties, float]:
         """Return the largest expected number of rounds until all have decided, from each state.
 
         It is infinite if the adversary can reach a state from which it can prevent the decision forever.
         """
-        endless = self._safe()
-        graph = self._graph()
+        endless = self._find_stalling_states()
+        graph = self._build_phase_graph()
         for state in [*endless]:
             endless |= nx.ancestors(graph, state)
 
         undecided = [state for state in self.phases if not self.is_decided(state)]
         states = [state for state in undecided if state not in endless]
-        place = {state: number for number, state in enumerate(states)}
-        cost = np.array([float(self._begins(state)) for state in states])
-        rows = [np.zeros((len(self.phases[state]), len(states))) for state in states]
-        for state, choices in zip(states, rows, strict=True):
+        index_of = {state: number for number, state in enumerate(states)}
+        # A round is counted in the state with which it begins.
+        costs = np.array([float(self._begins_round(state)) for state in states])
+        # Each state has a matrix with one row for each choice, which has the probabilities of the next states.
+        transitions = [np.zeros((len(self.phases[state]), len(states))) for state in states]
+        for state, choices in zip(states, transitions, strict=True):
             for row, after in zip(choices, self.phases[state], strict=True):
                 for successor, chance in after.items():
-                    if successor in place:
-                        row[place[successor]] += chance
+                    if successor in index_of:
+                        row[index_of[successor]] += chance
 
-        # every policy ends with probability 1, because `_safe` has no state of this list
-        policy = np.zeros(len(states), dtype=np.intp)
-        while True:
-            step = np.array([choices[chosen] for choices, chosen in zip(rows, policy, strict=True)])
-            worth = np.linalg.solve(np.eye(len(states)) - step, cost)
-            better = policy.copy()
-            for number, choices in enumerate(rows):
-                gains = choices @ worth
-                if gains.max() > gains[policy[number]] * (1 + 1e-9) + 1e-12:
-                    better[number] = gains.argmax()
-            if np.array_equal(better, policy):
-                break
-            policy = better
+        # Every policy ends with probability 1, because the adversary cannot stall from any of these states.
+        expected = _iterate_policies(transitions, costs)
 
         rounds = dict.fromkeys(self.phases, 0.0) | dict.fromkeys(endless, inf)
-        return rounds | dict(zip(states, worth.tolist(), strict=True))
+        return rounds | dict(zip(states, expected, strict=True))
 
-    def _graph(self) -> "nx.DiGraph[Parties]":
+    def _build_phase_graph(self) -> "nx.DiGraph[Parties]":
         """Return the graph of the states at the beginning of each phase."""
         graph: nx.DiGraph[Parties] = nx.DiGraph()
         for state, choices in self.phases.items():
             graph.add_edges_from((state, successor) for after in choices for successor in after)
         return graph
+
+
+def _iterate_policies(transitions: Sequence[NDArray[np.float64]], costs: NDArray[np.float64]) -> list[float]:
+    """Return the largest expected total cost from each state, by policy iteration. A policy is a choice for each state.
+
+    `transitions` has a matrix of probabilities for each state, (choices, states). `costs` has the cost of a visit.
+    """
+    policy = np.zeros(len(transitions), dtype=np.intp)
+    while True:
+        step = np.array([choices[choice] for choices, choice in zip(transitions, policy, strict=True)])
+        totals = np.linalg.solve(np.eye(len(transitions)) - step, costs)
+        improved_policy = policy.copy()
+        for number, choices in enumerate(transitions):
+            total_by_choice = choices @ totals
+            # Another choice must be better by more than a rounding error.
+            if total_by_choice.max() > total_by_choice[policy[number]] * (1 + 1e-9) + 1e-12:
+                improved_policy[number] = total_by_choice.argmax()
+        if np.array_equal(improved_policy, policy):
+            largest_totals: list[float] = totals.tolist()
+            return largest_totals
+        policy = improved_policy

@@ -12,7 +12,7 @@ from .system import System
 
 __all__ = ["Budget", "Search", "expected_states", "search"]
 
-_CHECKED = 1_000  # number of states between two looks at the clock
+_STATES_PER_TIME_CHECK = 1_000
 
 
 @dataclass(frozen=True)
@@ -54,11 +54,11 @@ class Search:
     def path(self, state: int) -> list[int]:
         """Return the states on a shortest path from the initial state to a visited state."""
         number = self.numbers[state]
-        wanted = {number}
+        numbers_on_path = {number}
         while number:
             number = self.parents[number]
-            wanted.add(number)
-        return [state for state, place in self.numbers.items() if place in wanted]
+            numbers_on_path.add(number)
+        return [state for state, state_number in self.numbers.items() if state_number in numbers_on_path]
 
 
 def search(
@@ -75,51 +75,52 @@ def search(
     numbers = {system.initial: 0}
     parents = array("L", [0])
     result = Search(numbers, parents)
-    end = monotonic() + budget.seconds
+    deadline = monotonic() + budget.seconds
     successors, required = system.successors, system.required
 
-    level = [system.initial]
-    place = 0  # the number of the state whose successors are visited
+    level = [system.initial]  # the states at one distance from the initial state
+    current_number = 0  # the number of the state whose successors are visited
     while level:
-        reached: list[int] = []
-        first = len(numbers)  # the next level has the numbers from here on
+        next_level: list[int] = []
+        first_of_next_level = len(numbers)
         for state in level:
             if not required(state) and is_stuck(state):
                 result.found = state
                 return result
-            if place % _CHECKED == 0 and monotonic() > end:
+            if current_number % _STATES_PER_TIME_CHECK == 0 and monotonic() > deadline:
                 result.stopped = "seconds"
                 return result
 
+            # A party has just decided in the `loud` states, so only they need the test `is_bad`.
             quiet, loud = successors(state)
             for after in quiet:
                 number = numbers.get(after)
                 if number is None:
                     numbers[after] = len(parents)
-                    parents.append(place)
-                    reached.append(after)
-                elif number < first:
+                    parents.append(current_number)
+                    next_level.append(after)
+                elif number < first_of_next_level:
                     result.cyclic = True
             for after in loud:
                 number = numbers.get(after)
                 if number is None:
                     numbers[after] = len(parents)
-                    parents.append(place)
-                    reached.append(after)
+                    parents.append(current_number)
+                    next_level.append(after)
                     if is_bad(after):
                         result.found = after
                         return result
-                elif number < first:
+                elif number < first_of_next_level:
                     result.cyclic = True
 
-            place += 1
+            current_number += 1
             if len(parents) > budget.states:
                 result.stopped = "states"
                 return result
 
-        if reached:
-            result.widths.append(len(reached))
-        level = reached
+        if next_level:
+            result.widths.append(len(next_level))
+        level = next_level
     return result
 
 
@@ -133,19 +134,22 @@ def expected_states(widths: list[int]) -> float:
     >>> round(expected_states([comb(20, k) for k in range(12)]) / 2**20, 1)
     1.0
     """
-    last = widths[-6:]
-    if len(last) < 4:
+    last_widths = widths[-6:]
+    if len(last_widths) < 4:
         return inf
 
-    places = np.arange(len(last)) - len(last) + 1
-    bend, slope, height = np.polyfit(places, [log(width) for width in last], 2)
-    if bend >= -1e-3:
+    # Distances are measured from the last known one, so they are ..., -2, -1, 0.
+    distances = np.arange(len(last_widths)) - len(last_widths) + 1
+    bend, slope, height = np.polyfit(distances, [log(width) for width in last_widths], 2)
+    if bend >= -1e-3:  # the parabola does not clearly open downwards
         return inf
 
-    later = 0.0
-    for place in range(1, 100_000):
-        width = exp(min(bend * place**2 + slope * place + height, 600))
-        later += width
-        if width < 1 and 2 * bend * place + slope < 0:
+    unvisited = 0.0
+    for distance in range(1, 100_000):
+        log_width = bend * distance**2 + slope * distance + height
+        width = exp(min(log_width, 600))  # the limit prevents an overflow
+        unvisited += width
+        is_shrinking = 2 * bend * distance + slope < 0
+        if width < 1 and is_shrinking:
             break
-    return sum(widths) + later
+    return sum(widths) + unvisited

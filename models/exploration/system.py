@@ -27,10 +27,10 @@ from .reactions import Reaction, reactions
 
 __all__ = ["Move", "System"]
 
-_WIDTH = 20  # bits of the field for a party's own state
-_CLOCK = 12  # bits of the field for the time
-_OWN = (1 << _WIDTH) - 1
-_TIME = (1 << _CLOCK) - 1
+_PARTY_BITS = 20  # bits of the field for a party's own state
+_TIME_BITS = 12  # bits of the field for the time
+_PARTY_MASK = (1 << _PARTY_BITS) - 1
+_TIME_MASK = (1 << _TIME_BITS) - 1
 
 
 class Move(NamedTuple):
@@ -67,7 +67,12 @@ class _Own(NamedTuple):
 
 
 class _Pending(NamedTuple):
-    """A pending event. If the same event is pending several times, the copies have different numbers."""
+    """A pending event. Its *slot* is its index in `System._pending`, and determines its bit in a state.
+
+    `node` is the party at which it happens. `sender` is a node, or one of the negative constants `START` and `TIMER`.
+    `what` is the message or the name of the timer. `due` is the time at which a timer expires, or by which a message
+    must arrive. If the same event is pending several times, `copy` numbers the copies from 0.
+    """
 
     node: int
     sender: int
@@ -79,8 +84,8 @@ class _Pending(NamedTuple):
 class _Change(NamedTuple):
     """The effect of an event on the state of the system.
 
-    `change` has the bits that change, and `sent` the bits of new pending events. `slot` is the number of the event, and
-    `loud` says whether the party decided.
+    `change` has the bits that change, and `sent` the bits of new pending events. `loud` says whether the party
+    decided. `slot` is the slot of the event; None if a party only crashes or a message is lost.
     """
 
     change: int
@@ -91,6 +96,10 @@ class _Change(NamedTuple):
 
 
 _Handler = Callable[[int, int, int, float], list[_Change]]
+"""A function that returns the possible changes for a node, its view, the slot of an event, and the time."""
+
+_Table = tuple[tuple[tuple[int, int], ...], tuple[tuple[int, int], ...]]
+"""The pairs (change, sent) of the events that can be next in a view: those without a decision, and those with one."""
 
 
 class System:
@@ -147,41 +156,51 @@ class System:
         self.lockstep = lockstep
         self.n = n = len(self.machines)
 
-        self._clock = n * _WIDTH
-        self._crashed = self._clock + _CLOCK
-        self._first = self._crashed + 2 * n
-        self._all_crashed = ((1 << n) - 1) << self._crashed
-        self._all_gone = ((1 << 2 * n) - 1) << self._crashed
+        # From its lowest bits, a state has the fields of the parties, the field of the time, n bits for parties that
+        # have crashed, n bits for parties that have stopped, and the bits of the events. A shift is the position of
+        # the lowest bit of such a section. A party is gone if it has crashed or stopped.
+        self._time_shift = n * _PARTY_BITS
+        self._crash_shift = self._time_shift + _TIME_BITS
+        self._event_shift = self._crash_shift + 2 * n
+        self._crash_mask = ((1 << n) - 1) << self._crash_shift
+        self._gone_mask = ((1 << 2 * n) - 1) << self._crash_shift
 
-        self._own: list[list[_Own]] = [[_Own()] for _ in range(n)]
-        self._numbers: list[dict[_Own, int]] = [{_Own(): 0} for _ in range(n)]
+        # Own states, times and events get their numbers when they first occur.
+        self._own_states: list[list[_Own]] = [[_Own()] for _ in range(n)]
+        self._own_numbers: list[dict[_Own, int]] = [{_Own(): 0} for _ in range(n)]
         self._times = [0.0]
-        self._later = [0]
         self._pending: list[_Pending] = []
-        self._places: dict[_Pending, int] = {}
-        self._views = [_OWN << node * _WIDTH | _TIME << self._clock for node in range(n)]
-        self._inboxes = [0] * n
-        self._required = 0
-        self._kept: dict[int, int] = {}
+        self._slot_of_event: dict[_Pending, int] = {}
+
+        # These masks grow with each new event.
+        self._waiting_timers = [0]  # for each time, the timers that may have to wait for other parties
+        self._view_masks = [
+            _PARTY_MASK << node * _PARTY_BITS | _TIME_MASK << self._time_shift for node in range(n)
+        ]
+        self._inbox_masks = [0] * n  # for each party, the events that happen at it
+        self._required_mask = 0  # the events that involve no traitor
+
+        # These are caches. The lists have one dict for each party, whose keys are its views.
+        self._keep_masks: dict[int, int] = {}
         self._tables: list[dict[int, _Table]] = [{} for _ in range(n)]
-        self._first_of: list[dict[int, list[_Change]]] = [{} for _ in range(n)]
-        self._interrupted_in: list[dict[int, list[_Change]]] = [{} for _ in range(n)]
+        self._first_changes: list[dict[int, list[_Change]]] = [{} for _ in range(n)]
+        self._crash_changes: list[dict[int, list[_Change]]] = [{} for _ in range(n)]
 
         self.initial = 0
         self.early: tuple[int, ...] = ()
         for node, machine in enumerate(self.machines):
             state, effects = machine.start()
             if prompt and not effects:
-                self.initial |= self._number(node, _Own(state, (), True)) << node * _WIDTH
+                self.initial |= self._number_own_state(node, _Own(state, started=True)) << node * _PARTY_BITS
                 self.early += (node,)
             else:
-                self.initial |= self._bit(_Pending(node, START, None, 0.0, 0))
+                self.initial |= self._assign_bit(_Pending(node, START, None, 0.0, 0))
 
     # States -----------------------------------------------------------------------------------------
 
     def own(self, state: int, node: int) -> _Own:
         """Return a party's own state."""
-        return self._own[node][state >> node * _WIDTH & _OWN]
+        return self._own_states[node][state >> node * _PARTY_BITS & _PARTY_MASK]
 
     def decisions(self, state: int) -> tuple[tuple[Value, ...], ...]:
         """Return the decisions of each party."""
@@ -189,14 +208,14 @@ class System:
 
     def crashed(self, state: int) -> tuple[int, ...]:
         """Return the crashed parties."""
-        return tuple(node for node in range(self.n) if state >> self._crashed + node & 1)
+        return tuple(node for node in range(self.n) if state >> self._crash_shift + node & 1)
 
     def required(self, state: int) -> int:
         """Return the bits of the pending events that must happen eventually: those between honest parties."""
-        required = state & self._required
+        required = state & self._required_mask
         if self.tidy:  # the state has no events of parties that have crashed or stopped
             return required
-        return required & self._keeping(state & self._all_gone)
+        return required & self._get_keep_mask(state & self._gone_mask)
 
     # Events -----------------------------------------------------------------------------------------
 
@@ -205,114 +224,123 @@ class System:
         quiet: list[int] = []
         loud: list[int] = []
         if self.lockstep:
-            for effect in self._in_order(state):
-                (loud if effect.loud else quiet).append(self._changed(state, effect))
+            for effect in self._list_lockstep_changes(state):
+                (loud if effect.loud else quiet).append(self._apply_change(state, effect))
             return quiet, loud
 
-        views, tables = self._views, self._tables
+        # This loop runs for every state, so it has the steps of `_apply_change` inline.
+        views, tables = self._view_masks, self._tables
         for node in range(self.n):
             view = state & views[node]
             changes = tables[node].get(view)
             if changes is None:
-                changes = self._tabulated(node, view)
-            for change, sent in changes[0]:
+                changes = self._tabulate_view(node, view)
+            quiet_changes, loud_changes = changes
+            for change, sent in quiet_changes:
                 after = state ^ change
-                quiet.append(after | sent if not after & sent else self._with(after, sent))
-            for change, sent in changes[1]:
+                quiet.append(after | sent if not after & sent else self._add_events(after, sent))
+            for change, sent in loud_changes:
                 after = state ^ change
-                loud.append(after | sent if not after & sent else self._with(after, sent))
+                loud.append(after | sent if not after & sent else self._add_events(after, sent))
 
-        gone = state & self._all_gone
+        gone = state & self._gone_mask
         if gone and self.tidy:
-            keep = self._keeping(gone)
+            keep = self._get_keep_mask(gone)
             quiet, loud = [after & keep for after in quiet], [after & keep for after in loud]
 
-        if state & self._later[state >> self._clock & _TIME]:
-            for effect in self._expired(state, self._handled):
-                (loud if effect.loud else quiet).append(self._changed(state, effect))
-        if self.crashes and (state & self._all_crashed).bit_count() < self.crashes:
-            for effect in self._interruptions(state):
-                (loud if effect.loud else quiet).append(self._changed(state, effect))
+        if state & self._waiting_timers[state >> self._time_shift & _TIME_MASK]:
+            for effect in self._list_timer_changes(state, self._handle_event):
+                (loud if effect.loud else quiet).append(self._apply_change(state, effect))
+        if self.crashes and (state & self._crash_mask).bit_count() < self.crashes:
+            for effect in self._list_crash_changes(state):
+                (loud if effect.loud else quiet).append(self._apply_change(state, effect))
         return quiet, loud
 
     def moves(self, state: int) -> Iterator[Move]:
         """Return the possible next events with all details."""
         if self.lockstep:
-            yield from (self._move(state, effect) for effect in self._in_order(state))
+            yield from (self._build_move(state, effect) for effect in self._list_lockstep_changes(state))
             return
         for node in range(self.n):
-            for effect in self._changes(node, state & self._views[node], self._handled):
-                yield self._move(state, effect)
-        for effect in self._expired(state, self._handled):
-            yield self._move(state, effect)
-        if (state & self._all_crashed).bit_count() < self.crashes:
-            for effect in self._interruptions(state):
-                yield self._move(state, effect)
+            for effect in self._list_changes(node, state & self._view_masks[node], self._handle_event):
+                yield self._build_move(state, effect)
+        for effect in self._list_timer_changes(state, self._handle_event):
+            yield self._build_move(state, effect)
+        if (state & self._crash_mask).bit_count() < self.crashes:
+            for effect in self._list_crash_changes(state):
+                yield self._build_move(state, effect)
 
-    def _move(self, state: int, effect: _Change) -> Move:
+    def _build_move(self, state: int, effect: _Change) -> Move:
         choice = None
         event = 0
         if effect.slot is not None:
-            event = 1 << self._first + effect.slot
+            event = 1 << self._event_shift + effect.slot
             node, sender, what, due, _ = self._pending[effect.slot]
-            now = self._now(state)
+            now = self._read_time(state)
             choice = Choice(node, sender, what, max(now, due) if sender == TIMER else now)
 
-        crash_bits = (effect.change & self._all_crashed) >> self._crashed
+        crash_bits = (effect.change & self._crash_mask) >> self._crash_shift
         crashed = crash_bits.bit_length() - 1 if crash_bits else None
-        return Move(choice, effect.coins, crashed, self._changed(state, effect), event)
+        return Move(choice, effect.coins, crashed, self._apply_change(state, effect), event)
 
-    def _changed(self, state: int, effect: _Change) -> int:
+    def _apply_change(self, state: int, effect: _Change) -> int:
+        """Return the state after a change."""
         after = state ^ effect.change
-        after = after | effect.sent if not after & effect.sent else self._with(after, effect.sent)
-        gone = after & self._all_gone
-        return after & self._keeping(gone) if gone and self.tidy else after
+        # A union adds the new events, unless one of them is already pending and needs a copy.
+        after = after | effect.sent if not after & effect.sent else self._add_events(after, effect.sent)
+        gone = after & self._gone_mask
+        return after & self._get_keep_mask(gone) if gone and self.tidy else after
 
-    def _tabulated(self, node: int, view: int) -> "_Table":
-        changes = self._changes(node, view, self._handled)
+    def _tabulate_view(self, node: int, view: int) -> _Table:
+        """Compute the table for a view of a party, and store it in the cache."""
+        changes = self._list_changes(node, view, self._handle_event)
         quiet = dict.fromkeys((effect.change, effect.sent) for effect in changes if not effect.loud)
         loud = dict.fromkeys((effect.change, effect.sent) for effect in changes if effect.loud)
         table = self._tables[node][view] = tuple(quiet), tuple(loud)
         return table
 
-    def _changes(self, node: int, view: int, handle: _Handler) -> list[_Change]:
+    def _list_changes(self, node: int, view: int, handle: _Handler) -> list[_Change]:
         """Return the effects of all events that can be next for a party, except timers that must wait for others."""
         own = self.own(view, node)
-        now = self._now(view)
+        now = self._read_time(view)
         changes: list[_Change] = []
         if own.gone:
             return changes
-        for slot in self._slots(view):
+        for slot in self._list_slots(view):
             event = self._pending[slot]
+            # A party must start before all its other events, and it starts only once.
             if (event.sender == START) is own.started:
                 continue
-            if event.sender == TIMER and self._waits(event, now):
+            if event.sender == TIMER and self._may_wait(event, now):
                 continue
-            another = self._places.get(event._replace(copy=event.copy + 1))
-            # of equal events, the last one is next
-            if another is None or not view >> self._first + another & 1:
+            # Of several copies of an event, only the last one can be next.
+            next_copy = self._slot_of_event.get(event._replace(copy=event.copy + 1))
+            if next_copy is None or not view >> self._event_shift + next_copy & 1:
                 changes += handle(node, view, slot, now)
         return changes
 
-    def _handled(self, node: int, view: int, slot: int, now: float) -> list[_Change]:
+    def _handle_event(self, node: int, view: int, slot: int, now: float) -> list[_Change]:
         """Return the possible effects of an event on the state of the system."""
         own = self.own(view, node)
-        event = 1 << self._first + slot
+        event_bit = 1 << self._event_shift + slot
         changes = []
-        for reaction in self._reactions(own, slot):
+        for reaction in self._list_reactions(own, slot):
             decisions = own.decisions + _list_decisions(reaction.effects)
             stops = self.machines[node].is_stopped(reaction.state)
             after = _Own(reaction.state, decisions, started=True, gone=stops)
-            effect = self._change(node, own, after, event, reaction.effects, now, slot, reaction.coins)
+            effect = self._encode_change(
+                node, own, after, event_bit, reaction.effects, now, slot, reaction.coins
+            )
             if stops:
-                inbox = self._inboxes[node] if self.tidy else 0
-                stop_bit = 1 << self._crashed + self.n + node
-                dropped = view & inbox & ~event
+                # A tidy state also loses the other pending events of this party, and gets no new ones for it.
+                inbox = self._inbox_masks[node] if self.tidy else 0
+                stop_bit = 1 << self._crash_shift + self.n + node
+                dropped = view & inbox & ~event_bit
                 effect = effect._replace(change=effect.change ^ stop_bit ^ dropped, sent=effect.sent & ~inbox)
             changes.append(effect)
         return changes
 
-    def _change(
+    def _encode_change(
         self,
         node: int,
         before: _Own,
@@ -323,78 +351,95 @@ class System:
         slot: int | None,
         coins: tuple[Coin, ...] = (),
     ) -> _Change:
+        """Return the change in which a party's own state goes from `before` to `after`, and it causes `effects`.
+
+        `flipped` has the other bits that change: that of the handled event, that of a crash, or both.
+        """
         sent = 0
         due = round(now + self.bound, DIGITS)
         for effect in effects:
             if isinstance(effect, Send):
-                for to in effect.to:
-                    sent = self._with(sent, self._bit(_Pending(to, node, effect.message, due, 0)))
+                for recipient in effect.to:
+                    sent = self._add_events(
+                        sent, self._assign_bit(_Pending(recipient, node, effect.message, due, 0))
+                    )
             elif isinstance(effect, Timer):
                 expiry = round(now + effect.after, DIGITS)
-                sent = self._with(sent, self._bit(_Pending(node, TIMER, effect.name, expiry, 0)))
-        own = (self._number(node, before) ^ self._number(node, after)) << node * _WIDTH
-        return _Change(own ^ flipped, sent, after.decisions != before.decisions, slot, coins)
+                sent = self._add_events(sent, self._assign_bit(_Pending(node, TIMER, effect.name, expiry, 0)))
+        number_bits = self._number_own_state(node, before) ^ self._number_own_state(node, after)
+        own_bits = number_bits << node * _PARTY_BITS
+        return _Change(own_bits ^ flipped, sent, after.decisions != before.decisions, slot, coins)
 
     # Timers and crashes -----------------------------------------------------------------------------
 
-    def _waits(self, timer: _Pending, now: float) -> bool:
+    def _may_wait(self, timer: _Pending, now: float) -> bool:
         """Return whether a timer may have to wait for events of other parties."""
         return self.bound < inf or timer.due > now
 
-    def _expired(self, state: int, handle: _Handler) -> list[_Change]:
+    def _list_timer_changes(self, state: int, handle: _Handler) -> list[_Change]:
         """Return the effects of all timers that had to wait for other events, and can expire next."""
-        before = self._now(state)
-        pending = [(slot, self._pending[slot]) for slot in self._slots(state)]
+        time_before = self._read_time(state)
+        pending = [(slot, self._pending[slot]) for slot in self._list_slots(state)]
         timers = [(slot, event) for slot, event in pending if event.sender == TIMER]
-        first = min((timer.due for _, timer in timers if timer.node not in self.traitors), default=inf)
-        late = inf
+        first_honest_timer = min(
+            (timer.due for _, timer in timers if timer.node not in self.traitors), default=inf
+        )
+        first_message_deadline = inf
         if self.bound < inf:
-            messages = self.required(state) & ~self._later[0]
-            late = min((self._pending[slot].due for slot in self._slots(messages)), default=inf)
+            # With a bound for delays, every timer may wait, so this mask has all timers at any time.
+            messages = self.required(state) & ~self._waiting_timers[0]
+            first_message_deadline = min(
+                (self._pending[slot].due for slot in self._list_slots(messages)), default=inf
+            )
 
         changes: list[_Change] = []
         for slot, timer in timers:
             own = self.own(state, timer.node)
-            must_wait = timer.due > first or timer.due >= late
-            if own.gone or must_wait or not self._waits(timer, before):
+            must_wait = timer.due > first_honest_timer or timer.due >= first_message_deadline
+            if own.gone or must_wait or not self._may_wait(timer, time_before):
                 continue
-            now = max(before, timer.due)
-            passed = (self._time(before) ^ self._time(now)) << self._clock
+            now = max(time_before, timer.due)
+            time_bits = (self._number_time(time_before) ^ self._number_time(now)) << self._time_shift
             changes += [
-                effect._replace(change=effect.change ^ passed)
-                for effect in handle(timer.node, state & self._views[timer.node], slot, now)
+                effect._replace(change=effect.change ^ time_bits)
+                for effect in handle(timer.node, state & self._view_masks[timer.node], slot, now)
             ]
         return changes
 
-    def _interruptions(self, state: int) -> list[_Change]:
+    def _list_crash_changes(self, state: int) -> list[_Change]:
         """Return the effects of all possible crashes: instead of an event, or while a party sends messages."""
         crashes: list[_Change] = []
         for node in range(self.n):
-            view = state & self._views[node]
-            changes = self._interrupted_in[node].get(view)
+            view = state & self._view_masks[node]
+            changes = self._crash_changes[node].get(view)
             if changes is None:
                 changes = []
                 own = self.own(view, node)
                 if not own.gone and node not in self.traitors:
-                    changes = [self._crash(node, view), *self._changes(node, view, self._interrupted)]
-                self._interrupted_in[node][view] = changes
+                    changes = [
+                        self._encode_crash(node, view),
+                        *self._list_changes(node, view, self._interrupt_event),
+                    ]
+                self._crash_changes[node][view] = changes
             crashes += changes
-        if state & self._later[state >> self._clock & _TIME]:
-            crashes += self._expired(state, self._interrupted)
+        if state & self._waiting_timers[state >> self._time_shift & _TIME_MASK]:
+            crashes += self._list_timer_changes(state, self._interrupt_event)
         return crashes
 
-    def _in_order(self, state: int) -> list[_Change]:
+    def _list_lockstep_changes(self, state: int) -> list[_Change]:
         """Return the effects of the first pending event, of its loss, and of crashes instead of it or during it."""
-        first: list[_Change] = []
+        first_changes: list[_Change] = []
         for node in range(self.n):
-            view = state & self._views[node]
-            if view not in self._first_of[node]:
-                changes = self._changes(node, view, self._handled)
-                self._first_of[node][view] = [effect for effect in changes if effect.slot == changes[0].slot]
-            first = self._first_of[node][view]
-            if first:
+            view = state & self._view_masks[node]
+            if view not in self._first_changes[node]:
+                changes = self._list_changes(node, view, self._handle_event)
+                self._first_changes[node][view] = [
+                    effect for effect in changes if effect.slot == changes[0].slot
+                ]
+            first_changes = self._first_changes[node][view]
+            if first_changes:
                 break
-        handled = first or self._expired(state, self._handled)
+        handled = first_changes or self._list_timer_changes(state, self._handle_event)
 
         if not handled:
             return []
@@ -404,127 +449,145 @@ class System:
         handled = [effect for effect in handled if effect.slot == slot]
         event = self._pending[slot]
 
-        if event.sender >= 0:
-            loss = _Change(1 << self._first + slot, 0, False, None)
+        if event.sender >= 0:  # a message, which can be lost only if a traitor sends or receives it
+            loss = _Change(1 << self._event_shift + slot, sent=0, loud=False, slot=None)
             return [*handled, loss] if {event.sender, event.node} & self.traitors else handled
-        if event.node in self.traitors or (state & self._all_crashed).bit_count() >= self.crashes:
+        if event.node in self.traitors or (state & self._crash_mask).bit_count() >= self.crashes:
             return handled
 
-        view = state & self._views[event.node]
+        view = state & self._view_masks[event.node]
         if event.sender == START:
-            cut = self._interrupted(event.node, view, slot, self._now(state))
+            interruptions = self._interrupt_event(event.node, view, slot, self._read_time(state))
         else:
-            cut = [effect for effect in self._expired(state, self._interrupted) if effect.slot == slot]
-        return [*handled, self._crash(event.node, view), *cut]
+            interruptions = [
+                effect
+                for effect in self._list_timer_changes(state, self._interrupt_event)
+                if effect.slot == slot
+            ]
+        return [*handled, self._encode_crash(event.node, view), *interruptions]
 
-    def _crash(self, node: int, view: int) -> _Change:
+    def _encode_crash(self, node: int, view: int) -> _Change:
+        """Return the change in which a party crashes between two events."""
         own = self.own(view, node)
-        crash_bit = 1 << self._crashed + node
-        return self._change(node, own, self._stopped(own), crash_bit, (), self._now(view), None)
+        crash_bit = 1 << self._crash_shift + node
+        return self._encode_change(
+            node, own, self._mark_gone(own), crash_bit, (), self._read_time(view), None
+        )
 
-    def _interrupted(self, node: int, view: int, slot: int, now: float) -> list[_Change]:
+    def _interrupt_event(self, node: int, view: int, slot: int, now: float) -> list[_Change]:
         """Return the possible effects of an event if the party crashes while it sends messages."""
         own = self.own(view, node)
         distinct: dict[tuple[int, int], _Change] = {}
-        flipped = 1 << self._crashed + node | 1 << self._first + slot
+        flipped = 1 << self._crash_shift + node | 1 << self._event_shift + slot
         if node in self.traitors:
             return []
 
-        for reaction in self._reactions(own, slot):
-            for place, effect in enumerate(reaction.effects):
+        for reaction in self._list_reactions(own, slot):
+            for index, effect in enumerate(reaction.effects):
                 if not isinstance(effect, Send):
                     continue
-                before = reaction.effects[:place]
-                after = self._stopped(_Own(reaction.state, own.decisions + _list_decisions(before), True))
+                earlier_effects = reaction.effects[:index]
+                after = self._mark_gone(
+                    _Own(reaction.state, own.decisions + _list_decisions(earlier_effects), started=True)
+                )
+                # The interrupted broadcast reaches any proper subset of its recipients.
                 for size in range(len(effect.to)):
-                    for reached in combinations(effect.to, size):
-                        sent = (*before, Send(reached, effect.message))
-                        crash = self._change(node, own, after, flipped, sent, now, slot, reaction.coins)
+                    for recipients in combinations(effect.to, size):
+                        completed_effects = (*earlier_effects, Send(recipients, effect.message))
+                        crash = self._encode_change(
+                            node, own, after, flipped, completed_effects, now, slot, reaction.coins
+                        )
                         distinct.setdefault((crash.change, crash.sent), crash)
         return list(distinct.values())
 
-    def _reactions(self, own: _Own, slot: int) -> Iterator[Reaction]:
+    def _list_reactions(self, own: _Own, slot: int) -> Iterator[Reaction]:
         node, sender, what, _, _ = self._pending[slot]
         return reactions(self.machines[node], own.state, sender, what, prompt=self.prompt)
 
-    def _stopped(self, own: _Own) -> _Own:
-        return _Own(None, own.decisions, True, True) if self.tidy else own._replace(gone=True)
+    def _mark_gone(self, own: _Own) -> _Own:
+        return _Own(None, own.decisions, started=True, gone=True) if self.tidy else own._replace(gone=True)
 
-    def _keeping(self, gone: int) -> int:
-        """Return a mask that removes the pending events of parties that have crashed or stopped."""
-        if gone not in self._kept:
-            either = (gone | gone >> self.n) >> self._crashed
-            removed = sum(self._inboxes[node] for node in range(self.n) if either >> node & 1)
-            # a positive number, because Python is slower with negative ones
-            self._kept[gone] = (1 << self._first + len(self._pending)) - 1 & ~removed
-        return self._kept[gone]
+    def _get_keep_mask(self, gone: int) -> int:
+        """Return a mask that removes the pending events of parties that have crashed or stopped.
+
+        `gone` has the bits of a state that `_gone_mask` selects.
+        """
+        if gone not in self._keep_masks:
+            gone_nodes = (gone | gone >> self.n) >> self._crash_shift
+            removed = sum(self._inbox_masks[node] for node in range(self.n) if gone_nodes >> node & 1)
+            # The mask is cut to the bits in use, because Python is slower with a negative number like `~removed`.
+            self._keep_masks[gone] = (1 << self._event_shift + len(self._pending)) - 1 & ~removed
+        return self._keep_masks[gone]
 
     # Numbers ----------------------------------------------------------------------------------------
 
-    def _slots(self, state: int) -> Iterator[int]:
-        """Return the numbers of the pending events."""
-        rest = state >> self._first
-        while rest:
-            low = rest & -rest
-            yield low.bit_length() - 1
-            rest ^= low
+    def _list_slots(self, state: int) -> Iterator[int]:
+        """Yield the slots of the pending events."""
+        event_bits = state >> self._event_shift
+        while event_bits:
+            lowest_bit = event_bits & -event_bits
+            yield lowest_bit.bit_length() - 1
+            event_bits ^= lowest_bit
 
-    def _number(self, node: int, own: _Own) -> int:
-        """Return the number of a party's own state."""
-        known = self._own[node]
-        number = self._numbers[node].setdefault(own, len(known))
-        if number == len(known):
-            if number > _OWN:
-                raise InputError(f"party {node} has more than {_OWN:,} own states; explore a smaller system")
-            known.append(own)
+    def _number_own_state(self, node: int, own: _Own) -> int:
+        """Return the number of a party's own state. A new state gets the next number."""
+        own_states = self._own_states[node]
+        number = self._own_numbers[node].setdefault(own, len(own_states))
+        if number == len(own_states):
+            if number > _PARTY_MASK:
+                raise InputError(
+                    f"party {node} has more than {_PARTY_MASK:,} own states; explore a smaller system"
+                )
+            own_states.append(own)
         return number
 
-    def _now(self, state: int) -> float:
-        return self._times[state >> self._clock & _TIME]
+    def _read_time(self, state: int) -> float:
+        return self._times[state >> self._time_shift & _TIME_MASK]
 
-    def _time(self, now: float) -> int:
-        """Return the number of a time."""
+    def _number_time(self, now: float) -> int:
+        """Return the number of a time. A new time gets the next number."""
         if now not in self._times:
-            if len(self._times) > _TIME:
-                raise InputError(f"timers expire at more than {_TIME:,} times; explore a smaller system")
+            if len(self._times) > _TIME_MASK:
+                raise InputError(f"timers expire at more than {_TIME_MASK:,} times; explore a smaller system")
             self._times.append(now)
             timers = (slot for slot, event in enumerate(self._pending) if event.sender == TIMER)
-            self._later.append(
-                sum(1 << self._first + slot for slot in timers if self._waits(self._pending[slot], now))
+            self._waiting_timers.append(
+                sum(
+                    1 << self._event_shift + slot
+                    for slot in timers
+                    if self._may_wait(self._pending[slot], now)
+                )
             )
         return self._times.index(now)
 
-    def _bit(self, event: _Pending) -> int:
-        """Return the bit of a pending event."""
-        slot = self._places.setdefault(event, len(self._pending))
-        bit = 1 << self._first + slot
+    def _assign_bit(self, event: _Pending) -> int:
+        """Return the bit of a pending event. A new event gets the next slot, and is added to the masks."""
+        slot = self._slot_of_event.setdefault(event, len(self._pending))
+        bit = 1 << self._event_shift + slot
         if slot == len(self._pending):
             self._pending.append(event)
-            self._inboxes[event.node] |= bit
-            self._views[event.node] |= bit
-            self._kept.clear()
+            self._inbox_masks[event.node] |= bit
+            self._view_masks[event.node] |= bit
+            self._keep_masks.clear()
             if event.sender == TIMER:
-                self._later = [
-                    later | bit if self._waits(event, now) else later
-                    for now, later in zip(self._times, self._later, strict=True)
+                self._waiting_timers = [
+                    timers | bit if self._may_wait(event, now) else timers
+                    for now, timers in zip(self._times, self._waiting_timers, strict=True)
                 ]
             if event.node not in self.traitors and event.sender not in self.traitors:
-                self._required |= bit
+                self._required_mask |= bit
         return bit
 
-    def _with(self, state: int, sent: int) -> int:
+    def _add_events(self, state: int, sent: int) -> int:
         """Add pending events. If an event is already pending, add a copy."""
-        for slot in self._slots(sent):
+        for slot in self._list_slots(sent):
             event = self._pending[slot]
-            bit = self._bit(event)
+            bit = self._assign_bit(event)
             while state & bit:
                 event = event._replace(copy=event.copy + 1)
-                bit = self._bit(event)
+                bit = self._assign_bit(event)
             state |= bit
         return state
-
-
-_Table = tuple[tuple[tuple[int, int], ...], tuple[tuple[int, int], ...]]
 
 
 def _list_decisions(effects: Sequence[Effect]) -> tuple[Value, ...]:

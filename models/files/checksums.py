@@ -10,24 +10,24 @@ from ...core.permissions import permitted
 
 __all__ = ["as_recorded", "digest", "has_checksum", "line_end_digests", "line_end_forms"]
 
-_SETTLED = 2.0  # seconds between two times of change on the coarsest file system, which is FAT
+_SETTLED = 2.0  # the resolution of timestamps, in seconds, on the coarsest file system, which is FAT
 
 
 def digest(file: Path) -> str:
     """Return the SHA-256 of a file's bytes, in hexadecimal digits."""
-    return _digest(file, _version(file))
+    return _compute_digest(file, _build_cache_key(file))
 
 
-def _version(file: Path) -> object:
-    """Return a key of a cache that changes with the content of a file.
+def _build_cache_key(file: Path) -> object:
+    """Return a key for the caches of checksums, which changes whenever the content of a file changes.
 
     Size and time of modification are not enough, because copies and archives preserve this time. A file that has just
     changed can also change again before the clock of the file system advances. It gets a new key at every call.
     """
-    state = file.stat()
-    if any(abs(time() - moment) < _SETTLED for moment in (state.st_mtime, state.st_ctime)):
+    status = file.stat()
+    if any(abs(time() - moment) < _SETTLED for moment in (status.st_mtime, status.st_ctime)):
         return object()
-    return file.absolute(), state.st_ino, state.st_mtime_ns, state.st_ctime_ns, state.st_size
+    return file.absolute(), status.st_ino, status.st_mtime_ns, status.st_ctime_ns, status.st_size
 
 
 def has_checksum(path: str, sha256: str) -> bool:
@@ -56,7 +56,7 @@ def line_end_forms(content: bytes) -> tuple[bytes, bytes]:
 
 def line_end_digests(file: Path) -> tuple[str, str]:
     """Return the SHA-256 checksums of the two `line_end_forms` of a file."""
-    return _line_end_digests(file, _version(file))
+    return _compute_line_end_digests(file, _build_cache_key(file))
 
 
 def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
@@ -70,20 +70,20 @@ def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
 
 
 @lru_cache(maxsize=64)
-def _line_end_digests(file: Path, _key: object) -> tuple[str, str]:
+def _compute_line_end_digests(file: Path, _key: object) -> tuple[str, str]:
     unix, windows = hashlib.sha256(), hashlib.sha256()
     with file.open("rb") as stream:
-        while part := stream.read(2**20):
-            if part.endswith(b"\r"):  # a part must not end inside a line end
-                part += stream.read(1)
-            if b"\0" in part:
+        while chunk := stream.read(2**20):
+            if chunk.endswith(b"\r"):  # a chunk must not end inside a line end
+                chunk += stream.read(1)
+            if b"\0" in chunk:  # a binary file has no line ends to convert
                 return digest(file), digest(file)
-            for checksum, form in zip((unix, windows), line_end_forms(part), strict=True):
+            for checksum, form in zip((unix, windows), line_end_forms(chunk), strict=True):
                 checksum.update(form)
     return unix.hexdigest(), windows.hexdigest()
 
 
 @lru_cache(maxsize=64)
-def _digest(file: Path, _key: object) -> str:
+def _compute_digest(file: Path, _key: object) -> str:
     with file.open("rb") as stream:
         return hashlib.file_digest(stream, "sha256").hexdigest()

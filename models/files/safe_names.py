@@ -13,8 +13,9 @@ from itertools import chain, count
 __all__ = ["file_name", "with_same_suffix"]
 
 _ILLEGAL = frozenset('<>:"/\\|?*')
-_DEVICE = re.compile(r"(con|prn|aux|nul|conin\$|conout\$|(com|lpt)[\d¹²³]) *(?=\.|\Z)", re.IGNORECASE)
-_BYTES = 100  # Windows limits whole paths to 260 characters
+# Windows reserves these names for devices, even if a suffix follows.
+_WINDOWS_DEVICE = re.compile(r"(con|prn|aux|nul|conin\$|conout\$|(com|lpt)[\d¹²³]) *(?=\.|\Z)", re.IGNORECASE)
+_MAX_NAME_BYTES = 100  # Windows limits whole paths to 260 characters
 
 
 def file_name(text: str, taken: Iterable[str] = ()) -> str:
@@ -30,9 +31,15 @@ def file_name(text: str, taken: Iterable[str] = ()) -> str:
     ('mean price', 'paper-d5b798d7', 'Gini-2')
     """
     name = "".join(char if _is_legal(char) else "-" for char in text)
-    is_usable = name == name.strip(". ") and not _DEVICE.match(name) and 0 < len(name.encode()) <= _BYTES
+    is_usable = (
+        name == name.strip(". ")
+        and not _WINDOWS_DEVICE.match(name)
+        and 0 < len(name.encode()) <= _MAX_NAME_BYTES
+    )
     if name != text or not is_usable:
-        start = re.sub(r"[-. ]+", "-", name).encode()[: _BYTES - 9].decode(errors="ignore").strip("-")
+        hyphenated = re.sub(r"[-. ]+", "-", name)
+        # Leave room for a hyphen and 8 digits of the checksum. A character that is cut in two is dropped.
+        start = hyphenated.encode()[: _MAX_NAME_BYTES - 9].decode(errors="ignore").strip("-")
         checksum = hashlib.sha256(text.encode(errors="surrogatepass")).hexdigest()[:8]
         name = f"{start}-{checksum}" if start else checksum
 
@@ -47,6 +54,7 @@ def with_same_suffix(name: str, taken: Iterable[str] = ()) -> str:
     >>> with_same_suffix("net.csv.gz"), with_same_suffix("Net.csv", taken=["net.csv"]), with_same_suffix("why?.csv")
     ('net.csv.gz', 'Net-2.csv', 'why-f5b2b98b.csv')
     """
+    # The suffix has one or two parts, as in ".csv.gz", and is never the whole name.
     match = re.search(r"(?<=.)(\.[A-Za-z0-9]{1,10}){1,2}\Z", name)
     suffix = match[0] if match else ""
     stems = [other[: len(other) - len(suffix)] for other in taken if other.lower().endswith(suffix.lower())]

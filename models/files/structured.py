@@ -12,17 +12,20 @@ from .texts import text
 
 __all__ = ["json_values", "toml"]
 
-_LEVELS = 50  # maximum for the levels of a key in a TOML file
+_MAX_KEY_PARTS = 50  # for a dotted key of TOML, such as a.b.c
 
 
 def toml(file: Path) -> dict[str, Any]:
     """Return the content of a TOML file, or raise an InputError that names the file and the mistake."""
     content = text(file)
-    for part in re.finditer(r"[^=,{}\[\]\n]+", content):  # Python needs much time for keys with many parts
-        if part[0].count(".") >= _LEVELS and len(re.findall(r"[^\s.]\s*\.", part[0])) >= _LEVELS:
-            line = content.count("\n", 0, part.start()) + 1
+    # `tomllib` is very slow for keys with many parts, so they are refused first. Any text between the punctuation of
+    # TOML could be a key. Only dots after a name separate parts, but it is faster to count all dots first.
+    for match in re.finditer(r"[^=,{}\[\]\n]+", content):
+        key = match[0]
+        if key.count(".") >= _MAX_KEY_PARTS and len(re.findall(r"[^\s.]\s*\.", key)) >= _MAX_KEY_PARTS:
+            line = content.count("\n", 0, match.start()) + 1
             raise InputError(
-                f"{file}, line {line}: a key has more than {_LEVELS} parts between dots; use fewer levels"
+                f"{file}, line {line}: a key has more than {_MAX_KEY_PARTS} parts between dots; use fewer levels"
             )
     try:
         return tomllib.loads(content)
@@ -42,7 +45,7 @@ def json_values(file: Path, content: str) -> list[Any]:
     values: list[Any] = []
     end = 0
     try:
-        while beginning := _VALUE.search(content, end):
+        while beginning := _VALUE_START.search(content, end):
             value, end = _DECODER.raw_decode(content, beginning.start())
             values.append(value)
     except json.JSONDecodeError as error:
@@ -58,13 +61,13 @@ def json_values(file: Path, content: str) -> list[Any]:
     return values
 
 
-def _without_repeats(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+def _build_dict_without_repeats(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     by_key = dict(pairs)
     if len(by_key) < len(pairs):
-        ((twice, _),) = Counter(key for key, _ in pairs).most_common(1)
-        raise InputError(f"an object has the key {quote_value(twice)} twice; remove one of them")
+        repeated_key, _ = Counter(key for key, _ in pairs).most_common(1)[0]
+        raise InputError(f"an object has the key {quote_value(repeated_key)} twice; remove one of them")
     return by_key
 
 
-_VALUE = re.compile(r"\S")  # the beginning of a value
-_DECODER = json.JSONDecoder(object_pairs_hook=_without_repeats)
+_VALUE_START = re.compile(r"\S")
+_DECODER = json.JSONDecoder(object_pairs_hook=_build_dict_without_repeats)

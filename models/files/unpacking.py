@@ -19,8 +19,9 @@ SUFFIXES: Final = (".gz", ".bz2", ".xz", ".zip")
 ZIP: Final = b"PK\x03\x04"
 """The first bytes of a ZIP archive."""
 
-_STREAMS: Final = {rb"\x1f\x8b": gzip.open, rb"BZh[1-9]1AY&SY": bz2.open, rb"\xfd7zXZ\x00": lzma.open}
-_DAMAGES: Final = (EOFError, OSError, ValueError, RuntimeError, BadZipFile, zlib.error, lzma.LZMAError)
+_OPENERS: Final = {rb"\x1f\x8b": gzip.open, rb"BZh[1-9]1AY&SY": bz2.open, rb"\xfd7zXZ\x00": lzma.open}
+"""The function that opens each kind of compressed file, by a regular expression for its first bytes."""
+_DAMAGE_ERRORS: Final = (EOFError, OSError, ValueError, RuntimeError, BadZipFile, zlib.error, lzma.LZMAError)
 
 
 def unpack_file(file: Path, most: int) -> bytes | bytearray:
@@ -33,8 +34,8 @@ def unpack_file(file: Path, most: int) -> bytes | bytearray:
         if stream is None:
             with file.open("rb", buffering=0) as plain:  # a buffer would copy the whole content
                 return plain.readall()
-        while part := stream.read(2**20):
-            content += part
+        while chunk := stream.read(2**20):
+            content += chunk
             if len(content) > most:
                 raise InputError(f"{file}: the content has more than {most:.2g} bytes; use a part of it")
     return content
@@ -54,28 +55,31 @@ def _open_compressed_file(file: Path) -> Iterator[IO[bytes] | None]:
     """Open the content of a compressed file. The result is None for other files."""
     with file.open("rb") as plain:
         start = plain.read(10)
-    opener = next((open_stream for mark, open_stream in _STREAMS.items() if re.match(mark, start)), None)
-    is_zip = start.startswith(ZIP) and start[5:6] == b"\0"  # a small number is its version
+    opener = next(
+        (open_stream for pattern, open_stream in _OPENERS.items() if re.match(pattern, start)), None
+    )
+    # The next two bytes of a ZIP archive are a small version number, so the second of them is 0.
+    is_zip = start.startswith(ZIP) and start[5:6] == b"\0"
     if opener is None and not is_zip:
         yield None
         return
 
     try:
-        with _only_member(file) if opener is None else opener(file) as stream:  # type: ignore[operator]
+        with _open_only_member(file) if opener is None else opener(file) as stream:  # type: ignore[operator]
             yield stream
     except InputError:
         raise
-    except _DAMAGES as error:
+    except _DAMAGE_ERRORS as error:
         raise InputError(
             f"{file}: the compressed content is damaged ({error}); compress the file again"
         ) from None
 
 
 @contextmanager
-def _only_member(file: Path) -> Iterator[IO[bytes]]:
+def _open_only_member(file: Path) -> Iterator[IO[bytes]]:
     with ZipFile(file) as archive:
         files = [name for name in archive.namelist() if not name.endswith("/")]
-        names = [name for name in files if "__MACOSX/" not in name]
+        names = [name for name in files if "__MACOSX/" not in name]  # macOS adds this folder for metadata
         if len(names) != 1:
             raise InputError(f"{file}: this archive has {len(names)} files; unpack it, and name one of them")
         with archive.open(names[0]) as stream:
