@@ -51,7 +51,7 @@ __all__ = ["Balanced", "balanced", "offers", "pairs"]
 Values = NDArray[np.float64]
 Nodes = NDArray[np.intp]
 
-_CLOSE = 10  # assumed distance of messages from the fixed point, as a multiple of the last change
+_SLACK_FACTOR = 10  # assumed distance of messages from the fixed point, as a multiple of the last change
 
 
 class Balanced(NamedTuple):
@@ -96,29 +96,40 @@ def balanced(
     >>> balanced(Links.of(network("ring(n=3)"))).cycle
     (0, 1, 2)
     """
-    slack = _CLOSE * tolerance * links.top
-    first = _rest(links, np.zeros(2 * links.m), damping, tolerance, rounds)
-    if first.stable:
-        return first
+    # `links.top` is the greatest value of a deal. Amounts that differ by at most `slack` count as equal.
+    slack = _SLACK_FACTOR * tolerance * links.top
+    first_attempt = _find_fixed_point(links, np.zeros(2 * links.m), damping, tolerance, rounds)
+    if first_attempt.stable:
+        return first_attempt
 
-    cycle, gains = _core(links, slack)
+    cycle, gains = _find_odd_cycle_or_stable_gains(links, slack)
     if cycle:
-        return first._replace(cycle=cycle)
+        return first_attempt._replace(cycle=cycle)
 
     # Start again from a stable outcome. The messages then only have to balance it.
-    alternatives = links.greatest_of_others(np.maximum(links.worths - gains[links.targets], 0.0))
-    second = _rest(links, alternatives, damping, tolerance, rounds)
-    return second._replace(rounds=first.rounds + second.rounds)
+    left_for_source = np.maximum(links.worths - gains[links.targets], 0.0)
+    alternatives = links.greatest_of_others(left_for_source)
+    second_attempt = _find_fixed_point(links, alternatives, damping, tolerance, rounds)
+    return second_attempt._replace(rounds=first_attempt.rounds + second_attempt.rounds)
 
 
-def _rest(links: Links, alternatives: Values, damping: float, tolerance: float, rounds: int) -> Balanced:
+def _find_fixed_point(
+    links: Links, alternatives: Values, damping: float, tolerance: float, rounds: int
+) -> Balanced:
     """Return the fixed point that the messages reach from the given initial alternatives."""
     alternatives, played = _settle_alternatives(links, alternatives, damping, tolerance * links.top, rounds)
-    gains = links.greatest(offers(links, alternatives)[links.reverse])
-    slack = _CLOSE * tolerance * links.top
+    received_offers = offers(links, alternatives)[links.reverse]
+    gains = links.greatest(received_offers)
+    slack = _SLACK_FACTOR * tolerance * links.top
     partners = pairs(links, gains, slack)
-    worth = links.worths[partners[links.sources] == links.targets].sum() / 2
-    return Balanced(gains, partners, bool(gains.sum() <= worth + links.n * slack), (), played)
+    is_stable = bool(gains.sum() <= _sum_deal_values(links, partners) + links.n * slack)
+    return Balanced(gains, partners, is_stable, cycle=(), rounds=played)
+
+
+def _sum_deal_values(links: Links, partners: Nodes) -> float:
+    """Return the total value of the deals in a matching."""
+    has_deal = partners[links.sources] == links.targets
+    return float(links.worths[has_deal].sum() / 2)  # each link occurs in both directions
 
 
 def _settle_alternatives(
@@ -128,7 +139,7 @@ def _settle_alternatives(
 
     Return the last alternatives and the number of rounds.
     """
-    if links.loops:
+    if links.loops:  # numba is worth its start, so use the compiled form of the loop below
         return settled(links, alternatives, damping, tolerance, rounds)
     for played in range(1, rounds + 1):
         change = links.greatest_of_others(offers(links, alternatives)[links.reverse]) - alternatives
@@ -145,15 +156,18 @@ def pairs(links: Links, asked: Values, slack: float) -> Nodes:
     only one possible partner left, it signs with this partner. The remaining parties are matched so that the total
     value of their deals is as great as possible.
     """
+    # `links.once` selects each link in one direction, from its lower to its higher node.
     low, high = links.sources[links.once], links.targets[links.once]
     worths = links.worths[links.once]
     willing = (asked[low] + asked[high] <= worths + slack) & (worths > 0)
-    key = [array.tobytes() for array in (low[willing], high[willing], worths[willing], asked > slack)]
-    return _pairs(*key).copy()
+    arrays_as_bytes = [
+        array.tobytes() for array in (low[willing], high[willing], worths[willing], asked > slack)
+    ]
+    return _match_willing_pairs(*arrays_as_bytes).copy()  # the cache keeps the original
 
 
 @lru_cache(maxsize=4)
-def _pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes) -> Nodes:
+def _match_willing_pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes) -> Nodes:
     """Return the partner of each party, (n,), for the links on which both parties want to sign.
 
     The arguments are arrays as bytes, so that the results can be cached. A run and its theory usually need the same
@@ -170,7 +184,9 @@ def _pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes) -> Nodes:
     graph: nx.Graph[int] = nx.Graph()
     graph.add_weighted_edges_from(zip(low, high, np.frombuffer(worths).tolist(), strict=True))
 
-    waiting = list(graph)  # saves work for the matching algorithm below, which is slow for thousands of nodes
+    # First match each demanding party that has only one possible partner. This saves work for the general algorithm
+    # below, which is slow for thousands of nodes.
+    waiting = list(graph)
     while waiting:
         one = waiting.pop()
         if one in graph and len(graph[one]) == 1 and demanding[one]:
@@ -189,21 +205,23 @@ def _matching(graph: Any, component: set[int]) -> Iterable[tuple[int, int]]:
     """Return the result of `networkx.max_weight_matching` for a component, faster if all links have the same value."""
     import networkx as nx
 
-    part = graph.subgraph(component)
+    subgraph = graph.subgraph(component)
     values = {worth for _, _, worth in graph.edges(component, data="weight")}
-    if len(values) != 1 or not is_worthwhile(len(component) ** 2 / 10, Loops.MATCHINGS):
-        return nx.max_weight_matching(part)
+    saved_microseconds = len(component) ** 2 / 10  # an estimate of the time that the compiled loop would save
+    if len(values) != 1 or not is_worthwhile(saved_microseconds, Loops.MATCHINGS):
+        return nx.max_weight_matching(subgraph)
     from .cardinality import matched
 
-    nodes = list(part)
-    places = {node: place for place, node in enumerate(nodes)}
-    # neighbours have the same order in the graph as in its part, where each access is slow
-    near = [[places[other] for other in graph[node]] for node in nodes]
-    partners = matched(np.cumsum([0, *map(len, near)]), np.array([*chain.from_iterable(near)], dtype=np.intp))
+    nodes = list(subgraph)
+    index_of = {node: index for index, node in enumerate(nodes)}
+    # Read the neighbours from the whole graph. They have the same order there, and each access to a subgraph is slow.
+    neighbours = [[index_of[other] for other in graph[node]] for node in nodes]
+    starts = np.cumsum([0, *map(len, neighbours)])
+    partners = matched(starts, np.array([*chain.from_iterable(neighbours)], dtype=np.intp))
     return [(nodes[one], nodes[other]) for one, other in enumerate(partners.tolist()) if other > one]
 
 
-def _core(links: Links, slack: float) -> tuple[tuple[int, ...], Values]:
+def _find_odd_cycle_or_stable_gains(links: Links, slack: float) -> tuple[tuple[int, ...], Values]:
     """Return an odd cycle if no outcome is stable; otherwise an empty cycle and the gains of a stable outcome, (n,).
 
     A fractional matching can use parts of links, and the parts at each node sum to at most 1. A stable outcome exists
@@ -212,22 +230,28 @@ def _core(links: Links, slack: float) -> tuple[tuple[int, ...], Values]:
     """
     import networkx as nx
 
-    once = links.once
+    # Find the best fractional matching. There is one variable for each link, and one constraint for each node.
+    once = links.once  # the index of each link in one of its two directions
     ends = np.concatenate([links.sources[once], links.targets[once]])
-    sides: Any = coo_array(
-        (np.ones(2 * links.m), (ends, np.tile(np.arange(links.m), 2))), shape=(links.n, links.m)
+    link_of_end = np.tile(np.arange(links.m), 2)
+    incidence: Any = coo_array((np.ones(2 * links.m), (ends, link_of_end)), shape=(links.n, links.m))
+    # `linprog` minimises, so the values are negated. Its simplex method sets each variable to 0, 1/2 or 1.
+    solution: Any = linprog(
+        -links.worths[once], A_ub=incidence.tocsr(), b_ub=np.ones(links.n), method="highs-ds"
     )
-    # The simplex method returns a vertex, where all variables are 0, 1/2 or 1.
-    solved: Any = linprog(-links.worths[once], A_ub=sides.tocsr(), b_ub=np.ones(links.n), method="highs-ds")
-    halves = once[(solved.x > 0.25) & (solved.x < 0.75)]
-    if len(halves):
+
+    half_links = once[(solution.x > 0.25) & (solution.x < 0.75)]
+    if len(half_links):
+        # If nobody demands anything, `pairs` returns a matching with the greatest value.
         partners = pairs(links, np.zeros(links.n), 0.0)
-        matched = links.worths[partners[links.sources] == links.targets].sum() / 2
-        if -solved.fun > matched + slack:
+        fractional_value = -solution.fun
+        if fractional_value > _sum_deal_values(links, partners) + slack:
             graph: nx.Graph[int] = nx.Graph()
             graph.add_edges_from(
-                zip(links.sources[halves].tolist(), links.targets[halves].tolist(), strict=True)
+                zip(links.sources[half_links].tolist(), links.targets[half_links].tolist(), strict=True)
             )
             cycle = nx.find_cycle(graph, min(graph))
             return tuple(int(edge[0]) for edge in cycle), np.full(links.n, np.nan)
-    return (), -solved.ineqlin.marginals
+
+    # The dual variables of the nodes are the gains of a stable outcome.
+    return (), -solution.ineqlin.marginals

@@ -36,7 +36,7 @@ class Deals:
 
     def __init__(self, deals: Iterable[Deal] = ()) -> None:
         self._rounds: list[Round] = []
-        self._listed: list[Deal] = []
+        self._listed: list[Deal] = []  # the last result of `listed`
         signed = list(deals)
         if signed:
             parties = np.array([deal.parties for deal in signed])
@@ -69,11 +69,12 @@ class Deals:
     def latest(self, least: int) -> list[Deal]:
         """Return the deals of the latest rounds: at least `least` deals, or all deals if there are fewer."""
         latest = Deals()
+        missing = least
         for round_ in reversed(self._rounds):
-            if least <= 0:
+            if missing <= 0:
                 break
             latest._rounds.insert(0, round_)
-            least -= len(round_.kept)
+            missing -= len(round_.kept)
         return latest.listed()
 
     def listed(self) -> list[Deal]:
@@ -86,6 +87,6 @@ class Deals:
 def _list_deals(round_: Round) -> list[Deal]:
     rows = zip(*(column.tolist() for column in round_), strict=True)
     return [
-        Deal((one, other), (share, rest), period, Ending.AGREED if kept else Ending.BREACHED)
-        for (one, other), (share, rest), period, kept in rows
+        Deal((one, other), (share, other_share), period, Ending.AGREED if kept else Ending.BREACHED)
+        for (one, other), (share, other_share), period, kept in rows
     ]

@@ -15,7 +15,7 @@ from .matchings import Play
 
 __all__ = ["PROPERTIES", "Account", "judge"]
 
-_ROUNDING = 1e-9
+_ROUNDING = 1e-9  # the largest error in the sum of two shares, relative to the greatest value of a deal
 
 PROPERTIES = (
     Property(
@@ -87,94 +87,107 @@ class Account:
 def judge(account: Account) -> list[Judgement]:
     """Return one judgement for each property, in the order of `PROPERTIES`."""
     return [
-        _agreement(account),
-        _validity(account),
-        _stability(account),
-        _balance(account),
-        _termination(account),
+        _judge_agreement(account),
+        _judge_validity(account),
+        _judge_stability(account),
+        _judge_balance(account),
+        _judge_termination(account),
     ]
 
 
-def _agreement(account: Account) -> Judgement:
+def _judge_agreement(account: Account) -> Judgement:
     links = account.links
-    without = np.ones(links.n, dtype=bool)
-    without[account.traitors] = False
-    honest = without[links.sources] & without[links.targets]
-    for round_ in account.signed:
-        without[round_.parties[round_.kept]] = False
+    is_honest = np.ones(links.n, dtype=bool)
+    is_honest[account.traitors] = False
+    has_honest_link = (is_honest[links.sources] & is_honest[links.targets]).any()
 
-    failed = np.flatnonzero(without[links.sources] & without[links.targets])
-    if not len(failed):
-        return Judgement(Status.HELD, account.clock, vacuous=not honest.any())
+    lacks_deal = is_honest.copy()
+    for round_ in account.signed:
+        lacks_deal[round_.parties[round_.kept]] = False
+
+    unused_links = np.flatnonzero(lacks_deal[links.sources] & lacks_deal[links.targets])
+    if not len(unused_links):
+        return Judgement(Status.HELD, account.clock, vacuous=not has_honest_link)
     if account.play.over:
-        witnesses = int(links.sources[failed[0]]), int(links.targets[failed[0]])
+        witnesses = int(links.sources[unused_links[0]]), int(links.targets[unused_links[0]])
         return Judgement(Status.VIOLATED, account.clock, witnesses, "both parties are without a deal")
     return Judgement(Status.INCONCLUSIVE, reason="some parties have no deal yet", vacuous=not account.clock)
 
 
-def _validity(account: Account) -> Judgement:
+def _judge_validity(account: Account) -> Judgement:
     links, claimed = account.links, account.claimed
-    # the links are in this order; the last entry stands for all pairs that are no neighbours
-    pairs = np.append(links.sources * links.n + links.targets, links.n**2)
+    # Each link gets the key source * n + target. The links are sorted by this key, which allows a binary search. An
+    # additional last key keeps the result of the search inside the arrays, also for parties that are not neighbours.
+    link_keys = np.append(links.sources * links.n + links.targets, links.n**2)
     worths = np.append(claimed.worths, np.nan)
 
     for step, (parties, shares, periods, _) in enumerate(account.signed, 1):
-        wanted = parties[:, 0].astype(np.intp) * links.n + parties[:, 1]
-        place = np.searchsorted(pairs, wanted)
-        worth = worths[place]
-        strangers = pairs[place] != wanted
-        negative = shares.min(axis=1) < 0
-        unequal = np.abs(shares.sum(axis=1) - worth) > _ROUNDING * claimed.top
-        busy = _busy(parties, periods)
-        wrong = np.flatnonzero(strangers | negative | unequal | busy)
-        if not len(wrong):
+        deal_keys = parties[:, 0].astype(np.intp) * links.n + parties[:, 1]
+        link_of_deal = np.searchsorted(link_keys, deal_keys)
+        worth = worths[link_of_deal]
+        are_strangers = link_keys[link_of_deal] != deal_keys
+        has_negative_share = shares.min(axis=1) < 0
+        has_wrong_sum = np.abs(shares.sum(axis=1) - worth) > _ROUNDING * claimed.top
+        is_second_deal = _mark_second_deals(parties, periods)
+        invalid_deals = np.flatnonzero(are_strangers | has_negative_share | has_wrong_sum | is_second_deal)
+        if not len(invalid_deals):
             continue
 
-        first = int(wrong[0])
-        if strangers[first]:
+        first = int(invalid_deals[0])
+        if are_strangers[first]:
             reason = "the parties are not neighbours"
-        elif negative[first]:
+        elif has_negative_share[first]:
             reason = "a share is negative"
-        elif unequal[first]:
-            reason = f"the shares sum to {shares[first].sum():g}, but the claimed value of the link is {worth[first]:g}"
+        elif has_wrong_sum[first]:
+            total = shares[first].sum()
+            reason = f"the shares sum to {total:g}, but the claimed value of the link is {worth[first]:g}"
         else:
             reason = "a party made two deals at the same time"
         return Judgement(Status.VIOLATED, step, tuple(parties[first].tolist()), reason)
     return Judgement(Status.HELD, vacuous=not len(account.signed))
 
 
-def _busy(parties: NDArray[np.int32], periods: NDArray[np.intp]) -> NDArray[np.bool_]:
+def _mark_second_deals(parties: NDArray[np.int32], periods: NDArray[np.intp]) -> NDArray[np.bool_]:
     """Return for each deal whether one of its parties made an earlier deal in the same period."""
-    if (np.diff(periods) > 0).all():
+    if (np.diff(periods) > 0).all():  # each deal has its own period
         return np.zeros(len(periods), dtype=bool)
-    _, first = np.unique(np.stack([periods.repeat(2), parties.ravel()]), axis=1, return_index=True)
+    # Each deal gives two pairs (period, party), one after the other. Mark all pairs that have occurred before.
+    _, first_occurrences = np.unique(
+        np.stack([periods.repeat(2), parties.ravel()]), axis=1, return_index=True
+    )
     repeated = np.ones(parties.size, dtype=bool)
-    repeated[first] = False
+    repeated[first_occurrences] = False
     return repeated[::2] | repeated[1::2]
 
 
-def _stability(account: Account) -> Judgement:
+def _judge_stability(account: Account) -> Judgement:
     if not account.play.over:
         return Judgement(Status.HELD, vacuous=True)
     reason = "both parties would gain from a deal with each other"
     if account.odd_cycle:
         reason += f"; the odd cycle {account.odd_cycle} excludes all stable outcomes"
-    return _unless(account.play.blocking(account.links), reason, account)
+    return _judge_by_witnesses(account.play.blocking(account.links), reason, account)
 
 
-def _balance(account: Account) -> Judgement:
+def _judge_balance(account: Account) -> Judgement:
     reason = "the deal does not divide its surplus as theory predicts"
-    return _unless(account.play.unbalanced(account.links), reason, account, account.play.date_imbalance())
+    witnesses = account.play.unbalanced(account.links)
+    return _judge_by_witnesses(witnesses, reason, account, step=account.play.date_imbalance())
 
 
-def _unless(witnesses: tuple[int, ...], reason: str, account: Account, step: int | None = None) -> Judgement:
-    """Return the judgement that a property is violated if there are witnesses, and held otherwise."""
+def _judge_by_witnesses(
+    witnesses: tuple[int, ...], reason: str, account: Account, step: int | None = None
+) -> Judgement:
+    """Return the judgement that a property is violated if there are witnesses, and held otherwise.
+
+    `step` is the step of the violation; by default, it is the current step.
+    """
     if witnesses:
         return Judgement(Status.VIOLATED, step or account.clock, witnesses, reason)
     return Judgement(Status.HELD, vacuous=not len(account.signed))
 
 
-def _termination(account: Account) -> Judgement:
+def _judge_termination(account: Account) -> Judgement:
     if account.play.over:
         return Judgement(Status.HELD, account.clock, vacuous=not account.links.m)
     return Judgement(

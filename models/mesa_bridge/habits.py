@@ -35,69 +35,82 @@ class HabitChecks(mesa.Model):
 
     if TYPE_CHECKING:  # `MesaBridge` and `AgreementModel` define these members
         clock: int
-        _is_fixed: bool
-        _looked_at: bool
+        _is_fixed: bool  # true except while the model itself works
+        _looked_at: bool  # whether the parties have been created
 
         @property
         def scenario(self) -> Scenario: ...
         def advance(self) -> None: ...
         def parties(self) -> None: ...
-        def _look(self) -> None: ...
+        def _look(self) -> None: ...  # creates the parties
         @classmethod
-        def _has_engine(cls) -> bool: ...
+        def _has_engine(cls) -> bool: ...  # whether code of accord moves the parties
 
     @cached_property
-    def _uncalled(self) -> dict[tuple[type, str], int | None]:
-        """The step since which each `step` or `advance` of the user's agents waits for a call; None if it does not."""
+    def _uncalled_since(self) -> dict[tuple[type, str], int | None]:
+        """For each class of the user's agents and its method `step` or `advance`, the step since which no call came.
+
+        The value is None if the method is not watched: it was called or reported, or accord itself calls it.
+        """
         return {}
 
     def _watch_methods(self, agent: Agent) -> None:
         """Put a stand-in in front of the agent's own `step` and `advance`, until their first call."""
         for name in ("step", "advance"):
             if is_own(getattr(type(agent), name)):
-                since = None if getattr(agent, "_acts", False) else self.clock
-                if self._uncalled.setdefault((type(agent), name), since) is not None:
+                is_called_by_accord = getattr(agent, "_acts", False)
+                since = self._uncalled_since.setdefault(
+                    (type(agent), name), None if is_called_by_accord else self.clock
+                )
+                if since is not None:
                     vars(agent)[name] = partial(_first_call, agent, name)
                     self._has_additions = True
 
     def _stop_watching(self, kind: type, name: str) -> None:
-        self._uncalled[kind, name] = None
+        self._uncalled_since[kind, name] = None
         for agent in self._agents_by_type.get(kind, ()):
             unwatch(agent, name)
 
     def _check_habits(self) -> None:
         """After a step, warn of code of the user that the run has not used."""
-        model = type(self).__name__
+        model_name = type(self).__name__
+        # Mesa counts the calls of `step` in `steps`, while only accord's own `step` advances `clock`.
         if self.steps == 1 and self.clock == 0:
-            _tell(
-                f"{model}.step does not call super().step(), so the clock stands still; name the method advance"
+            _warn_of_habit(
+                f"{model_name}.step does not call super().step(), so the clock stands still; name the method advance"
             )
         if not self._looked_at and not is_of_accord(type(self).parties):
-            self._look()
-        for (kind, name), since in list(self._uncalled.items()):
+            self._look()  # the user's own `parties` may create agents whose methods must be watched
+        for (kind, name), since in list(self._uncalled_since.items()):
             if since is not None and self._agents_by_type.get(kind) and not self._may_call(kind, name, since):
                 self._stop_watching(kind, name)
-                _tell(f"{model} does not call {kind.__name__}.{name}; {self._advice_on(kind, name)}")
+                _warn_of_habit(
+                    f"{model_name} does not call {kind.__name__}.{name}; {self._advice_on(kind, name)}"
+                )
         if not self.running and _is_unused(self.__dict__.get("datacollector")):
-            _tell(
+            _warn_of_habit(
                 "the run has ended, but your DataCollector has no data; call datacollector.collect(model) after each "
                 "step(), or in the method advance of a subclass"
             )
 
     def _may_call(self, kind: type, name: str, since: int) -> bool:
         """Return whether the model's code may call a method, although the stand-in has seen no call so far."""
-        uses = []
-        for names, constants in self._own_words:
-            if name in names or name in constants:
-                uses.append(names)
-        # `agents.do(Walker.step)` passes the stand-in
-        is_direct = any(kind.__name__ in names and name in names for names in uses)
+        # A string counts as a mention, because Mesa calls methods by name, as in `agents.do("step")`.
+        mentioning_functions = []
+        for names, strings in self._names_and_strings_in_user_code:
+            if name in names or name in strings:
+                mentioning_functions.append(names)
+
+        # A call through the class, as in `agents.do(Walker.step)`, bypasses the stand-in.
+        may_call_through_class = any(
+            kind.__name__ in names and name in names for names in mentioning_functions
+        )
         can_still_come = self.running or since == self.clock
-        return is_direct or (bool(uses) and can_still_come)
+        return may_call_through_class or (bool(mentioning_functions) and can_still_come)
 
     @cached_property
-    def _own_words(self) -> list[tuple[tuple[str, ...], list[str]]]:
-        """The names and the texts in each method that the user has given the model, and in each function inside."""
+    def _names_and_strings_in_user_code(self) -> list[tuple[tuple[str, ...], list[str]]]:
+        """The names and the string constants in each method of the user's model, and in each nested function."""
         codes: list[CodeType] = []
         for owner in (self, *type(self).__mro__):
             codes += [method.__code__ for method in read_members(owner).values() if is_own(method)]
@@ -117,14 +130,14 @@ class HabitChecks(mesa.Model):
         InputError
             If the call comes from outside the model, and no agent has this method. The call then does nothing at all.
         """
-        if any(name == method for _, method in self._uncalled):
+        if any(name == method for _, method in self._uncalled_since):
             return
-        model = type(self).__name__
-        reason = f"the parties of {model} have no {name} of their own, because the model moves them"
+        model_name = type(self).__name__
+        reason = f"the parties of {model_name} have no {name} of their own, because the model moves them"
         if self._is_fixed:
             raise InputError(f"{reason}; call model.step()")
         if self._has_engine():
-            _tell(f"{reason}; call only super().advance()")
+            _warn_of_habit(f"{reason}; call only super().advance()")
 
     def _advice_on(self, kind: type, name: str) -> str:
         """Return how the user can give parties of this model a behaviour, in place of a method that nobody calls."""
@@ -132,19 +145,20 @@ class HabitChecks(mesa.Model):
         if accepts_agents and name == "step" and issubclass(kind, Party):
             parameter = "conduct" if issubclass(kind, Traitor) else self.scenario.acting[0]
             return f"pass the class to the model as {parameter}={kind.__name__}"
-        call = f"call self.agents.shuffle_do({name!r}) in the method advance of your own model"
+        advice_to_call = f"call self.agents.shuffle_do({name!r}) in the method advance of your own model"
         if not self._has_engine():
-            return call
+            return advice_to_call
 
         for parameter in _BEHAVIOURS.split():
-            kinds = type(getattr(self.scenario, parameter, None)).__mro__
-            if Parameters in kinds:
-                base = kinds[kinds.index(Parameters) - 1]
+            ancestors = type(getattr(self.scenario, parameter, None)).__mro__
+            if Parameters in ancestors:
+                # The class directly below `Parameters` is the base of all behaviours of this kind.
+                base = ancestors[ancestors.index(Parameters) - 1]
                 return (
                     f"derive a class from {base.__module__.removesuffix('._base')}.{base.__name__} and pass it as "
-                    f"{parameter}=Class(), or {call}"
+                    f"{parameter}=Class(), or {advice_to_call}"
                 )
-        return call
+        return advice_to_call
 
 
 def is_own(method: Any) -> bool:
@@ -174,5 +188,5 @@ def _is_unused(collector: Any) -> bool:
     return bool(has_reporters and not has_data)
 
 
-def _tell(sentence: str) -> None:
+def _warn_of_habit(sentence: str) -> None:
     issue_caution(sentence, CautionKind.IDLE_SETTING)

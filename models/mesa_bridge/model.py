@@ -86,16 +86,17 @@ class MesaBridge(HabitChecks):
     def has_original_steps(cls) -> bool:
         """Return whether the steps and the parties of this class are accord's. Every fast path must check this."""
         methods = cls.step, cls.advance, cls.parties
-        # a wrapper takes the name of the module from the method that it wraps
+        # A user's wrapper from `functools.wraps` claims the module of accord's method, but has `__wrapped__`.
         return all(is_of_accord(method) and not hasattr(method, "__wrapped__") for method in methods)
 
     @property
     def can_skip_steps(self) -> bool:
         """Whether the class has its original steps, and the user has added nothing that needs each step of this run."""
         attributes = self.__dict__
+        # Mesa sets the attribute `step` of each model to `_wrapped_step`. Any other value comes from the user.
         has_other_steps = "advance" in attributes or attributes.get("step") != self._wrapped_step
         is_changed = self._has_additions or has_other_steps
-        has_events = MODELS_HAVE_EVENTS and len(self._event_list) > 1  # one is the next step
+        has_events = MODELS_HAVE_EVENTS and len(self._event_list) > 1  # the next step is always an event
         return self.has_original_steps() and not is_changed and not has_events
 
     if not TYPE_CHECKING and not MODELS_HAVE_STEPS:
@@ -144,7 +145,7 @@ class MesaBridge(HabitChecks):
         """
         if MODELS_HAVE_EVENTS:
             while self.running:
-                # Mesa itself would go on after the end of the run
+                # Run to the next whole time at most, because Mesa itself would go on after the end of the run.
                 super().run_until(min(floor(self.time) + 1.0, end_time))
                 self._check_habits()
                 if self.time >= end_time:
@@ -196,13 +197,16 @@ class MesaBridge(HabitChecks):
         from a model of the catalogue and creates agents itself, it gets no others.
         """
         has_engine = self._has_engine()
-        if has_engine or not self._last_agent_id:
+        has_created_agents = bool(self._last_agent_id)
+        if has_engine or not has_created_agents:
             traitors = getattr(self, "traitors", ())
             if isinstance(traitors, np.ndarray):
                 traitors = set(traitors.flat)  # a search in an array is slow
-            for node in range(getattr(getattr(self, "network", None), "n", 0)):
+            network = getattr(self, "network", None)
+            for node in range(getattr(network, "n", 0)):
                 is_traitor = isinstance(traitors, Collection) and node in traitors
-                (Traitor if is_traitor else Negotiator)(self, node)
+                agent_class = Traitor if is_traitor else Negotiator
+                agent_class(self, node)  # a Mesa agent registers itself with its model
             self._has_default_agents = not has_engine and bool(self._last_agent_id)
 
     @property
@@ -249,7 +253,7 @@ class MesaBridge(HabitChecks):
         self._look()
         if self._agents_by_node is None:
             agents = [agent for agent in self._all_agents if _has_node(agent)]
-            # the first agent of a node wins
+            # If several agents have the same node, the reversed order keeps the first one.
             self._agents_by_node = {agent.node: agent for agent in reversed(agents)}
         return self._agents_by_node
 
@@ -270,38 +274,42 @@ class MesaBridge(HabitChecks):
         return self._default_grid
 
     def _look(self) -> None:
+        """Create the parties, unless they exist. Everything that reads the agents calls this method first."""
         if self._looked_at:
             return
         self._looked_at = True
         self._all_agents.random = self.random
 
-        earlier = dict.fromkeys(self._all_agents)
+        earlier_agents = dict.fromkeys(self._all_agents)
         with self._building_agents():
             self.parties()
-        self._created_agents = {agent: None for agent in self._all_agents if agent not in earlier}
-        taken = {agent.unique_id for agent in self._created_agents}
-        for agent in earlier:
-            if agent.unique_id in taken:
+        self._created_agents = {agent: None for agent in self._all_agents if agent not in earlier_agents}
+
+        # The id of a party follows from its node, so an earlier agent with the same id must get a new one.
+        taken_ids = {agent.unique_id for agent in self._created_agents}
+        for agent in earlier_agents:
+            if agent.unique_id in taken_ids:
                 self._give_id(agent)
 
-        _ = self._agent_of_node  # before the user can change the set of agents
-        # `setup` may build its network later
+        _ = self._agent_of_node  # fill this cache before the user can change the set of agents
+        # If `setup` is still running and there are no agents, it may build its network later. Then try again.
         self._looked_at = bool(self._last_agent_id) or not self._is_building
 
     @contextmanager
     def _building_agents(self) -> Iterator[None]:
-        before = self._is_building
+        was_building = self._is_building
         self._is_building = True
         try:
             yield
         finally:
-            self._is_building = before
+            self._is_building = was_building
 
     def forget_parties(self) -> None:
         """Remove the parties, because some of them have changed their class. The next use creates new agents.
 
         Agents that act have their own state, so they stay. So do the agents that `parties` did not create.
         """
+        # `_acts` is true for an agent whose `step` accord calls.
         if self._looked_at and not any(getattr(agent, "_acts", False) for agent in self._all_agents):
             with self._building_agents():
                 for agent in list(self._created_agents):
@@ -313,8 +321,8 @@ class MesaBridge(HabitChecks):
     @classmethod
     def _has_engine(cls) -> bool:
         """Return whether the class is, or derives from, a model of accord that moves its parties itself."""
-        steps = (vars(kind).get("advance") for kind in cls.__mro__ if is_of_accord(kind))
-        return any(step and not hasattr(step, "__isabstractmethod__") for step in steps)
+        advance_methods = (vars(kind).get("advance") for kind in cls.__mro__ if is_of_accord(kind))
+        return any(method and not hasattr(method, "__isabstractmethod__") for method in advance_methods)
 
     @property
     def _has_fixed_parties(self) -> bool:
@@ -340,7 +348,7 @@ class MesaBridge(HabitChecks):
         elif self._has_default_agents:  # the model creates agents itself after all
             self._has_default_agents = False
             if self._is_building and _has_node(agent) and agent.node == len(self._all_agents):
-                # Its node is the number of agents so far, to which the default agents do not count.
+                # The user has numbered this agent by the count of all agents, which included the default agents.
                 agent.node = 0
             for default in list(self._all_agents):
                 default.remove()
@@ -359,6 +367,7 @@ class MesaBridge(HabitChecks):
         self.__dict__["_last_agent_id"] = max(self._last_agent_id, agent.unique_id)
 
     def _check_newcomer(self, party: Party) -> None:
+        """Refuse a party that is added to a model with fixed parties. Only warn if its node already has an agent."""
         node = getattr(party, "node", None)
         message = (
             f"a new {type(party).__name__} cannot join the run, because the parties of {type(self).__name__} are "
@@ -382,10 +391,12 @@ class MesaBridge(HabitChecks):
         """
         would_go_on = self.running and self._has_fixed_parties and agent in self._created_agents
         if would_go_on and isinstance(agent, Party):
-            fails = ", or let it fail with traitors and conduct" if hasattr(self.scenario, "conduct") else ""
+            other_advice = (
+                ", or let it fail with traitors and conduct" if hasattr(self.scenario, "conduct") else ""
+            )
             raise InputError(
                 f"party {agent.label} cannot leave the run, because the parties of {type(self).__name__} are fixed; "
-                f"create a model without it{fails}"
+                f"create a model without it{other_advice}"
             )
         super().deregister_agent(agent)
         self._agents_by_node = None

@@ -28,11 +28,11 @@ from .simulator import new_simulator
 __all__ = ["ClassAddress", "Constructor", "inspect_constructor", "nodes", "passes_to_parent"]
 
 _SEEDS = "rng", "seed"
-_OWN = {*_SEEDS, "simulator", "scenario"}
+_RESERVED = {*_SEEDS, "simulator", "scenario"}
 """The parameters that accord sets itself."""
-_READING = "get", "pop", "setdefault"
+_DICT_READERS = "get", "pop", "setdefault"
 """The methods of a dict that read the value of one key."""
-_VARIABLE = inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD
+_VARIADIC_KINDS = inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD
 """The kinds of the parameters ``*args`` and ``**kwargs``."""
 
 
@@ -55,8 +55,8 @@ class Constructor:
     @cached_property
     def settings(self) -> dict[str, inspect.Parameter]:
         """The parameters that users set, including those of the Mesa scenario."""
-        reserved = _OWN - {"scenario"} if self.scenario is None else _OWN
-        parameters = {**self.own, **self._inner}
+        reserved = _RESERVED - {"scenario"} if self.scenario is None else _RESERVED
+        parameters = {**self.own, **self._scenario_parameters}
         return {name: parameter for name, parameter in parameters.items() if name not in reserved}
 
     @cached_property
@@ -72,31 +72,32 @@ class Constructor:
         """Return those `mutable_defaults` that a run needs. A given Mesa scenario brings its own values."""
         if "scenario" not in given:
             return list(self.mutable_defaults)
-        return [name for name in self.mutable_defaults if not self._is_inner(name)]
+        return [name for name in self.mutable_defaults if not self._belongs_to_scenario(name)]
 
     def accepts(self, name: str) -> bool:
         """Return whether the model accepts a parameter that is not one of `settings`."""
         if name == "scenario":
             return self.infers_scenario
-        others = self.is_open or (MesaScenario is not None and self.scenario is MesaScenario)
-        return others and name.isidentifier() and name not in _OWN
+        # Mesa's own class `Scenario` declares no fields, and takes any name.
+        takes_any_name = self.is_open or (MesaScenario is not None and self.scenario is MesaScenario)
+        return takes_any_name and name.isidentifier() and name not in _RESERVED
 
     def call(self, given: Mapping[str, Any], seed: int) -> tuple[mesa.Model, Any, Seeding]:
         """Return a new model, its simulator if the constructor takes one, and its seeding."""
         given = {
             name: value.target if isinstance(value, ClassAddress) else value for name, value in given.items()
         }
-        inner = {name: value for name, value in given.items() if self._is_inner(name)}
-        arguments = {name: value for name, value in given.items() if name not in inner}
+        scenario_values = {name: value for name, value in given.items() if self._belongs_to_scenario(name)}
+        arguments = {name: value for name, value in given.items() if name not in scenario_values}
         simulator = None
         if "simulator" in self.own:
             simulator = arguments["simulator"] = new_simulator(self.own["simulator"], self.kind)
 
         if self.scenario is not None and "scenario" not in given:
-            arguments["scenario"] = self._create_scenario(inner, seed)
-        elif inner:  # the given scenario takes the place of the default
-            parameters = {**self.own, "scenario": _parameter("scenario", given["scenario"])}
-            arguments["scenario"] = replace(self, own=parameters)._create_scenario(inner, seed)
+            arguments["scenario"] = self._create_scenario(scenario_values, seed)
+        elif scenario_values:  # the given scenario takes the place of the default
+            parameters = {**self.own, "scenario": _build_parameter("scenario", given["scenario"])}
+            arguments["scenario"] = replace(self, own=parameters)._create_scenario(scenario_values, seed)
         seed_names = [name for name in _SEEDS if name in self.own]
         if seed_names and (self.scenario is None or self.infers_scenario):
             arguments[seed_names[0]] = seed
@@ -108,31 +109,39 @@ class Constructor:
 
     def depends_on_default_scenario(self, given: Collection[str]) -> bool:
         """Return whether the default scenario in the signature changes a run with the `given` parameters."""
-        if self._default is None or self.infers_scenario:  # without an annotation, it was never ignored
+        # Earlier versions ignored this default, unless it was the only sign of the scenario's class.
+        if self._default_scenario is None or self.infers_scenario:
             return False
-        unset = self._changed_defaults.keys() - filter(self._is_inner, given)
-        return bool(unset) or type(self._default) is not self.scenario
+        unset = self._changed_defaults.keys() - filter(self._belongs_to_scenario, given)
+        return bool(unset) or type(self._default_scenario) is not self.scenario
 
     def list_ignored_fallbacks(self, given: Collection[str]) -> list[str]:
         """Return the fields that code such as ``scenario or Harvest(n=500)`` sets in vain, unless they are `given`."""
-        return sorted(self._fallback_fields - {name for name in given if self._is_inner(name)})
+        return sorted(self._fallback_fields - {name for name in given if self._belongs_to_scenario(name)})
 
-    def _create_scenario(self, given: Mapping[str, Any], seed: int) -> Any:
-        """Return the Mesa scenario of a run. Values that are not given are those of the default in the signature."""
-        if self._default is None:
-            return self.scenario(rng=seed, **given)
+    def _create_scenario(self, values: Mapping[str, Any], seed: int) -> Any:
+        """Return the Mesa scenario of a run. Fields that are not in `values` keep the default in the signature."""
+        if self._default_scenario is None:
+            return self.scenario(rng=seed, **values)
 
-        if self.infers_scenario and self._default.rng is not None:
-            seed = _copy(self._default.rng)  # as in a call of the constructor; a caution reports equal seeds
-        kept = {name: _copy(value) for name, value in self._changed_defaults.items() if name not in given}
-        scenario = type(self._default)(rng=seed, **kept, **given)
-        for name, value in vars(self._default).items():
+        if self.infers_scenario and self._default_scenario.rng is not None:
+            # Keep the seed of the default, as a direct call of the constructor would. A caution reports equal seeds.
+            seed = _copy_if_mutable(self._default_scenario.rng)
+        default_values = {
+            name: _copy_if_mutable(value)
+            for name, value in self._changed_defaults.items()
+            if name not in values
+        }
+        scenario = type(self._default_scenario)(rng=seed, **default_values, **values)
+
+        # Also copy the attributes of the default that the new scenario lacks.
+        for name, value in vars(self._default_scenario).items():
             if name not in vars(scenario):
-                vars(scenario)[name] = _copy(value)
+                vars(scenario)[name] = _copy_if_mutable(value)
         return scenario
 
     @cached_property
-    def _default(self) -> Any:
+    def _default_scenario(self) -> Any:
         """The Mesa scenario that is the default in the signature, or None."""
         if self.scenario is None:
             return None
@@ -141,40 +150,43 @@ class Constructor:
 
     @cached_property
     def _changed_defaults(self) -> dict[str, Any]:
-        return {} if self._default is None else find_changed_values(self._default)
+        """The values in which the default scenario differs from the defaults of its class."""
+        return {} if self._default_scenario is None else find_changed_values(self._default_scenario)
 
     @cached_property
     def _fallback_fields(self) -> set[str]:
-        if self.scenario is None or self._default is not None:
+        """The fields that the constructors set in code such as ``scenario or Harvest(n=500)``."""
+        if self.scenario is None or self._default_scenario is not None:
             return set()
         fields: set[str] = set()
         for owner in self.kind.__mro__:
-            start = vars(owner).get("__init__")
-            if inspect.isfunction(start):
-                namespace = inspect.unwrap(start).__globals__
-                fields.update(list_fallback_fields(self.scenario, nodes(start), namespace))
+            init = vars(owner).get("__init__")
+            if inspect.isfunction(init):
+                namespace = inspect.unwrap(init).__globals__
+                fields.update(list_fallback_fields(self.scenario, nodes(init), namespace))
         return fields
 
     @cached_property
-    def _inner(self) -> dict[str, inspect.Parameter]:
+    def _scenario_parameters(self) -> dict[str, inspect.Parameter]:
         """The parameters of the Mesa scenario."""
         if self.scenario is None:
             return {}
-        defaults = self.scenario if self._default is None else self._default
+        defaults = self.scenario if self._default_scenario is None else self._default_scenario
         parameters = {}
         for owner in reversed(self.scenario.__mro__):
             namespace = {**vars(owner), **getattr(sys.modules.get(owner.__module__), "__dict__", {})}
             for name, annotation in read_annotations(owner).items():
                 default = getattr(defaults, name, inspect.Parameter.empty)
-                parameters[name] = _parameter(name, default, _resolve_hint(annotation, namespace))
+                parameters[name] = _build_parameter(name, default, _resolve_hint(annotation, namespace))
         if self.infers_scenario:  # a field with one of accord's own names keeps its default
             parameters = {name: parameters[name] for name in parameters if not hasattr(Scenario, name)}
         return {name: parameter for name, parameter in parameters.items() if not name.startswith("_")}
 
-    def _is_inner(self, name: str) -> bool:
+    def _belongs_to_scenario(self, name: str) -> bool:
+        """Return whether a parameter goes to the Mesa scenario. An unknown one does, unless the constructor is open."""
         if self.scenario is None or name in self.own:
             return False
-        return name in self._inner or not self.is_open
+        return name in self._scenario_parameters or not self.is_open
 
 
 @cache
@@ -183,37 +195,41 @@ def inspect_constructor(kind: type[mesa.Model]) -> Constructor:
     parameters: dict[str, inspect.Parameter] = {}
     scenario = None
     is_open = False
-    passed = _Given("", 0, frozenset())  # what the constructor of the subclass passes on by itself
+    parent_call = _ParentCall(parent="", positional_count=0, names=frozenset())
+
+    # Go up the classes as long as each constructor passes its `**kwargs` on. `parent_call` describes the call in the
+    # previous constructor. Users cannot set the arguments that this call already supplies.
     for owner in kind.__mro__:
-        if "__init__" not in vars(owner) or passed.parent not in ("", owner.__name__):
+        if "__init__" not in vars(owner) or parent_call.parent not in ("", owner.__name__):
             continue
-        start = vars(owner)["__init__"]
-        signature = [*read_signature(start).parameters.values()][1:]
+        init = vars(owner)["__init__"]
+        signature = [*read_signature(init).parameters.values()][1:]
         if owner is mesa.Model:  # it passes all other parameters on to `object`, which refuses them
             signature = [parameter for parameter in signature if parameter.name in _SEEDS]
-        # the other arguments of `Society` are a class of agents and dotted names
+        # Only `Society` defines `_run_class`. Its settings are its keyword-only parameters, because its other
+        # arguments are a class of agents and dotted names.
         if "_run_class" in vars(owner):
             signature = [parameter for parameter in signature if parameter.kind is parameter.KEYWORD_ONLY]
-            passed = passed._replace(values=0)
+            parent_call = parent_call._replace(positional_count=0)
 
-        plain = [parameter for parameter in signature if parameter.kind not in _VARIABLE]
-        for parameter in plain[passed.values :]:
-            if parameter.name not in passed.names:
-                parameters.setdefault(parameter.name, _resolve_annotation(parameter, start))
+        named_parameters = [parameter for parameter in signature if parameter.kind not in _VARIADIC_KINDS]
+        for parameter in named_parameters[parent_call.positional_count :]:
+            if parameter.name not in parent_call.names:
+                parameters.setdefault(parameter.name, _resolve_annotation(parameter, init))
         if scenario is None and "scenario" in parameters:
-            scenario = _scenario_class(parameters["scenario"], start)
+            scenario = _find_scenario_class(parameters["scenario"], init)
 
         # Follow `**kwargs` to the parent class.
-        rest = [parameter.name for parameter in signature if parameter.kind is parameter.VAR_KEYWORD]
-        if not rest:
+        kwargs_names = [parameter.name for parameter in signature if parameter.kind is parameter.VAR_KEYWORD]
+        if not kwargs_names:
             break
-        use = _use(start, rest[0])
+        use = _analyse_kwargs(init, kwargs_names[0])
         is_open |= use.is_open
         for name, default in use.read.items():
-            parameters.setdefault(name, _parameter(name, default))
-        if use.given is None:
+            parameters.setdefault(name, _build_parameter(name, default))
+        if use.parent_call is None:
             break
-        passed = use.given
+        parent_call = use.parent_call
 
     default = parameters["scenario"].default if "scenario" in parameters else None
     if scenario is None and MesaScenario is not None and isinstance(default, MesaScenario):
@@ -224,102 +240,112 @@ def inspect_constructor(kind: type[mesa.Model]) -> Constructor:
 def passes_to_parent(kind: type[mesa.Model], name: str) -> bool:
     """Return whether a parameter leaves the user's constructors by name, in a call of a parent's constructor."""
     for owner in reversed(kind.__mro__):
-        start = vars(owner).get("__init__")
-        if inspect.isfunction(start) and name in read_signature(start).parameters:
-            calls = (node for node in nodes(start) if isinstance(node, ast.Call))
-            of_parents = (call for call in calls if _last(call.func) == "__init__")
+        init = vars(owner).get("__init__")
+        if inspect.isfunction(init) and name in read_signature(init).parameters:
+            calls = (node for node in nodes(init) if isinstance(node, ast.Call))
+            of_parents = (call for call in calls if _read_last_name(call.func) == "__init__")
             return any(keyword.arg == name for call in of_parents for keyword in call.keywords)
     return False
 
 
-def _copy(value: Any) -> Any:
+def _copy_if_mutable(value: Any) -> Any:
     return value if is_immutable(value) else deepcopy(value)
 
 
-def _parameter(name: str, default: Any, annotation: Any = inspect.Parameter.empty) -> inspect.Parameter:
+def _build_parameter(name: str, default: Any, annotation: Any = inspect.Parameter.empty) -> inspect.Parameter:
     return inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=default, annotation=annotation)
 
 
-def _resolve_annotation(parameter: inspect.Parameter, start: Any) -> inspect.Parameter:
+def _resolve_annotation(parameter: inspect.Parameter, init: Any) -> inspect.Parameter:
     """Return a parameter whose annotation is an object, not a text, if this is possible."""
     if not isinstance(parameter.annotation, str):
         return parameter
-    namespace = getattr(inspect.unwrap(start), "__globals__", {})
+    namespace = getattr(inspect.unwrap(init), "__globals__", {})
     return parameter.replace(annotation=_resolve_hint(parameter.annotation, namespace, include_extras=True))
 
 
 def _resolve_hint(hint: Any, namespace: dict[str, Any], *, include_extras: bool = False) -> Any:
     """Return a type hint as an object, or as a text if it cannot be resolved."""
-    described: Any = SimpleNamespace(__annotations__={"it": hint})
+    # `get_type_hints` needs an object with annotations.
+    holder: Any = SimpleNamespace(__annotations__={"it": hint})
     try:
-        return get_type_hints(described, namespace, include_extras=include_extras)["it"]
+        return get_type_hints(holder, namespace, include_extras=include_extras)["it"]
     except Exception:  # a hint can name a class that exists only for type checkers
         return str(hint)
 
 
-class _Given(NamedTuple):
+class _ParentCall(NamedTuple):
     """What a constructor itself passes on to its parent class."""
 
     parent: str  # the name of the parent class; empty for `super()`
-    values: int  # the number of values without a name
-    names: frozenset[str]  # the names of the other values
+    positional_count: int  # the number of positional arguments
+    names: frozenset[str]  # the names of the keyword arguments
 
 
-class _Use(NamedTuple):
+class _KwargsUse(NamedTuple):
     """The use that a constructor makes of its ``**kwargs``."""
 
     read: Mapping[str, Any]  # the parameters that it reads by their names, with their defaults
-    given: _Given | None  # what its parent class gets besides `**kwargs`; None if it does not pass them on
+    parent_call: _ParentCall | None  # the call that passes them on to its parent class; None if there is none
     is_open: bool  # whether it also uses them in another way
 
 
-def _use(start: Any, rest: str) -> _Use:
-    """Return how a constructor uses its ``**kwargs``, whose name is `rest`."""
-    start = inspect.unwrap(start)
-    code = nodes(start)
-    if code:  # the signature can show another name, as in a `Society`
-        rest = inspect.getargs(start.__code__).varkw or rest
+def _analyse_kwargs(init: Any, kwargs_name: str) -> _KwargsUse:
+    """Return how a constructor uses its ``**kwargs``, whose name is `kwargs_name`."""
+    init = inspect.unwrap(init)
+    syntax_nodes = nodes(init)
+    if syntax_nodes:  # the signature can show another name, as in a `Society`
+        kwargs_name = inspect.getargs(init.__code__).varkw or kwargs_name
 
     read: dict[str, Any] = {}
-    passed = None
-    others = sum(_is(node, rest) for node in code)
-    for node in code:
+    parent_call = None
+    # Count all uses of the variable, and subtract those of the forms kwargs.get("key", default), kwargs["key"],
+    # "key" in kwargs, and parent.__init__(**kwargs). Any other use could read a parameter with any name.
+    unexplained_uses = sum(_is_variable(node, kwargs_name) for node in syntax_nodes)
+    for node in syntax_nodes:
         match node:
-            case ast.Call(ast.Attribute(named, method), [ast.Constant(str(key)), *default]) if (
-                method in _READING and _is(named, rest)
+            case ast.Call(ast.Attribute(variable, method), [ast.Constant(str(key)), *default]) if (
+                method in _DICT_READERS and _is_variable(variable, kwargs_name)
             ):
-                read[key] = _literal(default)
-            case ast.Subscript(named, ast.Constant(str(key))) if _is(named, rest):
+                read[key] = _read_literal_default(default)
+            case ast.Subscript(variable, ast.Constant(str(key))) if _is_variable(variable, kwargs_name):
                 read.setdefault(key, None)
-            case ast.Compare(ast.Constant(str(key)), [ast.In() | ast.NotIn()], [named]) if _is(named, rest):
+            case ast.Compare(ast.Constant(str(key)), [ast.In() | ast.NotIn()], [variable]) if _is_variable(
+                variable, kwargs_name
+            ):
                 read.setdefault(key, None)
             case ast.Call(ast.Attribute(parent, "__init__"), values, keywords) if (
-                passed is None and _are_unpacked(rest, keywords)
+                parent_call is None and _are_unpacked(kwargs_name, keywords)
             ):
-                passed = _describe_parent_call(parent, values, keywords)
+                parent_call = _describe_parent_call(parent, values, keywords)
             case _:
                 continue
-        others -= 1
-    is_open = not code or others > 0 or bool({"locals", "vars"} & {*start.__code__.co_names})
-    return _Use(read, passed, is_open)
+        unexplained_uses -= 1
+
+    if not syntax_nodes or unexplained_uses > 0:
+        return _KwargsUse(read, parent_call, is_open=True)
+    may_read_all_variables = not {"locals", "vars"}.isdisjoint(init.__code__.co_names)
+    return _KwargsUse(read, parent_call, is_open=may_read_all_variables)
 
 
-def _are_unpacked(rest: str, keywords: list[ast.keyword]) -> bool:
-    """Return whether the keywords of a call include ``**kwargs``, whose name is `rest`."""
-    return any(keyword.arg is None and _is(keyword.value, rest) for keyword in keywords)
+def _are_unpacked(kwargs_name: str, keywords: list[ast.keyword]) -> bool:
+    """Return whether the keywords of a call include ``**kwargs``, whose name is `kwargs_name`."""
+    return any(keyword.arg is None and _is_variable(keyword.value, kwargs_name) for keyword in keywords)
 
 
-def _describe_parent_call(parent: ast.expr, values: list[ast.expr], keywords: list[ast.keyword]) -> _Given:
+def _describe_parent_call(
+    parent: ast.expr, values: list[ast.expr], keywords: list[ast.keyword]
+) -> _ParentCall:
     """Return what a call of the parent's constructor passes on, besides ``*args`` and ``**kwargs``."""
-    plain = sum(not isinstance(value, ast.Starred) for value in values)
+    positional_count = sum(not isinstance(value, ast.Starred) for value in values)
     names = {keyword.arg for keyword in keywords if keyword.arg}
-    if names & {*_SEEDS}:  # Mesa refuses two seeds
+    if names & {*_SEEDS}:  # Mesa refuses two seeds, so a call that passes one of them excludes both
         names |= {*_SEEDS}
 
     if isinstance(parent, ast.Call):  # super()
-        return _Given("", plain, frozenset(names))
-    # Parent.__init__(self, ...) also has the model as a value
-    return _Given(_last(parent), plain - 1, frozenset(names))
+        return _ParentCall("", positional_count, frozenset(names))
+    # In Parent.__init__(self, ...), the first argument is the model itself.
+    return _ParentCall(_read_last_name(parent), positional_count - 1, frozenset(names))
 
 
 def nodes(function: Any) -> list[ast.AST]:
@@ -330,16 +356,16 @@ def nodes(function: Any) -> list[ast.AST]:
         return []
 
 
-def _is(node: Any, name: str) -> bool:
+def _is_variable(node: Any, name: str) -> bool:
     return isinstance(node, ast.Name) and node.id == name
 
 
-def _last(parent: ast.expr) -> str:
-    """Return the name of a class, without the module."""
-    return ast.unparse(parent).rpartition(".")[2]
+def _read_last_name(expression: ast.expr) -> str:
+    """Return the last part of a dotted name, such as `Model` for `mesa.Model`."""
+    return ast.unparse(expression).rpartition(".")[2]
 
 
-def _literal(default: list[Any]) -> Any:
+def _read_literal_default(default: list[Any]) -> Any:
     """Return the default in a call such as ``kwargs.get("width", 20)``; None if it is not a literal."""
     try:
         return ast.literal_eval(default[0]) if default else None
@@ -347,17 +373,17 @@ def _literal(default: list[Any]) -> Any:
         return None
 
 
-def _scenario_class(parameter: inspect.Parameter, start: Any) -> Any:
+def _find_scenario_class(parameter: inspect.Parameter, init: Any) -> Any:
     """Return the class of the Mesa scenario that a constructor takes, or None.
 
     It is the default or the annotation of the parameter, or else a class that the constructor names in its code.
     """
     if MesaScenario is None:
         return None
-    start = inspect.unwrap(start)
-    named = (start.__globals__.get(name) for name in start.__code__.co_names)
+    init = inspect.unwrap(init)
+    globals_in_code = (init.__globals__.get(name) for name in init.__code__.co_names)
     annotation = parameter.annotation
-    for candidate in (parameter.default, annotation, *get_args(annotation), *named):
+    for candidate in (parameter.default, annotation, *get_args(annotation), *globals_in_code):
         if isinstance(candidate, type) and issubclass(candidate, MesaScenario):
             return candidate
     return None

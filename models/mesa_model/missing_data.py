@@ -23,27 +23,29 @@ NO_TABLES = (
 @cache
 def missing_data(kind: type[mesa.Model]) -> str:
     """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
+    # Examine the methods of the model's classes below `mesa.Model`, and all global functions that they name.
     owners = takewhile(lambda owner: owner is not mesa.Model, kind.__mro__)
-    waiting = [member for owner in owners for member in read_members(owner).values()]
+    unexamined = [member for owner in owners for member in read_members(owner).values()]
     seen = set()
-    collects = False
-    while waiting:
-        function = inspect.unwrap(waiting.pop())
+    mentions_collector = False
+    while unexamined:
+        function = inspect.unwrap(unexamined.pop())
         if not inspect.isfunction(function) or function in seen:
             continue
         seen.add(function)
 
         names = function.__code__.co_names
         if "datacollector" in names or "DataCollector" in names:
-            collects = True
+            mentions_collector = True
         if "DataCollector" in names and _makes_tables(function):
             return NO_TABLES
-        waiting += [function.__globals__.get(name) for name in names]
-    return "" if collects else _NO_DATA.format(kind.__name__)
+        unexamined += [function.__globals__.get(name) for name in names]
+    return "" if mentions_collector else _NO_DATA.format(kind.__name__)
 
 
 def _makes_tables(function: Any) -> bool:
     """Return whether a function creates a DataCollector with tables."""
-    calls = [node for node in nodes(function) if isinstance(node, ast.Call)]
+    syntax_nodes = nodes(function)
+    calls = [node for node in syntax_nodes if isinstance(node, ast.Call)]
     of_collectors = [call for call in calls if ast.unparse(call.func).endswith("DataCollector")]
     return any(keyword.arg == "tables" for call in of_collectors for keyword in call.keywords)

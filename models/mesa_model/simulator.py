@@ -24,18 +24,19 @@ def new_simulator(parameter: inspect.Parameter, kind: type[mesa.Model]) -> Any:
     The class of the simulator is that of the parameter's default, or the first one in its annotation, or else the first
     one that a constructor names in its code. Mesa 4 has no simulators, so the result is None there.
     """
-    if devs is None:
+    if devs is None:  # Mesa's module with the simulators
         return None
 
     annotation = parameter.annotation
-    # the class can be imported for type checkers only, or together with its module
+    # Look up each word of the annotation in Mesa's module. The annotation can be a string with a dotted name, or with
+    # a class that is imported only for type checkers.
     in_annotation = [getattr(devs, word, None) for word in re.findall(r"\w+", str(annotation))]
     in_code: list[Any] = []
     for owner in takewhile(lambda owner: owner is not mesa.Model, kind.__mro__):
         if "__init__" in vars(owner):
-            start = inspect.unwrap(vars(owner)["__init__"])
-            names = start.__code__.co_names
-            in_code += [start.__globals__.get(name) or getattr(devs, name, None) for name in names]
+            init = inspect.unwrap(vars(owner)["__init__"])
+            names = init.__code__.co_names
+            in_code += [init.__globals__.get(name) or getattr(devs, name, None) for name in names]
 
     candidates = (type(parameter.default), annotation, *get_args(annotation), *in_annotation, *in_code)
     simulator_class = next(filter(_is_simulator, candidates), devs.ABMSimulator)
@@ -69,17 +70,18 @@ def advanced(model: mesa.Model, simulator: Any) -> Iterator[float]:
         simulator.run_for(1)
     else:
         end = simulator.time + 1
-        while (time := _next_event(simulator.event_list)) <= end:
+        # Stop at each event of this step, so that the caller can see its time.
+        while (time := _peek_next_time(simulator.event_list)) <= end:
             simulator.run_until(time)
             yield time
         simulator.run_until(end)
 
 
-def _next_event(events: Any) -> Any:
+def _peek_next_time(events: Any) -> Any:
     """Return the time of the next event; infinity if there is none."""
     try:
         event = events.pop_event()
     except IndexError:
         return inf
-    events.add_event(event)
+    events.add_event(event)  # put it back
     return event.time

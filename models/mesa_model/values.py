@@ -35,9 +35,10 @@ __all__ = [
 SCALARS = frozenset((bool, int, float, str, NoneType))
 """The types whose values cannot change, and need no conversion."""
 
-_DEEPEST = 32  # readers of Parquet refuse lists that are nested much deeper
+_MAX_DEPTH = 32  # readers of Parquet refuse lists that are nested much deeper
 _ADDRESS = re.compile(r" at 0x[0-9a-fA-F]+")
-_WHOLE_FRAMES = (
+# `pd.option_context` takes the names and the values of options in turn.
+_UNABRIDGED_PANDAS_OPTIONS = (
     *("display.max_rows", None, "display.max_columns", None, "display.max_colwidth", None),
     *("display.max_seq_items", None, "display.precision", 17),
 )
@@ -47,8 +48,8 @@ class Listed(list[Any]):
     """A list that Parquet can hold."""
 
 
-class _Written(str):
-    """The text of an object inside a collection. It has no quotes there."""
+class _ObjectText(str):
+    """The text that replaces an object which cannot be stored. The `repr` of a collection shows it without quotes."""
 
     __slots__ = ()
 
@@ -68,24 +69,24 @@ def make_storable(value: Any) -> Any:
     if isinstance(value, bool | int | float | str | NoneType | Listed):
         return value
     try:
-        plain = _plain(value)
+        plain = _copy_as_builtins(value)
     except RecursionError:  # a collection that contains itself
         return complete_text(value)
-    if isinstance(plain, _Written):
+    if isinstance(plain, _ObjectText):
         return complete_text(value)
     if type(plain) in SCALARS:
         return plain
-    return Listed(_lists(plain)) if _fits(plain) else repr(plain)
+    return Listed(_replace_tuples_by_lists(plain)) if _fits_parquet_list(plain) else repr(plain)
 
 
 def values_to_column(values: Sequence[Any]) -> NDArray[Any]:
     """Return reported values as an array of numbers, of texts or of lists. Missing numbers are NaN."""
     if {*map(type, values)} <= {bool, int, float}:
         return np.array(values)
-    plain = [make_storable(value) for value in values]
-    if any(isinstance(value, str | list) for value in plain):
-        return np.fromiter(plain, dtype=object, count=len(plain))
-    return np.array([np.nan if value is None else value for value in plain])
+    storable = [make_storable(value) for value in values]
+    if any(isinstance(value, str | list) for value in storable):
+        return np.fromiter(storable, dtype=object, count=len(storable))
+    return np.array([np.nan if value is None else value for value in storable])
 
 
 def add_reporter_columns(
@@ -107,7 +108,7 @@ def complete_text(value: Any, written: Any = str) -> str:
     with np.printoptions(threshold=sys.maxsize, floatmode="unique"):
         text = written(value)
         if "\n" in text:  # the object may contain a Series or a DataFrame
-            with pd.option_context(*_WHOLE_FRAMES):
+            with pd.option_context(*_UNABRIDGED_PANDAS_OPTIONS):
                 text = written(value)
     return _ADDRESS.sub("", text)
 
@@ -126,66 +127,74 @@ def is_same(one: Any, other: Any) -> bool:
     return all(missing) if any(missing) else bool(one == other)
 
 
-def _plain(value: Any) -> Any:
+def _copy_as_builtins(value: Any) -> Any:
     """Return a copy that consists of Python's own numbers, texts, lists, tuples and dicts."""
     if type(value) in SCALARS:
+        # A lone surrogate is not valid UTF-8, so it becomes an escape sequence.
         return value.encode("utf-8", "backslashreplace").decode() if type(value) is str else value
     if isinstance(value, np.ndarray | np.generic):
-        return _of_array(np.asanyarray(value))
+        return _copy_array(np.asanyarray(value))
     if isinstance(value, list | tuple | deque | array | KeysView | ValuesView | ItemsView):
-        items = [*value] if {*map(type, value)} <= {bool, int, float} else [*map(_plain, value)]
+        has_only_numbers = {*map(type, value)} <= {bool, int, float}
+        items = [*value] if has_only_numbers else [*map(_copy_as_builtins, value)]
         return tuple(items) if isinstance(value, tuple) else items
     if isinstance(value, Mapping):
-        return _label_items([*value], [*map(_plain, value.values())])
+        return _label_items([*value], [*map(_copy_as_builtins, value.values())])
     if isinstance(value, Set):
-        items = [*map(_plain, value)]
-        return items if isinstance(value, Sequence) else _sort_set_items(items)  # an AgentSet has an order
-    for kind in (int, float, str):
+        items = [*map(_copy_as_builtins, value)]
+        has_order = isinstance(value, Sequence)  # such as an AgentSet
+        return items if has_order else _sort_set_items(items)
+    for kind in (int, float, str):  # subclasses of these types
         if isinstance(value, kind):
-            return _plain(kind(value))
-    return _of_object(value)
+            return _copy_as_builtins(kind(value))
+    return _copy_foreign_object(value)
 
 
-def _of_array(values: NDArray[Any]) -> Any:
+def _copy_array(values: NDArray[Any]) -> Any:
     kind = values.dtype.kind
-    if kind in "biuf" and values.dtype.itemsize <= 8:
+    if kind in "biuf" and values.dtype.itemsize <= 8:  # booleans, integers and floats of up to 64 bits
         return values.tolist()
-    if kind in "mM":  # as Python's objects, some times would be numbers without a unit
-        return [*map(_of_array, map(np.asarray, values))] if values.ndim else str(values[()])
-    if values.ndim == 0 and kind in "fc":  # Python has no such numbers, or Parquet has none
-        return _Written(values[()])
-    return _plain(values.tolist())
+    # Durations and dates become texts, because `tolist` would turn some of them into numbers without a unit.
+    if kind in "mM":
+        return [*map(_copy_array, map(np.asarray, values))] if values.ndim else str(values[()])
+    # Python has no longer floats, and Parquet has no complex numbers. `values[()]` is the only entry of the array.
+    if values.ndim == 0 and kind in "fc":
+        return _ObjectText(values[()])
+    return _copy_as_builtins(values.tolist())
 
 
-def _of_object(value: Any) -> Any:
+def _copy_foreign_object(value: Any) -> Any:
     """Return a copy of an object of another package. Labels other than 0, 1, 2, ... become the keys of a dict."""
     if value is pd.NA or value is pd.NaT:
         return None
     if isinstance(value, pd.DataFrame):
-        return _label_items([*value.columns], [_of_object(column) for _, column in value.items()])
+        return _label_items([*value.columns], [_copy_foreign_object(column) for _, column in value.items()])
     if isinstance(value, pd.Series):
-        items = _plain(value.tolist())
-        is_counted = isinstance(value.index, pd.RangeIndex) and value.index.equals(pd.RangeIndex(len(value)))
-        return items if is_counted else _label_items(value.index.tolist(), items)
+        items = _copy_as_builtins(value.tolist())
+        has_default_index = isinstance(value.index, pd.RangeIndex) and value.index.equals(
+            pd.RangeIndex(len(value))
+        )
+        return items if has_default_index else _label_items(value.index.tolist(), items)
     if isinstance(value, pd.Index | pd.api.extensions.ExtensionArray):
-        return _plain(value.tolist())
+        return _copy_as_builtins(value.tolist())
     if type(value).__module__.startswith("scipy.sparse"):
-        return _plain(dict(value.todok().items()))
-    return _Written(complete_text(value, repr))
+        return _copy_as_builtins(dict(value.todok().items()))
+    return _ObjectText(complete_text(value, repr))
 
 
 def _label_items(labels: Sequence[Any], items: Sequence[Any]) -> Any:
     """Return a dict, or pairs if some labels have equal texts or cannot be keys."""
-    pairs = [*zip(map(_plain, labels), items, strict=True)]
+    pairs = [*zip(map(_copy_as_builtins, labels), items, strict=True)]
     try:
-        named = dict(pairs)
+        by_label = dict(pairs)
     except TypeError:
         return pairs
-    return named if len(named) == len(pairs) else pairs
+    return by_label if len(by_label) == len(pairs) else pairs
 
 
 def _sort_set_items(items: list[Any]) -> list[Any]:
     """Return the items of a set in an order that is the same in each process."""
+    # Sort by the texts first, so that items which are only partly ordered, such as NaN, start from a fixed order.
     by_text = sorted(items, key=repr)
     try:
         return sorted(by_text)
@@ -193,10 +202,11 @@ def _sort_set_items(items: list[Any]) -> list[Any]:
         return by_text
 
 
-def _fits(plain: Any) -> bool:
+def _fits_parquet_list(plain: Any) -> bool:
     """Return whether Parquet can hold a copy as a list, without a change of its values."""
+    # Go down level by level. `items` has all values at the current depth.
     items = [plain]
-    for _ in range(_DEEPEST):
+    for _ in range(_MAX_DEPTH):
         kinds = {*map(type, items)} - {NoneType}
         if kinds and kinds <= {list, tuple}:
             items = [*chain.from_iterable(filter(None, items))]
@@ -209,11 +219,11 @@ def _fits(plain: Any) -> bool:
     return False
 
 
-def _lists(plain: Sequence[Any]) -> list[Any]:
+def _replace_tuples_by_lists(plain: Sequence[Any]) -> list[Any]:
     """Return a copy with lists in place of tuples."""
     if {*map(type, plain)} <= SCALARS:
         return [*plain]
-    return [None if item is None else _lists(item) for item in plain]
+    return [None if item is None else _replace_tuples_by_lists(item) for item in plain]
 
 
 def is_finite(value: Any) -> bool:
