@@ -20,21 +20,22 @@ __all__ = ["FRAME", "Asked", "Columns", "Nobody", "Source", "Target", "Weight", 
 FRAME: Final = Path("given")
 """The name of a data frame in messages."""
 
-_SHOWN: Final = 3  # number of rows in a message
+_SHOWN_ROWS: Final = 3  # an error message shows so many rows of the table
+_SHOWN_COLUMNS: Final = 12
 
 
-def _text(value: Any) -> Any:
+def _integer_to_text(value: Any) -> Any:
     return str(value) if type(value) is int else value
 
 
-def _several(value: Any) -> Any:
+def _to_tuple_of_texts(value: Any) -> Any:
     if value is None:
         return None
-    return tuple(map(_text, value if isinstance(value, list | tuple) else [value]))
+    return tuple(map(_integer_to_text, value if isinstance(value, list | tuple) else [value]))
 
 
 def _to_weight_column(value: Any) -> Any:
-    return None if isinstance(value, str) and value == "none" else _text(value)
+    return None if isinstance(value, str) and value == "none" else _integer_to_text(value)
 
 
 Weight = Annotated[
@@ -46,7 +47,7 @@ Weight = Annotated[
 ]
 Source = Annotated[
     str | None,
-    BeforeValidator(_text),
+    BeforeValidator(_integer_to_text),
     Field(
         description="column of a table with the first end of each link, by its name or its number from 1; none: accord "
         "looks for it"
@@ -54,7 +55,7 @@ Source = Annotated[
 ]
 Target = Annotated[
     tuple[str, ...] | None,
-    BeforeValidator(_several),
+    BeforeValidator(_to_tuple_of_texts),
     Field(
         description="column of a table with the second end of each link, or a list of columns with friends; none: "
         "accord looks for them"
@@ -62,7 +63,7 @@ Target = Annotated[
 ]
 Nobody = Annotated[
     tuple[str, ...] | None,
-    BeforeValidator(_several),
+    BeforeValidator(_to_tuple_of_texts),
     Field(
         description="entries of a table that name nobody, such as -99; []: all entries are names; none: accord looks "
         "for the usual codes"
@@ -128,39 +129,45 @@ class Columns:
     def find(self, name: str) -> int:
         """Return the place of the column that a user means by a name, or by a number from 1."""
         names = [*(self.header or ())]
-        for form in (str, str.lower):
-            forms = [*map(form, names)]
-            if form(name) in forms:
-                return forms.index(form(name))
+        for normalise in (str, str.lower):  # first the exact name, and then without regard to capitals
+            normalised_names = [*map(normalise, names)]
+            if normalise(name) in normalised_names:
+                return normalised_names.index(normalise(name))
 
-        number = re.fullmatch(r"(?:column )?([0-9]{1,9})", name)
-        if number and 0 <= int(number[1]) - self.first < self.width:
-            return int(number[1]) - self.first
-        if names and not number:
+        number_match = re.fullmatch(r"(?:column )?([0-9]{1,9})", name)
+        if number_match:
+            column = int(number_match[1]) - self.first
+            if 0 <= column < self.width:
+                return column
+        elif names:
             raise InputError(f"{self.file}: {UnknownNameError('column', name, [*filter(None, names)])}")
         raise InputError(
             f"{self.file}: there is no column {name!r:.80}; use a number from {self.first} to "
-            f"{self.first + self.width - 1}. {self._rows()}"
+            f"{self.first + self.width - 1}. {self._describe_first_rows()}"
         )
 
     def doubt(self, reason: str, *readings: tuple[int, Sequence[int]]) -> InputError:
         """Return the error for a table with several readings, each of which has a source and its targets."""
-        ways = (
-            advice(self.file, self.asked, self._key(source), [*map(self._key, targets)])
-            for source, targets in readings
-        )
+        suggestions = []
+        for source, targets in readings:
+            typed_targets = [*map(self._choose_name_or_number, targets)]
+            suggestions.append(
+                advice(self.file, self.asked, self._choose_name_or_number(source), typed_targets)
+            )
         return InputError(
-            f"{self.file}: {reason}; name the columns source and target, or use {' or '.join(ways)}. {self._rows()}"
+            f"{self.file}: {reason}; name the columns source and target, or use {' or '.join(suggestions)}. "
+            f"{self._describe_first_rows()}"
         )
 
-    def _key(self, column: int) -> str | int:
+    def _choose_name_or_number(self, column: int) -> str | int:
         """Return the name of a column if it is easy to type, and otherwise its number."""
         name = self.name(column)
         is_easy = re.fullmatch(r"[A-Za-z_][\w .-]{0,30}", name) and self.find(name) == column
         return name if is_easy or name.isdecimal() else column + self.first
 
-    def _rows(self) -> str:
-        rows = self.table.iloc[:_SHOWN, :12].astype(object).to_numpy().tolist()
+    def _describe_first_rows(self) -> str:
+        rows = self.table.iloc[:_SHOWN_ROWS, :_SHOWN_COLUMNS].astype(object).to_numpy().tolist()
+        # `split` and `join` replace line breaks and repeated blanks by single blanks.
         shown = [shorten_text(" | ".join(" ".join(str(entry).split()) for entry in row)) for row in rows]
         header = shorten_text(" ".join(" | ".join(self.header).split())) if self.header else "none"
         return f"Header: {header}. First rows: {' / '.join(shown)}"
@@ -185,5 +192,6 @@ def texts(column: "pd.Series[Any]") -> "pd.Series[Any]":
     if column.dtype.kind in "iu" and not column.hasnans:
         return column.astype(str)
     names = column.astype(str).where(column.notna(), "").astype(str).str.strip()
+    # Look for numbers only among the first entries, and in the last entry in alphabetical order.
     has_numbers = any(map(is_amount, names.iloc[:100])) or is_amount(str(names.max()))
     return names.str.replace(r"^(-?\d+)\.0+$", r"\1", regex=True) if has_numbers else names

@@ -36,9 +36,12 @@ from .edges import Edges, of_matrix
 __all__ = ["read"]
 
 _FORMATS: Final = ("fullmatrix", "edgelist1", "edgelist2", "nodelist1", "nodelist2")
+# A setting is N=5, NR=5, NC=5, NM=2, FORMAT=EDGELIST1 or DIAGONAL ABSENT. NR, NC and NM count the rows, the columns
+# and the matrices, and N stands for both NR and NC.
 _SETTING: Final = re.compile(r"\b(?:(n|nr|nc|nm|format)\s*=|(diagonal)\b)\s*(\w+)", re.IGNORECASE)
+# The heading of a list of labels, such as ROW LABELS: or LABELS EMBEDDED.
 _LABELS: Final = re.compile(r"\b(?:(row|col|level|matrix)\w*\s+)?labels\b\s*(embedded)?\s*:?", re.IGNORECASE)
-_ENTRY: Final = re.compile(r'"([^"]*)"|([^\s,"]+)')
+_ENTRY: Final = re.compile(r'"([^"]*)"|([^\s,"]+)')  # with or without quotes
 
 
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
@@ -47,21 +50,23 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     Raises InputError if the text is no valid DL file, or its data have another format than the five above.
     """
     text = files.text(file)
-    start = re.search(r"\bdata\s*:", text, re.IGNORECASE)
-    if start is None:
+    data_heading = re.search(r"\bdata\s*:", text, re.IGNORECASE)
+    if data_heading is None:
         raise InputError(f"{file}: this DL file has no data; write them below a line DATA:")
-    header = _header(file, text[: start.start()])
-    data = text[start.end() :]
+    header = _parse_header(file, text[: data_heading.start()])
+    data = text[data_heading.end() :]
     if header.format == "fullmatrix":
-        return _matrix(file, header, data, weight, directed)
-    return _links(file, header, data, text.count("\n", 0, start.end()) + 1).network(weight, directed)
+        return _read_matrix(file, header, data, weight, directed)
+    first_line = text.count("\n", 0, data_heading.end()) + 1
+    return _read_links(file, header, data, first_line).network(weight, directed)
 
 
 @dataclass(frozen=True)
 class _Header:
     """The text above the data.
 
-    `labels` and `embedded` have the names of axes: row, col, and level for several matrices.
+    The data have the axes "row", "col" and "level", where a level is one of several matrices. `labels` has the labels
+    that the header lists, by axis. `embedded` has the axes whose labels stand among the data.
     """
 
     format: str
@@ -77,15 +82,15 @@ class _Header:
         """Whether the rows and the columns of the matrix are different nodes."""
         rows, columns = (self.labels.get(axis) for axis in ("row", "col"))
         have_different_labels = bool(rows and columns) and rows != columns
-        return self.format[-1] == "2" or self.rows != self.columns or have_different_labels
+        return self.format.endswith("2") or self.rows != self.columns or have_different_labels
 
 
-def _header(file: Path, text: str) -> _Header:
-    settings = {(one or other).lower(): value.lower() for one, other, value in _SETTING.findall(text)}
-    kind = settings.get("format", "fullmatrix")
-    if kind not in _FORMATS:
+def _parse_header(file: Path, text: str) -> _Header:
+    settings = {(key or flag).lower(): value.lower() for key, flag, value in _SETTING.findall(text)}
+    data_format = settings.get("format", "fullmatrix")
+    if data_format not in _FORMATS:
         raise InputError(
-            f"{file}: accord does not read the DL format {kind:.40}; save the data as a fullmatrix"
+            f"{file}: accord does not read the DL format {data_format:.40}; save the data as a fullmatrix"
         )
 
     sizes = [settings.get(key, settings.get("n", "")) for key in ("nr", "nc")] + [settings.get("nm", "1")]
@@ -96,38 +101,42 @@ def _header(file: Path, text: str) -> _Header:
 
     labels: dict[str, list[str]] = {}
     embedded: set[str] = set()
-    parts = _LABELS.split(_SETTING.sub("", text))[1:]
-    for name, is_embedded, content in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
-        word = (name or "").lower()
+    # After the text before the first heading, `split` gives three items for each heading: its axis, the word
+    # "embedded", and the text below it. A heading without an axis applies to rows and columns.
+    sections = _LABELS.split(_SETTING.sub("", text))[1:]
+    for axis_word, is_embedded, content in zip(sections[::3], sections[1::3], sections[2::3], strict=True):
+        word = (axis_word or "").lower()
         named_axis = "level" if word == "matrix" else word
         for axis in [named_axis] if named_axis else ["row", "col"]:
             if is_embedded:
                 embedded.add(axis)
             else:
                 size = {"row": rows, "col": columns, "level": levels}[axis]
-                labels[axis] = _names(file, content, size)
+                labels[axis] = _split_labels(file, content, size)
 
     has_diagonal = settings.get("diagonal") != "absent"
-    return _Header(kind, rows, columns, levels, has_diagonal, labels, frozenset(embedded))
+    return _Header(data_format, rows, columns, levels, has_diagonal, labels, frozenset(embedded))
 
 
-def _names(file: Path, text: str, size: int) -> list[str]:
+def _split_labels(file: Path, text: str, size: int) -> list[str]:
     """Return the labels in a text. They have one line each if they contain blanks."""
     by_line = [line.strip(' ,"') for line in text.split("\n") if line.strip(" ,")]
-    for labels in (_entries(text), by_line):
+    for labels in (_split_entries(text), by_line):
         if len(labels) == size:
             return labels
     raise InputError(
-        f"{file}: {len(_entries(text))} labels for {size} rows or columns; write one label for each"
+        f"{file}: {len(_split_entries(text))} labels for {size} rows or columns; write one label for each"
     )
 
 
-def _entries(text: str) -> list[str]:
+def _split_entries(text: str) -> list[str]:
     """Return the entries of a text, which blanks, commas or line breaks separate."""
     return [quoted or plain for quoted, plain in _ENTRY.findall(text)]
 
 
-def _matrix(file: Path, header: _Header, data: str, weight: str | None, directed: bool | None) -> Network:
+def _read_matrix(
+    file: Path, header: _Header, data: str, weight: str | None, directed: bool | None
+) -> Network:
     labels = {
         "row": [str(row + 1) for row in range(header.rows)],
         "col": [str(column + 1) for column in range(header.columns)],
@@ -137,10 +146,10 @@ def _matrix(file: Path, header: _Header, data: str, weight: str | None, directed
     entries = data.replace(",", " ").split()
 
     if header.embedded:
-        entries = _entries(data)
+        entries = _split_entries(data)
         if "col" in header.embedded:
             labels["col"], entries = entries[: header.columns], entries[header.columns :]
-        if "row" in header.embedded:
+        if "row" in header.embedded:  # each row begins with its label
             labels["row"] = entries[:: width + 1]
             del entries[:: width + 1]
     try:
@@ -151,22 +160,24 @@ def _matrix(file: Path, header: _Header, data: str, weight: str | None, directed
             "but the data differ; correct one of them"
         ) from None
 
-    level, notes = _level(file, header, weight)
+    level, notes = _choose_matrix(file, header, weight)
     matrix = matrices[level]
-    weight = weight and "weight"
+    weight = weight and "weight"  # a name has only chosen the matrix, whose entries are the weights
     if not header.has_diagonal:
         matrix = np.zeros((header.rows, header.columns))
         matrix[~np.eye(header.rows, dtype=np.bool_)] = matrices[level].ravel()
 
     if not header.has_two_modes:
         return of_matrix(file, matrix, weight, directed, labels=tuple(labels["row"]), notes=notes)
+
+    # With two modes, the nodes of the columns follow those of the rows, and links join only different modes.
     links: Any = csr_array(matrix)
-    both = block_array([[None, links], [links.T, None]])
+    adjacency = block_array([[None, links], [links.T, None]])
     notes = (*notes, f"two modes with {header.rows} and {header.columns} nodes")
-    return of_matrix(file, both, weight, directed, labels=(*labels["row"], *labels["col"]), notes=notes)
+    return of_matrix(file, adjacency, weight, directed, labels=(*labels["row"], *labels["col"]), notes=notes)
 
 
-def _level(file: Path, header: _Header, weight: str | None) -> tuple[int, tuple[str, ...]]:
+def _choose_matrix(file: Path, header: _Header, weight: str | None) -> tuple[int, tuple[str, ...]]:
     """Return the number of the matrix that the user chose, and a note about the others."""
     names = header.labels.get("level", [str(level + 1) for level in range(header.levels)])
     if weight in (None, "weight") or header.levels == 1:
@@ -178,31 +189,33 @@ def _level(file: Path, header: _Header, weight: str | None) -> tuple[int, tuple[
     return names.index(weight), ()
 
 
-def _links(file: Path, header: _Header, data: str, first_line: int) -> Edges:
+def _read_links(file: Path, header: _Header, data: str, first_line: int) -> Edges:
     """Return the edges of a list of edges or neighbours."""
-    links: list[tuple[str, str, str, int]] = []
+    links: list[tuple[str, str, str, int]] = []  # the source, the target, the weight and the line
     for line, text in enumerate(data.split("\n"), first_line):
-        first, *others = _entries(text) or [""]
+        first, *others = _split_entries(text) or [""]
         if header.format.startswith("edge") and others:
-            links.append((first, others[0], others[1] if len(others) > 1 else "1", line))
+            weight = others[1] if len(others) > 1 else "1"
+            links.append((first, others[0], weight, line))
         else:
             links += [(first, other, "1", line) for other in others]
 
     sources, targets, weights, lines = zip(*links, strict=True) if links else ((),) * 4
     if header.has_two_modes:
-        heads, names = _number_ends(file, header, "row", sources, lines)
-        tails, others = _number_ends(file, header, "col", targets, lines)
-        tails = tails + header.rows
-        names = [*names, *others]
+        source_nodes, names = _number_ends(file, header, "row", sources, lines)
+        target_nodes, column_names = _number_ends(file, header, "col", targets, lines)
+        target_nodes = target_nodes + header.rows
+        names = [*names, *column_names]
     else:
         ends = [end for pair in zip(sources, targets, strict=True) for end in pair]
-        nodes, names = _number_ends(file, header, "row", ends, [line for line in lines for _ in range(2)])
-        heads, tails = nodes.reshape(-1, 2).T
+        lines_of_ends = [line for line in lines for _ in range(2)]
+        nodes, names = _number_ends(file, header, "row", ends, lines_of_ends)
+        source_nodes, target_nodes = nodes.reshape(-1, 2).T
     return Edges(
         file=file,
         n=len(names),
-        sources=heads,
-        targets=tails,
+        sources=source_nodes,
+        targets=target_nodes,
         labels=tuple(names),
         columns={"weight": list(weights)},
         notes=(f"two modes with {header.rows} and {header.columns} nodes",) if header.has_two_modes else (),
@@ -217,18 +230,20 @@ def _number_ends(
     size = header.rows if axis == "row" else header.columns
     labels = header.labels.get(axis, [])
     if axis in header.embedded:
-        places = {label: place for place, label in enumerate(labels)}
-        nodes = [places.setdefault(end, len(places)) for end in ends]
-        labels = [*places]
+        node_of_label = {label: index for index, label in enumerate(labels)}
+        nodes = [node_of_label.setdefault(end, len(node_of_label)) for end in ends]
+        labels = [*node_of_label]
     else:
         nodes = [_to_node(end) for end in ends]
 
-    wrong = next((place for place, number in enumerate(nodes) if not 0 <= number < size), None)
-    if wrong is not None:
+    invalid = next((index for index, number in enumerate(nodes) if not 0 <= number < size), None)
+    if invalid is not None:
         raise InputError(
-            f"{file}, line {lines[wrong]}: {ends[wrong]!r:.80} is not one of the {size} nodes; correct it"
+            f"{file}, line {lines[invalid]}: {ends[invalid]!r:.80} is not one of the {size} nodes; correct it"
         )
-    return np.array(nodes, dtype=np.int64), [*labels, *map(str, range(len(labels) + 1, size + 1))]
+    # Nodes without a label are named by their numbers from 1.
+    numbers_as_names = map(str, range(len(labels) + 1, size + 1))
+    return np.array(nodes, dtype=np.int64), [*labels, *numbers_as_names]
 
 
 def _to_node(end: str) -> int:

@@ -31,8 +31,9 @@ from .numbering import LazyNames
 __all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "of_matrix"]
 
 WEIGHTS: Final = ("weight", "weights", "w", "value")
-_SPECIAL: Final = ("nan", "inf", "-inf")
-_KINDS: Final = frozenset({-1, 0, 1, 2})  # the codes of CAIDA for providers, peers, customers and siblings
+_NON_FINITE: Final = ("nan", "inf", "-inf")
+# CAIDA's maps of the Internet use these codes for providers, peers, customers and siblings.
+_LINK_KIND_CODES: Final = frozenset({-1, 0, 1, 2})
 _SHOWN: Final = 5  # largest number of unused columns that the notes name
 _ONE_WAY: Final = "the named person listens to the respondent, unless reverse=true turns this around"
 _BOTH_WAYS: Final = (
@@ -103,44 +104,45 @@ class Edges:
         InputError
             If the column does not exist, or a weight is not a positive number.
         """
-        chosen = None if weight is None else self.weight_column(weight)
-        values = None if chosen is None else self._numbers(chosen)
+        weight_column = None if weight is None else self.weight_column(weight)
+        weights = None if weight_column is None else self._read_weights(weight_column)
         notes = list(self.notes)
-        if values is not None and (values != 1).any():
-            notes.append(f"weights from `{chosen}`")
+        if weights is not None and (weights != 1).any():
+            notes.append(f"weights from `{weight_column}`")
         if weight is not None:
-            notes.extend(self.unused(chosen))
+            notes.extend(self.unused(weight_column))
 
-        arcs = np.broadcast_to(self.arcs, self.sources.shape)
+        is_arc = np.broadcast_to(self.arcs, self.sources.shape)
         sources, targets = self.sources, self.targets
-        is_default = directed is None
+        follows_file = directed is None
         if directed is None:
-            directed = bool(arcs.any())
-            if directed and not arcs.all():
-                both = ~arcs
+            directed = bool(is_arc.any())
+            if directed and not is_arc.all():
+                # Only some edges have a direction. Each of the others also gets an arc in the opposite direction.
+                is_two_way = ~is_arc
                 sources, targets = (
-                    np.concatenate([sources, targets[both]]),
-                    np.concatenate([targets, sources[both]]),
+                    np.concatenate([sources, targets[is_two_way]]),
+                    np.concatenate([targets, sources[is_two_way]]),
                 )
-                values = None if values is None else np.concatenate([values, values[both]])
-                notes.append(f"{count(int(both.sum()), 'undirected edge')} read as two arcs each")
-        elif not directed and arcs.any():
-            notes.append(arcs_as_edges(int(arcs.sum())))
+                weights = None if weights is None else np.concatenate([weights, weights[is_two_way]])
+                notes.append(f"{count(int(is_two_way.sum()), 'undirected edge')} read as two arcs each")
+        elif not directed and is_arc.any():
+            notes.append(arcs_as_edges(int(is_arc.sum())))
 
-        is_undirected_file = is_default and not directed
-        if is_undirected_file and values is not None and _lists_both_ways(sources, targets, values):
+        is_undirected_file = follows_file and not directed
+        if is_undirected_file and weights is not None and _lists_both_ways(sources, targets, weights):
             notes.append(
                 "weights doubled, because each link is listed both ways (directed=true and link-delay keep them)"
             )
-        if self.are_nominations and (directed or is_default):
+        if self.are_nominations and (directed or follows_file):
             notes.append(_ONE_WAY if directed else _BOTH_WAYS)
         notes.extend(notes_on_spelling(() if self.labels is None else self.labels))
         return Network.from_edges(
             self.n,
             sources,
             targets,
-            values,
-            labels=_unless_ids(self.labels),
+            weights,
+            labels=_drop_labels_if_ids(self.labels),
             name=str(self.file),
             notes=tuple(notes),
             directed=directed,
@@ -150,41 +152,51 @@ class Edges:
     def unused(self, chosen: str | None) -> tuple[str, ...]:
         """Return the note that names all other columns than the chosen one, if there are any."""
         # The columns id and label have the number and the name of the edge.
-        data = [name for name in self.columns if name.lower() not in ("id", "label")]
-        others = [name for name in data if name != chosen]
-        unused = [f"{name:.40} (times)" if name in self.times else f"{name:.40}" for name in others]
-        more = f" and {len(unused) - _SHOWN} more" if len(unused) > _SHOWN else ""
-        return (f"columns not used: {', '.join(unused[:_SHOWN])}{more}",) if unused else ()
+        data_columns = [name for name in self.columns if name.lower() not in ("id", "label")]
+        unused_names = [name for name in data_columns if name != chosen]
+        descriptions = [
+            f"{name:.40} (times)" if name in self.times else f"{name:.40}" for name in unused_names
+        ]
+        more = f" and {len(descriptions) - _SHOWN} more" if len(descriptions) > _SHOWN else ""
+        return (f"columns not used: {', '.join(descriptions[:_SHOWN])}{more}",) if descriptions else ()
 
     def weight_column(self, weight: str) -> str | None:
         """Return the name of the column with the weights; None if the edges have no weights."""
-        names = {re.sub(r"[\W_]|^edge", "", name.lower()): name for name in reversed([*self.columns])}
+        # A simple name has lower case, no punctuation and no leading "edge". If two are equal, the first column counts.
+        by_simple_name = {
+            re.sub(r"[\W_]|^edge", "", name.lower()): name for name in reversed([*self.columns])
+        }
+        # `weight` can be the name or the number of a column.
         for candidate in (weight, self.numbers.get(weight, f"column {weight}")):
             if candidate in self.columns:
                 return candidate
-            if candidate.lower() in names:
-                return names[candidate.lower()]
+            if candidate.lower() in by_simple_name:
+                return by_simple_name[candidate.lower()]
 
         if weight != "weight":
-            known = ", ".join(f"{name:.40}" for name in self.columns) or "none"
+            available = ", ".join(f"{name:.40}" for name in self.columns) or "none"
             raise InputError(
                 f"{self.file}: there is no column {weight!r:.80} with the weights of edges; use one of the columns "
-                f"({known}), or weight=none"
+                f"({available}), or weight=none"
             )
+
+        # The user has named no column, so the default rule applies.
         if self.weights is not None:
             return self.weights
-        if "value" in names and not has_numbers(self.columns[names["value"]]):
-            del names["value"]  # it describes the edge in words
-        return next((names[usual] for usual in WEIGHTS if usual in names), None)
+        if "value" in by_simple_name and not has_numbers(self.columns[by_simple_name["value"]]):
+            del by_simple_name["value"]  # it describes the edge in words
+        return next((by_simple_name[usual] for usual in WEIGHTS if usual in by_simple_name), None)
 
-    def _numbers(self, column: str) -> NDArray[np.float64]:
+    def _read_weights(self, column: str) -> NDArray[np.float64]:
         """Return the weights in a column, or raise an error that names the first wrong one and its line."""
         numbers = as_numbers(self.columns[column])
-        wrong = ~(np.isfinite(numbers) & (numbers > 0))
-        if wrong.any():
-            edge = int(np.argmax(wrong))
-            entry = _entry(self.columns[column], edge)
-            reason = _explain_kinds(self.file, column, numbers) or _fault(column, entry, numbers[edge])
+        is_invalid = ~(np.isfinite(numbers) & (numbers > 0))
+        if is_invalid.any():
+            edge = int(np.argmax(is_invalid))
+            entry = _read_entry(self.columns[column], edge)
+            reason = _explain_kinds(self.file, column, numbers) or _explain_wrong_weight(
+                column, entry, numbers[edge]
+            )
             raise InputError(f"{self.file}, {self.place(edge)}: {reason}")
         return numbers
 
@@ -214,14 +226,15 @@ def of_matrix(
     Asked(nobody=asked.nobody).refuse(file, "a matrix")
 
     if asked.where is not None:
+        # Write the entries as a table of links, apply the condition to it, and set all other entries to 0.
         links = coo_array(matrix)
         names = labels or range(max(matrix.shape))
         rows = [
             [str(names[u]), str(names[v]), f"{w:.16e}"]
             for u, v, w in zip(*links.coords, links.data, strict=True)
         ]
-        kept, _, note = choose(file, ("source", "target", "weight"), rows, asked.where)
-        links.data = np.where(np.isin(np.arange(len(rows)), [*kept]), links.data, 0)
+        selected_rows, _, note = choose(file, ("source", "target", "weight"), rows, asked.where)
+        links.data = np.where(np.isin(np.arange(len(rows)), [*selected_rows]), links.data, 0)
         matrix = links.tocsr()
         notes = (*notes, note.replace(" rows ", " entries ", 1))
         matrix.eliminate_zeros()
@@ -234,7 +247,7 @@ def of_matrix(
     elif network.edge_weights is not None:
         notes = (*notes, "weights from the matrix")
     notes = (*notes, *notes_on_spelling(() if labels is None else labels))
-    return replace(network, labels=_unless_ids(labels), notes=(*notes, *network.notes))
+    return replace(network, labels=_drop_labels_if_ids(labels), notes=(*notes, *network.notes))
 
 
 def _lists_both_ways(
@@ -258,13 +271,13 @@ def _is_symmetric(matrix: Any) -> bool:
     return not differences.nnz
 
 
-def _unless_ids(labels: Sequence[str] | None) -> Sequence[str] | None:
+def _drop_labels_if_ids(labels: Sequence[str] | None) -> Sequence[str] | None:
     """Return the names of the nodes, or None if they are equal to the ids."""
-    if isinstance(labels, LazyNames):  # they differ from the ids
+    if isinstance(labels, LazyNames):  # such names never equal the ids
         return labels
-    if not labels or labels[-1] != str(len(labels) - 1):  # most names differ here; to check all is slow
+    if not labels or labels[-1] != str(len(labels) - 1):  # the last name settles most cases quickly
         return labels
-    return None if all(label == str(place) for place, label in enumerate(labels)) else labels
+    return None if all(label == str(node) for node, label in enumerate(labels)) else labels
 
 
 def as_numbers(values: Any) -> NDArray[np.float64]:
@@ -275,7 +288,7 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
     import pandas as pd
 
     if isinstance(values, list) and set(map(type, values)) - {type(None)} == {str}:
-        # Most lists have only plain numbers. To read them all is faster than to find the different ones first.
+        # Most lists have only plain numbers. Converting them all is faster than finding the distinct ones first.
         entries = np.array(values, dtype=object)
         numbers = np.ones(len(values))
         is_present = np.not_equal(entries, np.array(None))
@@ -286,12 +299,14 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
     series: pd.Series[Any] = pd.Series(values)
     if pd.api.types.is_numeric_dtype(series):
         return series.to_numpy(dtype=np.float64)
-    places, known = pd.factorize(series)  # a missing value has the place -1
-    texts = list(map(str, known.tolist()))
+
+    # Convert each distinct value only once. A missing value has the code -1, so it selects the 1 that is appended.
+    codes, distinct_values = pd.factorize(series)
+    texts = list(map(str, distinct_values.tolist()))
     numbers = np.asarray(pd.to_numeric(texts, errors="coerce"), dtype=np.float64)
     if np.isnan(numbers).any():
         numbers = np.asarray(pd.to_numeric(with_points(texts), errors="coerce"), dtype=np.float64)
-    return np.append(numbers, 1.0)[places]
+    return np.append(numbers, 1.0)[codes]
 
 
 def has_numbers(values: Any) -> bool:
@@ -306,10 +321,10 @@ def has_numbers(values: Any) -> bool:
 
 
 def _is_number(text: str) -> bool:
-    return (is_amount(text) and not currency_of(text)) or text.lower() in _SPECIAL
+    return (is_amount(text) and not currency_of(text)) or text.lower() in _NON_FINITE
 
 
-def _entry(values: Any, edge: int) -> str:
+def _read_entry(values: Any, edge: int) -> str:
     return str(values.iloc[edge] if hasattr(values, "iloc") else values[edge]).strip()
 
 
@@ -317,14 +332,14 @@ def _explain_kinds(file: Path, column: str, numbers: NDArray[np.float64]) -> str
     """Return the advice for a column that may have codes for kinds of links; None for other columns."""
     codes = set(np.unique(numbers).tolist())
     has_positive = max(codes) > 0
-    are_signs = has_positive and 0 not in codes  # such as trust and distrust
+    are_signs = has_positive and 0 not in codes  # such as 1 for trust and -1 for distrust
     if column.lower() in WEIGHTS and has_positive:
         return None
-    if -1 not in codes or not codes <= _KINDS or are_signs:
+    if -1 not in codes or not codes <= _LINK_KIND_CODES or are_signs:
         return None
 
-    first = numbers[numbers <= 0][0]
-    advice = f"the weight is {first:g}; use positive numbers, or weight=none if `{column}` has kinds of links"
+    first_invalid = numbers[numbers <= 0][0]
+    advice = f"the weight is {first_invalid:g}; use positive numbers, or weight=none if `{column}` has kinds of links"
     if file is not FRAME:
         advice += f', as in network="file(path={written(file.as_posix())}, weight=none)"'
     if has_positive:
@@ -332,7 +347,8 @@ def _explain_kinds(file: Path, column: str, numbers: NDArray[np.float64]) -> str
     return advice
 
 
-def _fault(column: str, text: str, number: float) -> str:
+def _explain_wrong_weight(column: str, text: str, number: float) -> str:
+    """Return why an entry is not a valid weight, with a fix. `number` is the value of its `text`, or NaN."""
     if not text:
         return f"{column} is empty; add it, or delete the line"
     if np.isnan(number) and text.lower() != "nan":
@@ -340,8 +356,9 @@ def _fault(column: str, text: str, number: float) -> str:
             reason_against_comma(text)
             or f"the weight {text!r:.80} is not a number; write a number such as 0.5, or use weight=none"
         )
-    other = "" if number < 0 else ", and weight=none ignores all weights"  # distrust must not become a link
+    # A negative weight can mean distrust, which weight=none would turn into an ordinary link.
+    other_advice = "" if number < 0 else ", and weight=none ignores all weights"
     return (
         f"the weight is {text:.80}; use positive numbers, and omit edges of weight 0; in a table, "
-        f"where='{in_condition(column)} > 0' keeps only the positive ones{other}"
+        f"where='{in_condition(column)} > 0' keeps only the positive ones{other_advice}"
     )

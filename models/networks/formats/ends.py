@@ -11,6 +11,7 @@ import re
 from collections import Counter
 from contextlib import suppress
 from itertools import combinations
+from math import ceil
 from typing import Final
 
 import numpy as np
@@ -31,11 +32,11 @@ Ends = tuple[int, tuple[int, ...]]
 TRADERS_AS_ENDS: Final = "links join the trading partners"
 """The beginning of the note that names such as `buyer` and `seller` have overruled the guess."""
 
-_FLAGS: Final = frozenset(("", "0", "1", "true", "false", "yes", "no"))
-_ROWS: Final = 2000  # number of rows that give the evidence
-_COLUMNS: Final = 12  # number of columns in which the ends can be
-_SHARED: Final = 0.25  # share of common names that makes two columns a rival of the first guess
-_LOOPS: Final = 0.1  # largest share of rows in which two rival columns are equal
+_YES_OR_NO: Final = frozenset(("", "0", "1", "true", "false", "yes", "no"))
+_SAMPLE_ROWS: Final = 2000  # number of rows that give the evidence
+_MAX_COLUMNS: Final = 12  # the ends are looked for only in so many first columns
+_MIN_SHARED: Final = 0.25  # share of common names that makes two columns a rival of the first guess
+_MAX_LOOPS: Final = 0.1  # largest share of rows in which two rival columns are equal
 _DATE: Final = re.compile(r"\d{4}[-/]\d\d?[-/]\d\d?\b.*|\d\d?[./]\d\d?[./]\d{2,4}\b.*|\d\d?:\d\d\b.*")
 
 
@@ -47,13 +48,14 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, 
     if columns.asked.ends:
         return _find_named_ends(columns, guess), ()
 
-    is_named = columns.header is not None and known_ends(columns.header) is not None
+    has_usual_names = columns.header is not None and known_ends(columns.header) is not None
+    # A comment such as "# edges from to" looks like a header with usual names, but its words are not above the ends.
     could_be_sentence = columns.is_in_comment and max(guess) > 1
-    if columns.width == 2 or (is_named and not could_be_sentence):
+    if columns.width == 2 or (has_usual_names and not could_be_sentence):
         return (guess[0], guess[1:]), ()
 
     evidence = _Evidence(columns)
-    if is_named:
+    if has_usual_names:
         if _is_sentence(columns, evidence, guess):
             return (0, (1,)), ()
         return (guess[0], guess[1:]), ()
@@ -61,7 +63,8 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, 
     traders = find_traders(columns)
     if traders is None:
         return _infer_ends(columns, evidence, guess)
-    with suppress(InputError):  # the names decide if the entries have several readings
+    # The entries decide only if they lead to the same links as the traders. If they are ambiguous, the traders count.
+    with suppress(InputError):
         (source, targets), notes = _infer_ends(columns, evidence, guess)
         if _have_same_links(columns, (source, *targets), traders):
             return (source, targets), notes
@@ -72,7 +75,9 @@ def _is_sentence(columns: Columns, evidence: "_Evidence", guess: tuple[int, int]
     """Return whether the header is a comment such as "edges from to", whose words do not name the columns."""
     if columns.name(0).lower() in ("edges", "links", "arcs"):
         return True
-    return not evidence.is_other(0) and evidence.shared(0, 1) > max(evidence.shared(*guess), _SHARED)
+    return not evidence.suggests_other_data(0) and evidence.shared(0, 1) > max(
+        evidence.shared(*guess), _MIN_SHARED
+    )
 
 
 def find_traders(columns: Columns) -> tuple[int, int] | None:
@@ -80,29 +85,32 @@ def find_traders(columns: Columns) -> tuple[int, int] | None:
     traders = find_trade_columns(columns.header or ())
     if traders is None:
         return None
-    entries = {entry.lower() for place in traders for entry in texts(columns.table[place].iloc[:_ROWS])}
-    return None if entries <= _FLAGS else traders
+    entries = {
+        entry.lower() for column in traders for entry in texts(columns.table[column].iloc[:_SAMPLE_ROWS])
+    }
+    return None if entries <= _YES_OR_NO else traders
 
 
 def _have_same_links(columns: Columns, ends: tuple[int, ...], traders: tuple[int, int]) -> bool:
     """Return whether `ends` are the columns of the traders, or two others with their codes, such as PER for Peru."""
     if len(ends) != 2 or {*ends} & {*traders}:
         return ends == traders
-    rows = columns.table.iloc[:_ROWS]
-    codes = [code for place in ends for code in texts(rows[place])]
-    names = [name for place in traders for name in texts(rows[place])]
+    rows = columns.table.iloc[:_SAMPLE_ROWS]
+    codes = [code for column in ends for code in texts(rows[column])]
+    names = [name for column in traders for name in texts(rows[column])]
     pairs = set(zip(codes, names, strict=True))
-    # if no trader occurs twice, any two columns could match by chance
-    return len({*codes}) == len({*names}) == len(pairs) < len(names)
+    is_one_to_one = len({*codes}) == len({*names}) == len(pairs)
+    # If no trader occurs twice, any two columns could match by chance.
+    return is_one_to_one and len(pairs) < len(names)
 
 
 def _infer_ends(
     columns: Columns, evidence: "_Evidence", guess: tuple[int, int]
 ) -> tuple[Ends, tuple[str, ...]]:
     """Return the columns with the ends of links as the entries suggest them, and notes."""
-    lists = neighbours.columns_of(columns, has_index=guess == (1, 2))
-    if lists is not None:
-        return lists, ()
+    ends_of_neighbour_lists = neighbours.columns_of(columns, has_index=guess == (1, 2))
+    if ends_of_neighbour_lists is not None:
+        return ends_of_neighbour_lists, ()
     (source, target), notes = _weigh_evidence(columns, evidence, guess)
     if (source, target) != guess:
         notes = (f"ends of links in {columns.called((source, target))}", *notes)
@@ -114,36 +122,42 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
     asked = columns.asked
     targets = [*map(columns.find, asked.target or ())]
     source = None if asked.source is None else columns.find(asked.source)
-    named = targets if source is None else [*targets, source]
-    if len({*named}) < len(named):
+    named_columns = targets if source is None else [*targets, source]
+    if len({*named_columns}) < len(named_columns):
         raise InputError(f"{columns.file}: source and target name a column twice; name each column once")
     if source is not None and targets:
         return source, (*targets,)
 
-    free = [column for column in range(columns.width) if column not in named]
-    without_weights = [column for column in free if columns.name(column).lower() not in WEIGHTS]
-    free = without_weights or free
-    if not free:
+    # The user has named only one end, so find the other one.
+    candidates = [column for column in range(columns.width) if column not in named_columns]
+    without_weights = [column for column in candidates if columns.name(column).lower() not in WEIGHTS]
+    candidates = without_weights or candidates
+    if not candidates:
         raise InputError(f"{columns.file}: target names all columns; leave out the column with the sources")
 
-    usual = guess[0] if source is None else guess[1]
-    is_named = columns.header is not None and known_ends(columns.header) is not None and usual in free
-    other = usual if is_named else free[0]
-    ends = (other, (*targets,)) if source is None else (source, (other,))
-    if len(free) > 1 and not is_named:
+    guessed_end = guess[0] if source is None else guess[1]
+    header_names_other_end = (
+        columns.header is not None and known_ends(columns.header) is not None and guessed_end in candidates
+    )
+    other_end = guessed_end if header_names_other_end else candidates[0]
+    ends = (other_end, (*targets,)) if source is None else (source, (other_end,))
+    if len(candidates) > 1 and not header_names_other_end:
         raise columns.doubt("only one end of the links is named", ends)
     return ends
 
 
 class _Evidence:
-    """The entries of some rows from all parts of a table."""
+    """The entries of some evenly spaced rows of a table.
+
+    The *names* of a column are its distinct entries, without the `CODES` that stand for nobody, such as an empty cell.
+    """
 
     def __init__(self, columns: Columns) -> None:
         self._columns = columns
-        rows = columns.table.iloc[:: -(-len(columns.table) // _ROWS)]
-        self.width = min(columns.width, _COLUMNS)
-        self._entries = {place: texts(rows[place]).tolist() for place in range(self.width)}
-        self._names = {place: {*entries} - CODES for place, entries in self._entries.items()}
+        rows = columns.table.iloc[:: ceil(len(columns.table) / _SAMPLE_ROWS)]
+        self.width = min(columns.width, _MAX_COLUMNS)
+        self._entries = {column: texts(rows[column]).tolist() for column in range(self.width)}
+        self._names = {column: {*entries} - CODES for column, entries in self._entries.items()}
 
     def names(self, column: int) -> set[str]:
         """Return the different entries of a column."""
@@ -158,17 +172,17 @@ class _Evidence:
         pairs = zip(self._entries[one], self._entries[other], strict=True)
         return float(np.mean([first == second and first not in CODES for first, second in pairs]))
 
-    def avoid_loops(self, one: int, other: int) -> bool:
+    def are_never_equal(self, one: int, other: int) -> bool:
         """Return whether two columns are never equal, although chance would make them equal in five rows."""
         first, second = Counter(self._entries[one]), Counter(self._entries[other])
-        expected = sum(first[name] * second[name] for name in self.names(one)) / first.total()
-        return expected >= 5 and not self.loops(one, other)
+        expected_equal_rows = sum(first[name] * second[name] for name in self.names(one)) / first.total()
+        return expected_equal_rows >= 5 and not self.loops(one, other)
 
     def has_numbers(self, column: int) -> bool:
         """Return whether the first entries of a column are numbers."""
         return all(is_amount(entry) or entry in CODES for entry in self._entries.get(column, ())[:50])
 
-    def is_spread(self, column: int) -> bool:
+    def looks_unlike_ids(self, column: int) -> bool:
         """Return whether a column has no numbers, or numbers with large gaps. The ids of nodes have few gaps."""
         numbers = [number for number in map(number_in, self.names(column)) if number is not None]
         return not numbers or max(numbers) - min(numbers) >= 3 * len(numbers)
@@ -177,18 +191,20 @@ class _Evidence:
         """Return whether a column has the numbers of the rows."""
         return neighbours.counts_rows(self._columns.table[column])
 
-    def is_named_other(self, column: int) -> bool:
+    def name_suggests_other_data(self, column: int) -> bool:
         """Return whether the name of a column says that it has times, measured values or the ids of edges."""
         name = self._columns.name(column)
         return is_time(name) or is_measure(name) or (column == 0 and plain(name) in ("t", "edge"))
 
-    def is_other(self, column: int) -> bool:
+    def suggests_other_data(self, column: int) -> bool:
         """Return whether the name or the entries of a column suggest times or measured values."""
         entries = self._entries.get(column, [""])
-        entries = entries[:: -(-len(entries) // 200)]
-        if self.is_named_other(column) or all(map(_DATE.fullmatch, entries)):
+        entries = entries[:: ceil(len(entries) / 200)]  # at most 200 of them
+        if self.name_suggests_other_data(column) or all(map(_DATE.fullmatch, entries)):
             return True
-        if not all(entry.isascii() and entry.isdecimal() and len(entry) < 19 for entry in entries):
+
+        are_int64 = all(entry.isascii() and entry.isdecimal() and len(entry) < 19 for entry in entries)
+        if not are_int64:  # numbers with a fractional part are measured values
             values = [number_in(entry) for entry in entries[:50]]
             if None in values:
                 return False
@@ -196,6 +212,7 @@ class _Evidence:
 
         numbers = np.array(entries, dtype=np.int64)
         steps = np.diff(numbers)
+        # The readings of a clock never fall, and advance by multiples of a tick. Here, the tick must be at least 5.
         is_clock = (steps >= 0).all() and np.gcd.reduce(steps, initial=0) >= 5
         are_years = numbers.min() >= 1800 and numbers.max() <= 2100
         return bool(is_clock or are_years)
@@ -209,19 +226,22 @@ def _weigh_evidence(
         return guess, ()
     shared_by_guess = evidence.shared(*guess)
     if guess == (1, 2) and plain(columns.name(0)) == "id" and not evidence.loops(0, 1):
-        # the id can be that of a respondent
+        # The guess skips the column `id` as the number of a row, but it can also have the respondents of a survey.
         if names_friends(columns.name(1)) and evidence.shared(0, 1) > shared_by_guess:
             return (0, 1), ()
+        # The table is ambiguous if the first two columns share at least half of their names, and far more than the
+        # guessed columns.
         if evidence.shared(0, 1) >= max(0.5, 3 * shared_by_guess):
-            raise _doubt(columns, (0, 1), guess)
+            raise _build_ambiguity_error(columns, (0, 1), guess)
 
-    # Look for a pair of columns that shares more names than the guess.
-    suspects = [column for column in guess if evidence.is_other(column)]
-    free = [column for column in range(evidence.width) if _could_have_ends(evidence, column, guess)]
-    for pair in combinations(free, 2):
-        verdict = None if pair == guess else _rival(columns, evidence, guess, pair, suspects)
+    # Look for a pair of columns that shares more names than the guess. Suspects are the guessed columns that seem to
+    # have times or measured values.
+    suspects = [column for column in guess if evidence.suggests_other_data(column)]
+    candidates = [column for column in range(evidence.width) if _could_have_ends(evidence, column, guess)]
+    for pair in combinations(candidates, 2):
+        verdict = None if pair == guess else _rate_rival(columns, evidence, guess, pair, suspects)
         if verdict == "doubtful":
-            raise _doubt(columns, pair, guess)
+            raise _build_ambiguity_error(columns, pair, guess)
         if verdict == "better":
             return pair, ()
         if verdict == "possible":
@@ -229,67 +249,81 @@ def _weigh_evidence(
             return guess, (note,)
 
     # Without such a pair, the guess is still wrong if one of its columns has times or measured values.
-    free = [column for column in free if column not in suspects]
-    if not suspects or shared_by_guess >= _SHARED or len(free) < 2:
+    candidates = [column for column in candidates if column not in suspects]
+    if not suspects or shared_by_guess >= _MIN_SHARED or len(candidates) < 2:
         return guess, ()
-    pair = free[0], free[1]
-    is_named = any(map(evidence.is_named_other, suspects))
-    kinds = {*map(evidence.has_numbers, pair)}
-    if is_named and len(free) == 2 and (len(kinds) == 1 or is_measure(columns.name(suspects[0]))):
+    pair = candidates[0], candidates[1]
+    has_suspect_name = any(map(evidence.name_suggests_other_data, suspects))
+    are_numeric = [evidence.has_numbers(column) for column in pair]
+    are_of_same_kind = are_numeric[0] == are_numeric[1]
+    if (
+        has_suspect_name
+        and len(candidates) == 2
+        and (are_of_same_kind or is_measure(columns.name(suspects[0])))
+    ):
         return pair, ()
-    if is_named or (kinds == {False} and not shared_by_guess):
-        raise _doubt(columns, pair, guess)
+    if has_suspect_name or (not any(are_numeric) and not shared_by_guess):
+        raise _build_ambiguity_error(columns, pair, guess)
     return guess, ()
 
 
 def _could_have_ends(evidence: _Evidence, column: int, guess: tuple[int, int]) -> bool:
     """Return whether a column has names, and neither its header nor its entries show another meaning."""
-    if not evidence.names(column) or evidence.is_named_other(column):
+    if not evidence.names(column) or evidence.name_suggests_other_data(column):
         return False
     return column in guess or not evidence.counts_rows(column)
 
 
-def _rival(
+def _rate_rival(
     columns: Columns, evidence: _Evidence, guess: tuple[int, int], pair: tuple[int, int], suspects: list[int]
 ) -> str | None:
-    """Return whether two columns are "better" than the guess, "doubtful" or "possible"; None if they are not."""
+    """Return how a `pair` of columns compares with the guess as the ends of the links.
+
+    A "better" pair replaces the guess. A "doubtful" one makes the table ambiguous, so that the user must choose. A
+    "possible" one only gets a note. None means that the pair is no rival. `suspects` are the guessed columns that seem
+    to have times or measured values.
+    """
     shared_by_guess = evidence.shared(*guess)
     shared = evidence.shared(*pair)
+    # A rival must share clearly more names than the guess.
     if shared <= 1.5 * shared_by_guess:
         return None
 
+    # First look at the guessed columns that the pair would replace. Their header or their kind can settle the question.
     dropped = [column for column in guess if column not in pair]
     unsuspected = [column for column in dropped if column not in suspects]
     has_words = not any(map(evidence.has_numbers, pair))
     is_adjacent = pair[1] == pair[0] + 1
-    if all(map(evidence.is_named_other, dropped)):
+    if all(map(evidence.name_suggests_other_data, dropped)):
         return "better"
     if has_words and all(map(evidence.has_numbers, unsuspected)):
-        # in "1 2 red blue", the words can describe the two ends
-        is_plain = len(dropped) == 1 or (not shared_by_guess and bool(suspects))
-        return "better" if is_plain else None
+        # Words beat numbers, except in a row such as "1 2 red blue", where they may only describe the two ends.
+        is_clear = len(dropped) == 1 or (not shared_by_guess and bool(suspects))
+        return "better" if is_clear else None
 
-    is_strong = evidence.avoid_loops(*pair)
-    is_convincing = is_strong or shared >= 3 * shared_by_guess
-    if shared < _SHARED or evidence.loops(*pair) > _LOOPS or not is_convincing:
+    # Otherwise the pair itself must look like links: many shared names, and few rows that link a node to itself.
+    avoids_loops = evidence.are_never_equal(*pair)
+    is_convincing = avoids_loops or shared >= 3 * shared_by_guess
+    if shared < _MIN_SHARED or evidence.loops(*pair) > _MAX_LOOPS or not is_convincing:
         return None
-    drops_only_indices = is_strong and all(map(evidence.counts_rows, unsuspected))
+    drops_only_indices = avoids_loops and all(map(evidence.counts_rows, unsuspected))
     if is_adjacent and (not unsuspected or drops_only_indices):
         return "better"
-    if len(dropped) > 1 or not (is_adjacent or has_words or is_strong):
+    if len(dropped) > 1 or not (is_adjacent or has_words or avoids_loops):
         return None
-    if is_strong:
+    if avoids_loops:
         return "doubtful"
 
+    # The remaining evidence is weak. It counts only if the guess shares no names, and the pair has no loops.
     if shared_by_guess or evidence.loops(*pair):
         return None
     share_several = len(evidence.names(pair[0]) & evidence.names(pair[1])) > 1
-    if has_words or (share_several and evidence.is_spread(dropped[0])):
+    if has_words or (share_several and evidence.looks_unlike_ids(dropped[0])):
         return "doubtful"
     return "possible" if is_adjacent and share_several else None
 
 
-def _doubt(columns: Columns, *pairs: tuple[int, int]) -> InputError:
+def _build_ambiguity_error(columns: Columns, *pairs: tuple[int, int]) -> InputError:
     one, other = map(columns.called, pairs[:2])
     reason = f"the ends of the links could be in ({one}) or in ({other})"
     return columns.doubt(reason, *((source, [target]) for source, target in pairs))

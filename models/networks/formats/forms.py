@@ -13,13 +13,16 @@ from typing import Final
 __all__ = ["Form", "Hole", "form_at"]
 
 _SPECIAL: Final = r"<&\x00-\x1f\ud800-\udfff\ufffe\uffff"  # XML forbids or replaces these characters
-_VALUES: Final = {quote: f"([^{quote}{_SPECIAL}]++)" for quote in "\"'"}
-_TEXT: Final = rf"(?!\s)([^>{_SPECIAL}]++)(?<!\s)"  # a parser would report it without the blanks around it
+# The pattern of a hole for the value of an attribute, by the kind of quotes around the value.
+_VALUE_HOLES: Final = {quote: f"([^{quote}{_SPECIAL}]++)" for quote in "\"'"}
+# The pattern of a hole for the text of an element. It has no blanks at its ends, because the parser would strip them.
+_TEXT_HOLE: Final = rf"(?!\s)([^>{_SPECIAL}]++)(?<!\s)"
 _ATTRIBUTE: Final = re.compile(rf"""[ \t\n]+([\w:.-]+)=("[^"{_SPECIAL}]*"|'[^'{_SPECIAL}]*')""")
+# The next tag, with the text before it. `closing` is the slash in </a>, and `empty` is the slash in <a/>.
 _TAG: Final = re.compile(
     rf"(?P<text>[^<]*)<(?P<closing>/?)(?P<name>[\w:.-]+)(?P<attributes>(?:{_ATTRIBUTE.pattern})*)[ \t\n]*(?P<empty>/?)>"
 )
-_LONGEST: Final = 2**13  # characters of an element that has a form
+_MAX_ELEMENT_LENGTH: Final = 2**13  # an element with more characters has no form
 
 
 class Hole(str):
@@ -59,31 +62,34 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
     events: list[tuple[str, dict[str, str] | str]] = []
     holes: list[tuple[int, int, str]] = []  # the start, the end and the pattern of each
 
-    def hole(start: int, end: int, pattern: str) -> Hole:
+    def add_hole(start: int, end: int, pattern: str) -> Hole:
         new_hole = Hole("…")
         new_hole.number = len(holes)
         holes.append((start, end, pattern))
         return new_hole
 
+    # Read one tag after the other, until the first element is closed.
     end = position
     depth = 0
     while depth > 0 or not events:
-        tag = _TAG.match(text, end, position + _LONGEST)
+        tag = _TAG.match(text, end, position + _MAX_ELEMENT_LENGTH)
         if tag is None:
             return None
-        name = tag["name"].rpartition(":")[2]
+        name = tag["name"].rpartition(":")[2]  # without the prefix of a namespace
         if name not in known:
             return None
 
         content = ""
         if tag["text"].strip(" \t\n"):
-            has_only_text = tag["closing"] and events and isinstance(events[-1][1], dict)
-            if not (has_only_text and re.fullmatch(_TEXT, tag["text"])):
+            # A text must be the whole content of an element, directly between its start and its end.
+            follows_start = bool(events) and isinstance(events[-1][1], dict)  # only a start has attributes
+            has_only_text = tag["closing"] and follows_start
+            if not (has_only_text and re.fullmatch(_TEXT_HOLE, tag["text"])):
                 return None
-            content = hole(*tag.span("text"), _TEXT)
+            content = add_hole(*tag.span("text"), _TEXT_HOLE)
 
         if not tag["closing"]:
-            if events and name in ("node", "edge"):  # a form stands for a single record
+            if events and name in ("node", "edge"):  # a form stands for only one node or edge
                 return None
             attributes = {}
             for match in _ATTRIBUTE.finditer(text, *tag.span("attributes")):
@@ -92,7 +98,8 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
                 if key in known[name] or not value:
                     attributes[key] = value
                 else:
-                    attributes[key] = hole(match.start(2) + 1, match.end() - 1, _VALUES[quoted[0]])
+                    quote = quoted[0]  # the hole lies between the quotes
+                    attributes[key] = add_hole(match.start(2) + 1, match.end() - 1, _VALUE_HOLES[quote])
             events.append((name, attributes))
             depth += 1
         if tag["closing"] or tag["empty"]:
@@ -102,11 +109,12 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
     if not holes:
         return None
 
+    # The pattern is the literal text of the element, with a group in place of each hole.
     pattern = ""
-    done = position
-    for start, stop, values in holes:
-        pattern += re.escape(text[done:start]) + values
-        done = stop
-    pattern += re.escape(text[done:end])
-    before = text.count("\n", position, text.index("<", position))
-    return Form(pattern, len(holes), tuple(events), before, text.count("\n", position, end))
+    copied_until = position
+    for start, stop, hole_pattern in holes:
+        pattern += re.escape(text[copied_until:start]) + hole_pattern
+        copied_until = stop
+    pattern += re.escape(text[copied_until:end])
+    breaks_before = text.count("\n", position, text.index("<", position))
+    return Form(pattern, len(holes), tuple(events), breaks_before, text.count("\n", position, end))

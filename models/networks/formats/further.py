@@ -28,60 +28,61 @@ if TYPE_CHECKING:
 
 __all__ = ["further", "only_ties"]
 
-_IDS: Final = re.compile(r"(?:edge|link|e)?(?:id|index|idx|key|label|no|nr)|edge|link")
-_TIES: Final = re.compile(
+_ID_NAMES: Final = re.compile(r"(?:edge|link|e)?(?:id|index|idx|key|label|no|nr)|edge|link")
+_TIE_NAMES: Final = re.compile(
     r"(?:is|has)?(?:tied?|link(?:ed)?|edge|connected|connection|adjacent|nominated|knows)"
 )
 _TRUTHS: Final = {"true": "1", "yes": "1", "false": "0", "no": "0"}
 _ZEROS: Final = frozenset({"0", "0.0", "0,0", "false", "no"})
-_ALL: Final = 0.75  # smallest share of all pairs that a list of all pairs has; some people give no answers
-_COUNTED: Final = 20  # from this number of rows on, the numbers 1, 2, 3, ... are no weights
+_MIN_SHARE_OF_PAIRS: Final = 0.75  # a survey of all pairs can lack some, because some people give no answers
+_MIN_ROWS_FOR_IDS: Final = 20  # from this number of rows on, the numbers 1, 2, 3, ... are no weights
 
 
 def further(columns: Columns, ends: Collection[int]) -> dict[str, Any]:
     """Return what the other columns say about weights, times and directions, as arguments of `Edges`."""
-    by_name, numbers = _collect_columns(columns, ends)
-    data: dict[str, Any] = {"columns": by_name, "numbers": numbers}
+    by_name, name_by_number = _collect_columns(columns, ends)
+    arguments: dict[str, Any] = {"columns": by_name, "numbers": name_by_number}
 
+    # A column `type` can say for each edge whether it is directed.
     for name in [name for name in by_name if plain(name) == "type"]:
         kinds = by_name[name].astype(str).str.lower()
         if kinds.isin(["directed", "undirected"]).any():
             is_known = kinds.isin(["directed", "undirected", ""])
             if not is_known.all():
-                wrong = by_name[name][int(np.argmin(is_known))]
+                unknown_kind = by_name[name][int(np.argmin(is_known))]
                 raise InputError(
-                    f"{columns.file}: {name} is {quote_value(wrong)}; write directed or undirected"
+                    f"{columns.file}: {name} is {quote_value(unknown_kind)}; write directed or undirected"
                 )
-            data["arcs"] = (kinds == "directed").to_numpy()
+            arguments["arcs"] = (kinds == "directed").to_numpy()
             del by_name[name]
 
     names_weights = any(plain(name) in WEIGHTS for name in by_name)
     if columns.header is None or (columns.is_in_comment and not names_weights):
         times = frozenset(filter(lambda name: is_time(name) or _are_times(by_name[name]), by_name))
-        # a column before the ends has times or the numbers of the rows
-        later = [name for place, name in numbers.items() if int(place) > min(ends)]
-        data["times"] = times
-        data["weights"] = _find_weights(by_name, [name for name in later if name not in times])
-    return data
+        # A column before the ends has times or the numbers of the rows, so it cannot have the weights.
+        after_first_end = [name for number, name in name_by_number.items() if int(number) > min(ends)]
+        arguments["times"] = times
+        arguments["weights"] = _find_weights(by_name, [name for name in after_first_end if name not in times])
+    return arguments
 
 
 def _collect_columns(columns: Columns, ends: Collection[int]) -> tuple[dict[str, Any], dict[str, str]]:
     """Return the columns that have data of the edges by their names, and these names by the columns' numbers."""
     by_name: dict[str, Any] = {}
-    numbers: dict[str, str] = {}
-    for place, (_, column) in enumerate(columns.table.items()):
-        name = columns.name(place)
-        is_index = place == 0 and columns.header and column.dtype == np.int64 and not name
-        if place in ends or is_index or (name.lower() not in WEIGHTS and _is_empty(column)):
+    name_by_number: dict[str, str] = {}
+    for position, (_, column) in enumerate(columns.table.items()):
+        name = columns.name(position)
+        is_index = position == 0 and columns.header and column.dtype == np.int64 and not name
+        if position in ends or is_index or (name.lower() not in WEIGHTS and _is_empty(column)):
             continue
 
-        number = str(place + columns.first)
+        number = str(position + columns.first)
         name = name or f"column {number}"
         if name in by_name:
             name = f"{name} (column {number})"
-        numbers[number] = name
+        name_by_number[number] = name
         by_name[name] = column
-    return by_name, numbers
+    return by_name, name_by_number
 
 
 def _find_weights(by_name: Mapping[str, Any], candidates: Sequence[str]) -> str | None:
@@ -98,86 +99,103 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     The second result is the `weight` that remains: a column of 0 and 1 has no weights. Raises InputError if several
     columns could say this, or if an unused column seems to say it.
     """
-    chosen = edges.weight_column(weight or "weight")
-    candidates = edges.columns if chosen is None else {chosen: edges.columns[chosen]}
-    values = {}
+    # A column of ties says for each pair whether it is linked. Only a column with some zeros can do so.
+    weight_column = edges.weight_column(weight or "weight")
+    candidates = edges.columns if weight_column is None else {weight_column: edges.columns[weight_column]}
+    columns_with_zeros = {}
     for name, column in candidates.items():
-        numbers = _ties(column)
+        numbers = _read_possible_ties(column)
         if numbers is not None:
-            values[name] = numbers
+            columns_with_zeros[name] = numbers
 
-    binary = [name for name in values if np.isin(values[name], (0, 1)).all()]
-    is_asked = weight not in (None, "weight")
-    ties = binary if is_asked else list(filter(_names_ties, binary))
-    could_have_ties = bool(values) if chosen else bool(weight and edges.columns)
-    if not ties and could_have_ties and _has_all_pairs(edges):
-        friends = [name for name in binary if names_friends(name)]
-        ties = [chosen] if chosen else friends or binary
-        others = list(filter(_could_describe_links, edges.columns))
-        has_strengths = any(name not in binary and has_numbers(edges.columns[name]) for name in others)
-        has_no_sure_ties = not chosen and not friends
-        if others and has_no_sure_ties and (has_strengths or not binary):
-            return _with_all_pairs(edges, others), weight
+    # A column of 0 and 1 has ties if the user has chosen it, or if its name says so.
+    binary_columns = [name for name, numbers in columns_with_zeros.items() if np.isin(numbers, (0, 1)).all()]
+    is_chosen_by_user = weight not in (None, "weight")
+    tie_columns = binary_columns if is_chosen_by_user else list(filter(_names_ties, binary_columns))
 
-    if len(ties) > 1 and weight:
-        raise InputError(
-            f"{edges.file}: the columns {', '.join(ties):.80} have 0 or 1 for each pair; choose the column that says "
-            f"which pairs are linked, such as weight={_key(ties[0], edges.numbers)}, or use weight=none to link all "
-            "pairs"
+    # If the table lists nearly all pairs, a column can have ties without such a name.
+    could_have_ties = bool(columns_with_zeros) if weight_column else bool(weight and edges.columns)
+    if not tie_columns and could_have_ties and _has_all_pairs(edges):
+        friend_columns = [name for name in binary_columns if names_friends(name)]
+        tie_columns = [weight_column] if weight_column else friend_columns or binary_columns
+        link_columns = list(filter(_could_describe_links, edges.columns))
+        has_strengths = any(
+            name not in binary_columns and has_numbers(edges.columns[name]) for name in link_columns
         )
-    if len(ties) != 1 or values[ties[0]].min() < 0:
+        has_no_sure_ties = not weight_column and not friend_columns
+        if link_columns and has_no_sure_ties and (has_strengths or not binary_columns):
+            return _warn_of_all_pairs(edges, link_columns), weight
+
+    if len(tie_columns) > 1 and weight:
+        example = _choose_name_or_number(tie_columns[0], edges.numbers)
+        raise InputError(
+            f"{edges.file}: the columns {', '.join(tie_columns):.80} have 0 or 1 for each pair; choose the column that "
+            f"says which pairs are linked, such as weight={example}, or use weight=none to link all pairs"
+        )
+    if len(tie_columns) != 1 or columns_with_zeros[tie_columns[0]].min() < 0:
         return edges, weight
 
-    (name,) = ties
-    kept = np.flatnonzero(values[name])
+    (name,) = tie_columns
+    is_binary = name in binary_columns
+    # Without a remaining weight, `Edges.network` does not name the unused columns, so this note is added here.
+    notes_on_unused = edges.unused(name) if weight and is_binary else ()
+    linked = _drop_unlinked_pairs(edges, name, columns_with_zeros[name], notes_on_unused)
+    return linked, None if is_binary else weight
+
+
+def _drop_unlinked_pairs(edges: Edges, name: str, ties: NDArray[np.float64], notes: tuple[str, ...]) -> Edges:
+    """Return the edges whose entry in `ties` is not 0, with further notes. `ties` has the numbers of column `name`."""
+    linked_rows = np.flatnonzero(ties)
     columns = {
-        key: values[name][kept] if key == name else column.iloc[kept] for key, column in edges.columns.items()
+        key: ties[linked_rows] if key == name else column.iloc[linked_rows]
+        for key, column in edges.columns.items()
     }
-    dropped = f"{count(len(edges.sources) - len(kept), 'pair')} without a link in `{name}`"
-    unused = edges.unused(name) if weight and name in binary else ()
-    linked = replace(
+    note_on_dropped = f"{count(len(edges.sources) - len(linked_rows), 'pair')} without a link in `{name}`"
+    return replace(
         edges,
-        sources=edges.sources[kept],
-        targets=edges.targets[kept],
-        arcs=edges.arcs if isinstance(edges.arcs, bool) else edges.arcs[kept],
+        sources=edges.sources[linked_rows],
+        targets=edges.targets[linked_rows],
+        arcs=edges.arcs if isinstance(edges.arcs, bool) else edges.arcs[linked_rows],
         columns=columns,
         weights=name,
-        notes=(*edges.notes, dropped, *unused),
-        place=lambda edge: edges.place(int(kept[edge])),
+        notes=(*edges.notes, note_on_dropped, *notes),
+        place=lambda edge: edges.place(int(linked_rows[edge])),
     )
-    return linked, None if name in binary else weight
 
 
 def _names_ties(name: str) -> bool:
-    return _TIES.fullmatch(re.sub(r"[\W_]", "", name.lower())) is not None
+    return _TIE_NAMES.fullmatch(re.sub(r"[\W_]", "", name.lower())) is not None
 
 
 def _could_describe_links(name: str) -> bool:
     """Return whether the name of a column stands neither for times nor for ids."""
-    return not is_time(name) and not _IDS.fullmatch(name.lower())
+    return not is_time(name) and not _ID_NAMES.fullmatch(name.lower())
 
 
-def _with_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
+def _warn_of_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
     """Return edges that link all pairs, with a note if a column denies some links. Refuse them if it denies many."""
     is_pair = edges.sources != edges.targets
-    values = {name: _strengths(edges.columns[name])[is_pair] for name in unused}
-    name = max(values, key=lambda name: (~(values[name] > 0)).sum())
+    strengths_by_name = {name: _read_strengths(edges.columns[name])[is_pair] for name in unused}
+    # Examine the column that denies the most links, by a 0, a negative number or an empty cell.
+    name = max(strengths_by_name, key=lambda name: (~(strengths_by_name[name] > 0)).sum())
     column = edges.columns[name]
-    zeros = (values[name] == 0).sum()
-    gaps = np.isnan(values[name]).sum()
-    if (values[name] > 0).all() or gaps == is_pair.sum():
+    strengths = strengths_by_name[name]
+    zeros = (strengths == 0).sum()
+    gaps = np.isnan(strengths).sum()
+    if (strengths > 0).all() or gaps == is_pair.sum():
         return edges
 
-    if (values[name] >= 0).all():
-        kept = "with 1" if values[name].max() == 1 else "without 0"
-        fix = f"weight={_key(name, edges.numbers)} links only those {kept}"
+    if (strengths >= 0).all():
+        condition = "with 1" if strengths.max() == 1 else "without 0"
+        fix = f"weight={_choose_name_or_number(name, edges.numbers)} links only those {condition}"
     else:
-        mark = max(texts(column))
-        test = "> 0" if has_numbers(column) or mark.lower() == "true" else f"== {mark!r}"
+        link_mark = max(texts(column))  # such as "yes" or "x", which sort after "no" and an empty cell
+        test = "> 0" if has_numbers(column) or link_mark.lower() == "true" else f"== {link_mark!r}"
         fix = f'where="{in_condition(name)} {test}" keeps only the links'
 
     only_column_has_zeros = zeros and len(edges.columns) == 1
-    if 5 * (zeros + gaps) >= is_pair.sum() and (zeros + gaps > 2 or only_column_has_zeros):
+    denies_a_fifth = 5 * (zeros + gaps) >= is_pair.sum()
+    if denies_a_fifth and (zeros + gaps > 2 or only_column_has_zeros):
         raise InputError(
             f"{edges.file}: read as {count(edges.n, 'node')} with links in all {is_pair.sum()} rows, but the unused "
             f"column {quote_value(name)} has {'0 or nothing' if gaps else 0} in {zeros + gaps} of them; {fix}, and "
@@ -186,8 +204,11 @@ def _with_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
     return replace(edges, notes=(*edges.notes, f"all pairs are linked; {fix}"))
 
 
-def _strengths(column: "pd.Series[Any]") -> NDArray[np.float64]:
-    """Return a column as numbers, with NaN for an empty cell. Marks such as x are 1, and so are all cells of a text."""
+def _read_strengths(column: "pd.Series[Any]") -> NDArray[np.float64]:
+    """Return a column as numbers, with NaN for an empty cell.
+
+    The marks x, yes and true are 1, and no and false are 0. If the column has any other word, all its cells are 1.
+    """
     if column.dtype.kind in "biuf":
         return column.to_numpy(dtype=np.float64, na_value=np.nan)
     words = texts(column).str.lower().replace(_TRUTHS | {"x": "1"})
@@ -196,33 +217,36 @@ def _strengths(column: "pd.Series[Any]") -> NDArray[np.float64]:
     return np.ones(len(column)) if np.isnan(numbers[~is_empty]).any() else numbers
 
 
-def _key(name: str, numbers: Mapping[str, str]) -> str:
+def _choose_name_or_number(name: str, numbers: Mapping[str, str]) -> str:
     """Return the name of a column if it is easy to type, and otherwise its number."""
     if name.isidentifier():
         return name
     return next(number for number, column in numbers.items() if column == name)
 
 
-def _ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
+def _read_possible_ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
     """Return the numbers of a column if some are 0, but not all. A missing answer is 0."""
     if column.dtype.kind not in "biuf" and _ZEROS.isdisjoint(column.iloc[:1000].astype(str).str.lower()):
         return None
-    numbers = _strengths(column)
+    numbers = _read_strengths(column)
     filled = np.nan_to_num(numbers, nan=0, posinf=np.inf)
     return filled if (numbers == 0).any() and filled.any() else None
 
 
 def _has_all_pairs(edges: Edges) -> bool:
     """Return whether a table lists nearly all pairs of nodes, or of nodes from two modes."""
-    one, other = edges.sources, edges.targets
-    sources, targets = np.flatnonzero(np.bincount(one)), np.flatnonzero(np.bincount(other))
-    has_two_modes = min(len(sources), len(targets)) > 1 and not np.isin(sources, targets).any()
-    possible = len(sources) * len(targets) if has_two_modes else edges.n * (edges.n - 1) / 2
-    if edges.n < 3 or len(one) < _ALL * possible:
+    sources, targets = edges.sources, edges.targets
+    source_nodes, target_nodes = np.flatnonzero(np.bincount(sources)), np.flatnonzero(np.bincount(targets))
+    has_two_modes = (
+        min(len(source_nodes), len(target_nodes)) > 1 and not np.isin(source_nodes, target_nodes).any()
+    )
+    possible_pairs = len(source_nodes) * len(target_nodes) if has_two_modes else edges.n * (edges.n - 1) / 2
+    if edges.n < 3 or len(sources) < _MIN_SHARE_OF_PAIRS * possible_pairs:
         return False
-    pairs = (np.minimum(one, other) * edges.n + np.maximum(one, other))[one != other]
-    # most pairs of a few nodes can also be linked by chance
-    return len(np.unique(pairs)) >= possible * (_ALL if possible > 20 else 1)
+    # Both directions of a pair get the same key, and loops are left out.
+    pair_keys = (np.minimum(sources, targets) * edges.n + np.maximum(sources, targets))[sources != targets]
+    # In a small network, most pairs can also be linked by chance, so the table must list all of them.
+    return len(np.unique(pair_keys)) >= possible_pairs * (_MIN_SHARE_OF_PAIRS if possible_pairs > 20 else 1)
 
 
 def _is_empty(column: "pd.Series[Any]") -> bool:
@@ -231,12 +255,12 @@ def _is_empty(column: "pd.Series[Any]") -> bool:
 
 def _are_ids(name: str, column: "pd.Series[Any]") -> bool:
     """Return whether a column has the ids of the edges. A few weights can also be 1, 2, 3."""
-    if _IDS.fullmatch(re.sub(r"[\W_]", "", name.lower())):
+    if _ID_NAMES.fullmatch(re.sub(r"[\W_]", "", name.lower())):
         return True
     if column.dtype != np.int64 or len(column) < 3 or column.iloc[-1] - column.iloc[0] != len(column) - 1:
         return False
-    is_unusual = column.iloc[0] == 0 or column.iloc[0] >= 1000 or len(column) >= _COUNTED
-    return is_unusual and bool((np.diff(column) == 1).all())
+    is_unlike_weights = column.iloc[0] == 0 or column.iloc[0] >= 1000 or len(column) >= _MIN_ROWS_FOR_IDS
+    return is_unlike_weights and bool((np.diff(column) == 1).all())
 
 
 def _are_times(column: "pd.Series[Any]") -> bool:

@@ -19,7 +19,8 @@ from .series import Series
 
 __all__ = ["read"]
 
-# The elements that a series may contain, with the attributes whose values the reader examines.
+# `Series` is a shortcut that reads many similar nodes or edges at once. These are the elements that it may meet, each
+# with the attributes on whose values the reader's decisions depend.
 _IN_SERIES: Final = {
     "edge": ("type",),
     "attvalue": ("for", "id"),
@@ -48,19 +49,22 @@ class _Reader:
         self.records = GraphRecords(file)
         self.defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
         self.has_times = False
-        self._titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
-        self._kind = "node"  # the kind of elements that the current attributes describe
-        self._title = ""
-        self._arcs = False
-        self._open: list[tuple[str, Mapping[str, str], int, dict[str, str]]] = []  # nodes and edges
+        # A file first declares the attributes of nodes and of edges, each with an id and a title.
+        self._titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # by their ids
+        self._kind = "node"  # the kind of elements for which attributes are being declared
+        self._title = ""  # the title of the attribute that is being declared
+        self._is_directed_by_default = False
+        # The nodes and edges that have started but not ended: the tag, its XML attributes, its line, and its data.
+        self._open_elements: list[tuple[str, Mapping[str, str], int, dict[str, str]]] = []
 
     def start(self, name: str, attributes: Mapping[str, str], line: int) -> None:
         """Handle the start of an element."""
         if name == "spell" or (name in ("node", "edge") and {"start", "end"} & attributes.keys()):
             self.has_times = True
         if name == "graph":
-            # version 1.0 has the attribute `edges`
-            self._arcs = attributes.get("defaultedgetype", attributes.get("edges", "")).lower() == "directed"
+            # In version 1.0, this attribute is called `edges`.
+            edge_type = attributes.get("defaultedgetype", attributes.get("edges", ""))
+            self._is_directed_by_default = edge_type.lower() == "directed"
         elif name == "attributes":
             self._kind = "edge" if attributes.get("class") == "edge" else "node"
         elif name == "attribute":
@@ -77,11 +81,12 @@ class _Reader:
                 title, text = "weight", attributes.get("weight", attributes.get("cardinal"))
             else:
                 title, text = "label", attributes.get("label")
-            self._open.append((name, attributes, line, {title: text} if text else {}))
-        elif name == "attvalue" and self._open:
-            kind, open_attributes, _, data = self._open[-1]
+            self._open_elements.append((name, attributes, line, {title: text} if text else {}))
+        elif name == "attvalue" and self._open_elements:
+            kind, open_attributes, _, data = self._open_elements[-1]
             key = attributes.get("for", attributes.get("id", ""))
             title = self._titles[kind].get(key, key)
+            # An XML attribute of the node or edge, such as `weight`, takes precedence over a value with this title.
             if attributes.get("value") and title not in open_attributes:
                 data[title] = attributes["value"]
 
@@ -90,10 +95,10 @@ class _Reader:
         if name == "default" and text:
             self.defaults[self._kind][self._title] = text
         elif name == "node":
-            _, attributes, line, data = self._open.pop()
+            _, attributes, line, data = self._open_elements.pop()
             self.records.node(attributes["id"], line, {**self.defaults["node"], **data})
         elif name == "edge":
-            _, attributes, line, data = self._open.pop()
-            kind = attributes.get("type", "").lower()
-            is_arc = kind in ("directed", "dir") if kind else self._arcs
+            _, attributes, line, data = self._open_elements.pop()
+            edge_type = attributes.get("type", "").lower()
+            is_arc = edge_type in ("directed", "dir") if edge_type else self._is_directed_by_default
             self.records.edge(attributes["source"], attributes["target"], line, data, arc=is_arc)

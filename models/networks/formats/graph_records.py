@@ -16,7 +16,7 @@ from .mentions import Mentions
 
 __all__ = ["GraphRecords", "typed"]
 
-_NOTHING: Final[Mapping[str, str]] = {}
+_NO_ATTRIBUTES: Final[Mapping[str, str]] = {}
 _WHOLE: Final = re.compile(r"-?(?:0|[1-9]\d{0,17})")
 _NUMBER: Final = re.compile(r"-?(?:0|[1-9]\d*)\.\d+(?:[eE][-+]?\d{1,2})?")
 
@@ -32,10 +32,12 @@ class GraphRecords:
         self.file = file
         self._unit = unit
         self.notes: list[str] = []
-        self._mentions = Mentions()  # the id of each node, and the source and the target of each edge
+        # All ids in the order of the file: one for each node, and two for each edge, its source and its target.
+        self._mentions = Mentions()
         self._nodes: dict[str, Mapping[str, str]] = {}  # the attributes of each node, by its id
-        self._positions = array("q")  # of the nodes among the mentions
-        self._groups: list[int] = []  # likewise
+        self._node_positions = array("q")  # the indices of the mentions that declare a node
+        self._group_positions: list[int] = []  # the indices of the mentions that declare a group of nodes
+        # These have one entry for each edge. A column lacks the entries after its last value.
         self._arcs = array("b")
         self._lines = array("q")
         self._columns: dict[str, list[str | None]] = {}
@@ -45,10 +47,10 @@ class GraphRecords:
         if key in self._nodes:
             raise self.error(line, f"the node id {key!r:.80} occurs twice; give each node its own id")
         position = len(self._mentions)
-        self._positions.append(position)
+        self._node_positions.append(position)
         if group:
-            self._groups.append(position)
-        self._nodes[key] = dict(data) if data else _NOTHING
+            self._group_positions.append(position)
+        self._nodes[key] = dict(data) if data else _NO_ATTRIBUTES
         self._mentions.extend((key,))
 
     def edge(self, source: str, target: str, line: int, data: Mapping[str, str], *, arc: bool) -> None:
@@ -71,11 +73,12 @@ class GraphRecords:
     ) -> None:
         """Add several nodes. Their attributes are not copied."""
         nodes = dict(zip(keys, data, strict=True))
-        if len(nodes) < len(keys) or groups.any() or not self._nodes.keys().isdisjoint(nodes):
+        has_repeated_id = len(nodes) < len(keys) or not self._nodes.keys().isdisjoint(nodes)
+        if has_repeated_id or groups.any():  # the method `node` deals with both cases
             for key, line, attributes, group in zip(keys, lines.tolist(), data, groups, strict=True):
                 self.node(key, line, attributes, group=group)
             return
-        self._positions.extend(range(len(self._mentions), len(self._mentions) + len(keys)))
+        self._node_positions.extend(range(len(self._mentions), len(self._mentions) + len(keys)))
         self._nodes |= nodes
         self._mentions.extend(keys)
 
@@ -108,31 +111,12 @@ class GraphRecords:
         if not self._nodes:
             raise InputError(f"{self.file}: the file has no nodes; add at least one")
 
-        places = self._mentions.numbered()
-        positions = np.array(self._positions, dtype=np.int64)
-        ends = np.delete(places, positions).reshape(-1, 2).T
-        nodes = np.full(places.max() + 1, -1)  # for each place, the number of its node in the file
-        nodes[places[positions]] = np.arange(len(positions))
-        if len(positions) < len(nodes):
-            place = np.argmin(nodes)
-            key = self._mentions[int(np.argmax(places == place))]
-            raise self.error(
-                self._lines[int(np.argmax((ends == place).any(axis=0)))],
-                f"the edge has the node {key!r:.80}, which the file does not list; add this node",
-            )
-
-        if self._groups:
-            kept = np.ones(len(nodes), dtype=np.bool_)
-            kept[places[self._groups]] = False
-            kept[ends] = True
-            nodes = nodes[kept]
-            ends = (np.cumsum(kept) - 1)[ends]
-
+        declarations, ends = self._number_nodes()
         m = ends.shape[1]
         columns = {name: column + [None] * (m - len(column)) for name, column in self._columns.items()}
         for name, default in (defaults or {}).items():
             columns[name] = [default if text is None else text for text in columns.get(name, [None] * m)]
-        labels, attributes = self._named(nodes.tolist())
+        labels, attributes = self._collect_labels_and_attributes(declarations.tolist())
         return Edges(
             file=self.file,
             n=len(labels),
@@ -146,22 +130,55 @@ class GraphRecords:
             place=lambda edge: f"{self._unit} {self._lines[edge]}",
         )
 
-    def _named(self, nodes: list[int]) -> tuple[tuple[str, ...], dict[str, tuple[Any, ...]]]:
-        """Return the names of some nodes, and their other attributes."""
-        labels = list(map(list(self._nodes).__getitem__, nodes))
-        records = list(map(list(self._nodes.values()).__getitem__, nodes))
+    def _number_nodes(self) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
+        """Return for each node the index of its declaration in `_nodes`, (n,), and the nodes of each edge, (2, m).
+
+        Nodes are numbered in the order of their first mentions. A group at which no edge ends is left out.
+        """
+        node_of_mention = self._mentions.numbered()
+        positions = np.array(self._node_positions, dtype=np.int64)
+        ends = np.delete(node_of_mention, positions).reshape(-1, 2).T
+        declarations = np.full(node_of_mention.max() + 1, -1)  # -1 remains if only edges mention a node
+        declarations[node_of_mention[positions]] = np.arange(len(positions))
+        if len(positions) < len(declarations):
+            undeclared = np.argmin(declarations)
+            key = self._mentions[int(np.argmax(node_of_mention == undeclared))]
+            first_edge = int(np.argmax((ends == undeclared).any(axis=0)))
+            raise self.error(
+                self._lines[first_edge],
+                f"the edge has the node {key!r:.80}, which the file does not list; add this node",
+            )
+
+        if self._group_positions:
+            is_node = np.ones(len(declarations), dtype=np.bool_)
+            is_node[node_of_mention[self._group_positions]] = False
+            is_node[ends] = True
+            new_numbers = np.cumsum(is_node) - 1
+            declarations = declarations[is_node]
+            ends = new_numbers[ends]
+        return declarations, ends
+
+    def _collect_labels_and_attributes(
+        self, declarations: list[int]
+    ) -> tuple[tuple[str, ...], dict[str, tuple[Any, ...]]]:
+        """Return the names and the other attributes of the nodes with these indices in `_nodes`."""
+        labels = list(map(list(self._nodes).__getitem__, declarations))
+        records = list(map(list(self._nodes.values()).__getitem__, declarations))
         attributes = dict.fromkeys(chain.from_iterable(records))
 
+        # A node's `label` takes precedence over its `name`, and this over its id.
         by_lower_case = {name.lower(): name for name in reversed(attributes)}
-        naming = [by_lower_case[name] for name in ("label", "name") if name in by_lower_case]
-        for name in reversed(naming):
+        label_attributes = [by_lower_case[name] for name in ("label", "name") if name in by_lower_case]
+        for name in reversed(label_attributes):
             labels = [data.get(name) or label for data, label in zip(records, labels, strict=True)]
 
-        others = {}
+        other_attributes = {}
         for name in attributes:
-            if name not in naming[:1]:
-                others[name] = tuple(typed(data[name]) if name in data else None for data in records)
-        return tuple(labels), others
+            if name not in label_attributes[:1]:
+                other_attributes[name] = tuple(
+                    typed(data[name]) if name in data else None for data in records
+                )
+        return tuple(labels), other_attributes
 
 
 def typed(text: str) -> Any:

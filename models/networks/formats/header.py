@@ -56,7 +56,7 @@ _ENDS: Final = (
 """Usual names of the columns with the ends of edges, as `plain` writes them."""
 
 _TRADERS: Final = (("buyer", "seller"), ("exporter", "importer"), ("lender", "borrower"))
-_INDEX: Final = ("", "index", "unnamed0", "id", "edge", "edgeid", "link", "rowid")
+_INDEX_NAMES: Final = ("", "index", "unnamed0", "id", "edge", "edgeid", "link", "rowid")
 _TIME: Final = re.compile(
     r"time(?:stamp|step)?|date(?:time)?|year|month|week|day|wave|period|round|season|jahr|datum|zeit(?:stempel)?"
 )
@@ -68,6 +68,7 @@ _FRIENDS: Final = re.compile(
     r"|^contacts?(?![a-z])|^targets?\W*_?\d"
 )
 _QUESTION: Final = re.compile(r"advice|^whom?\b|\?$")
+# A name with a number, such as "friend 2" or "friend2_id". The group is the part before the number.
 _NUMBERED: Final = re.compile(r"(.*[^\W\d_])[\W_]*\d+\W*(?:_?(?:id|name))?")
 
 
@@ -98,7 +99,11 @@ def find_trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
 def names_two_ends(names: Sequence[str]) -> bool:
     """Return whether a header has usual names of ends. Beside node3, node1 and node2 can be columns of a matrix."""
     ends = known_ends(names)
-    return ends is not None and not any(ends[0] in group[:-2] for group in numbered_columns(names))
+    if ends is None:
+        return False
+    source, _ = ends
+    # If two more numbered columns follow the source, as in node1, node2, node3, they are not a pair of ends.
+    return not any(source in group[:-2] for group in numbered_columns(names))
 
 
 def usual_names(row: Sequence[str]) -> int:
@@ -106,7 +111,7 @@ def usual_names(row: Sequence[str]) -> int:
     row = row[:1000]  # a matrix can have far more columns
     groups = [group for group in numbered_columns(row) if len(group) < len(row)]
     has_friends = any(names_friends(row[group[0]]) for group in groups)
-    has_weights = any(name.lower() in WEIGHTS and len(name) > 1 for name in row)
+    has_weights = any(name.lower() in WEIGHTS and len(name) > 1 for name in row)  # w alone does not count
 
     count = 2 if known_ends(row) is not None or has_friends else 0
     if has_weights and len(row) > 2:
@@ -121,10 +126,10 @@ def numbered_columns(names: Sequence[str]) -> list[list[int]]:
     [[1, 2]]
     """
     groups: dict[str, list[int]] = {}
-    for place, name in enumerate(names):
+    for column, name in enumerate(names):
         match = _NUMBERED.fullmatch(name.lower()) if len(name) < 200 else None
         if match:
-            groups.setdefault(match[1], []).append(place)
+            groups.setdefault(match[1], []).append(column)
     return [group for group in groups.values() if len(group) > 1]
 
 
@@ -135,9 +140,10 @@ def friend_columns(names: Sequence[str]) -> list[list[int]]:
     [[1, 2]]
     """
     groups: dict[str, list[int]] = {}
-    for place, name in enumerate(names):
+    for column, name in enumerate(names):
         if match := _FRIENDS.search(name.lower()):
-            groups.setdefault(match[0][:3], []).append(place)
+            stem = match[0][:3]  # the same for spellings such as neighbor and neighbour
+            groups.setdefault(stem, []).append(column)
     return [group for group in groups.values() if len(group) > 1]
 
 
@@ -152,8 +158,8 @@ def asks_for_names(name: str) -> bool:
     >>> asks_for_names("Who do you ask for advice"), asks_for_names("friend 1"), asks_for_names("neighbour")
     (True, True, False)
     """
-    is_of_graph = re.match(r"neighbo|target|peer", name.lower()) is not None
-    return (names_friends(name) and not is_of_graph) or _QUESTION.search(name.lower()) is not None
+    is_graph_term = re.match(r"neighbo|target|peer", name.lower()) is not None
+    return (names_friends(name) and not is_graph_term) or _QUESTION.search(name.lower()) is not None
 
 
 def is_time(name: str) -> bool:
@@ -172,87 +178,112 @@ def plain(name: str) -> str:
     >>> plain("Source ID"), plain("FromNodeId"), plain("node_1"), plain("(to)")
     ('source', 'from', 'node1', 'to')
     """
-    plain = re.sub(r"[\W_]", "", name).lower()
-    return re.sub(r"(?<=\w)(?:node)?(?:id|name|label)?$", "", plain) or plain
+    compact = re.sub(r"[\W_]", "", name).lower()
+    return re.sub(r"(?<=\w)(?:node)?(?:id|name|label)?$", "", compact) or compact
 
 
 def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str] | None, tuple[int, int]]:
     """Return the names of the columns, if the first row could have them, and the columns with the ends of edges."""
     asked = asked or Asked()
-    first, *others = sheet.rows
-    header = ["", *first] if _has_unnamed_index(sheet) else first
-    ends = known_ends(header)
+    first_row, *later_rows = sheet.rows
+    header = ["", *first_row] if _has_unnamed_index(sheet) else first_row
+
+    # Usual names, a comment sign, or a name that the user has given can show that the first row is a header.
+    usual_ends = known_ends(header)
     asked_names = {name.lower() for name in asked.ends if not is_number(name)}
-    is_named = not asked_names.isdisjoint(map(str.lower, header))
-    if ends is not None:
-        is_link = not (is_named or sheet.had_comment_sign) and could_be_link(header, others)
-        return (None, (0, 1)) if is_link else (header, ends)
+    has_asked_name = not asked_names.isdisjoint(map(str.lower, header))
+    if usual_ends is not None:
+        is_link = not (has_asked_name or sheet.had_comment_sign) and could_be_link(header, later_rows)
+        return (None, (0, 1)) if is_link else (header, usual_ends)
     if sheet.had_comment_sign:
-        return header, first_guess(header, others) if plain(header[0]) in _INDEX else (0, 1)
-    if is_named:
+        ends = first_guess(header, later_rows) if plain(header[0]) in _INDEX_NAMES else (0, 1)
+        return header, ends
+    if has_asked_name:
         return header, (0, 1)
 
-    names = next((row for place, row in enumerate(others, 1) if _are_names(row, others[place:])), None)
-    if names is not None:
-        raise sheet.error(
-            next(line for line, row in sheet.numbered_rows() if [*map(str.strip, row)] == names),
-            "this line seems to name the columns; delete the lines above it, or name the columns source and target in "
-            "the first line",
-        )
+    _refuse_later_header(sheet, later_rows)
 
-    names = [name for name in first if name]
-    has_numbers_below = all(map(is_number, chain(*(row[-len(names) :][:2] for row in others))))
+    # The columns that may have the ends are the first two of those with names, which are counted from the right.
+    names = [name for name in first_row if name]
+    entries_at_ends = chain(*(row[-len(names) :][:2] for row in later_rows))
+    has_numbers_below = all(map(is_number, entries_at_ends))
+
+    # pandas writes the header 0, 1, 2, ... for columns without names, after an empty cell for the index.
     if names == list(map(str, range(len(names)))) and not has_numbers_below:
-        # pandas numbers columns without names
-        return header, (len(first) - len(names), len(first) - len(names) + 1)
+        index_width = len(first_row) - len(names)
+        return header, (index_width, index_width + 1)
 
-    # words above numbers are the names of columns; blanks alone can also separate the names of nodes
-    is_header = (
+    # If only blanks separate the columns, a row of words needs more evidence: numbers below it, or usual names.
+    could_be_header = (
         sheet.separator
         or has_numbers_below
-        or (len(first) > 2 and has_words_above_numbers(first, others))
-        or usual_names(first) > 1
+        or (len(first_row) > 2 and has_words_above_numbers(first_row, later_rows))
+        or usual_names(first_row) > 1
     )
-    if any(map(is_amount, first)) or not is_header or _has_form_of_data(first, others):
-        has_times = len(first) > 2 and all(map(_is_time, (row[0] for row in sheet.rows)))
-        return None, (1, 2) if has_times else (0, 1)
+    if any(map(is_amount, first_row)) or not could_be_header or _has_form_of_data(first_row, later_rows):
+        begins_with_times = len(first_row) > 2 and all(_is_unix_time(row[0]) for row in sheet.rows)
+        ends = (1, 2) if begins_with_times else (0, 1)
+        return None, ends
 
-    ends = first_guess(header, others)
-    if asked.ends:
-        return header, ends
-    if {"id", "label"} <= {name.lower() for name in header} and not usual_names(header) > 1:
-        fix = advice(sheet.file, asked, sheet.left + ends[0] + 1, [sheet.left + ends[1] + 1])
-        raise InputError(f"{sheet.file}: {LIST_OF_NODES}; name the columns source and target, or use {fix}")
-    if len(header) > 1 and not header[ends[1]] and any(any(row[ends[1] : ends[1] + 1]) for row in others):
-        raise sheet.error(
-            next(sheet.numbered_rows())[0],
-            "this line seems to be a title; delete all lines above the names of the columns",
-        )
+    ends = first_guess(header, later_rows)
+    if not asked.ends:
+        _refuse_node_list_or_title(sheet, asked, header, ends)
     return header, ends
+
+
+def _refuse_later_header(sheet: Sheet, later_rows: Sequence[Sequence[str]]) -> None:
+    """Raise an InputError if one of the rows below the first one seems to name the columns."""
+    for index, names in enumerate(later_rows):
+        if _are_names(names, later_rows[index + 1 :]):
+            raise sheet.error(
+                next(line for line, row in sheet.numbered_rows() if [*map(str.strip, row)] == names),
+                "this line seems to name the columns; delete the lines above it, or name the columns source and target "
+                "in the first line",
+            )
+
+
+def _refuse_node_list_or_title(
+    sheet: Sheet, asked: Asked, header: Sequence[str], ends: tuple[int, int]
+) -> None:
+    """Raise an InputError if the header belongs to a table of nodes, or is only a title above the table."""
+    source, target = ends
+    if {"id", "label"} <= {name.lower() for name in header} and usual_names(header) <= 1:
+        # Users count columns from 1, including the empty ones on the left of a workbook.
+        first_number = sheet.left + 1
+        fix = advice(sheet.file, asked, first_number + source, [first_number + target])
+        raise InputError(f"{sheet.file}: {LIST_OF_NODES}; name the columns source and target, or use {fix}")
+
+    # A title leaves the cell above the targets empty. The slice allows for rows that are too short.
+    lacks_target_name = len(header) > 1 and not header[target]
+    if lacks_target_name and any(any(row[target : target + 1]) for row in sheet.rows[1:]):
+        first_line, _ = next(sheet.numbered_rows())
+        raise sheet.error(
+            first_line, "this line seems to be a title; delete all lines above the names of the columns"
+        )
 
 
 def _has_unnamed_index(sheet: Sheet) -> bool:
     """Return whether the first column has the numbers of the rows, but no name. R writes such tables."""
-    first, *others = sheet.rows
-    if not others:
+    first_row, *later_rows = sheet.rows
+    if not later_rows:
         return False
-    if all(len(row) > len(first) and row[0] == str(place) for place, row in enumerate(others, 1)):
+    if all(len(row) > len(first_row) and row[0] == str(number) for number, row in enumerate(later_rows, 1)):
         return True
 
-    # After a selection of rows, the numbers have gaps.
-    is_quoted = f'\n"{others[0][0]}"' in sheet.text[:10_000]
-    are_longer = all(len(row) == len(first) + 1 for row in others)
-    are_unique = len({row[0] for row in others}) == len(others)
+    # After a selection of rows, the numbers have gaps. They are then recognised by the quotes that R puts around them.
+    is_quoted = f'\n"{later_rows[0][0]}"' in sheet.text[:10_000]
+    are_longer = all(len(row) == len(first_row) + 1 for row in later_rows)
+    are_unique = len({row[0] for row in later_rows}) == len(later_rows)
     return is_quoted and are_longer and are_unique
 
 
 def first_guess(header: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[int, int]:
     """Return the first two columns that have neither weights nor the numbers of the rows."""
-    has_index = plain(header[0]) in _INDEX and all(row[0].isdecimal() for row in rows)
-    places = [place for place, name in enumerate(header) if name.lower() not in WEIGHTS]
+    has_index = plain(header[0]) in _INDEX_NAMES and all(row[0].isdecimal() for row in rows)
+    candidates = [column for column, name in enumerate(header) if name.lower() not in WEIGHTS]
     if has_index:
-        places = places[1:]
-    return (places[0], places[1]) if len(places) > 1 else (0, 1)
+        candidates = candidates[1:]
+    return (candidates[0], candidates[1]) if len(candidates) > 1 else (0, 1)
 
 
 def could_be_link(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
@@ -260,7 +291,9 @@ def could_be_link(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     below = {*chain(*others)}
     if row in others or not all(name[-1:].isdigit() for name in row[:2]):
         return False
-    has_data = all(map(is_amount, {*row[2:]} - below - {""}))
+    # Each further entry must be a number, be empty, or occur again below.
+    new_entries = {*row[2:]} - below - {""}
+    has_data = all(map(is_amount, new_entries))
     return has_data and (_has_form_of_data(row, others) or not below.isdisjoint(row[:2]))
 
 
@@ -268,19 +301,21 @@ def _has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> 
     """Return whether a row has the same special form as the rows below it, such as u17, a date, or a country's code."""
 
     def form(entry: str) -> str:
+        """Return "AAA" for a code such as PER. In other entries, replace each number by 0, so that u17 becomes u0."""
         return "A" * len(entry) if re.fullmatch(r"[A-Z]{2,3}", entry) else re.sub(r"\d+", "0", entry)
 
     if len(others) < 2 or has_words_above_numbers(first, others):
         return False
 
-    alike = []
-    for place, entry in enumerate(first[:3]):
+    matches_below = []
+    for column, entry in enumerate(first[:3]):
         if entry:
-            forms_below = {form(row[place]) for row in others if place < len(row)}
-            alike.append(forms_below == {form(entry)})
-    if not alike:
+            forms_below = {form(row[column]) for row in others if column < len(row)}
+            matches_below.append(forms_below == {form(entry)})
+    if not matches_below:
         return False
-    return all(alike[:2]) or (alike[0] and "0" in form(first[0]))
+    # The first two entries must match their columns. The first one alone is enough if it contains a number.
+    return all(matches_below[:2]) or (matches_below[0] and "0" in form(first[0]))
 
 
 def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
@@ -289,12 +324,13 @@ def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
         return True
     if not others:
         return False
-    for place, entry in enumerate(row):
+    for column, entry in enumerate(row):
         names_weights = entry.lower() in ("weight", "weights", "value")
-        if names_weights and all(is_number("".join(other[place : place + 1])) for other in others):
+        # The slice gives an empty text for a row that is too short.
+        if names_weights and all(is_number("".join(other[column : column + 1])) for other in others):
             return True
     return False
 
 
-def _is_time(text: str) -> bool:
+def _is_unix_time(text: str) -> bool:
     return text.isdecimal() and any(low <= float(text) <= high for low, high in TIMES)

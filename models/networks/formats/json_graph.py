@@ -28,29 +28,32 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     """
     values = files.json_values(file, files.text(file))
     graph: Any = values[0] if len(values) == 1 and isinstance(values[0], dict) else {}
-    arcs = graph.get("directed") is True
-    for wrapper in ("elements", "graph"):  # of Cytoscape, and of the JSON Graph Format
+    is_directed = graph.get("directed") is True
+    # Cytoscape puts the graph under the key "elements", and the JSON Graph Format under "graph".
+    for wrapper in ("elements", "graph"):
         if "nodes" not in graph and isinstance(graph.get(wrapper), dict):
             graph = graph[wrapper]
-            arcs = arcs or graph.get("directed") is True
-    nodes = _objects(graph.get("nodes"))
-    links = _objects(graph.get("links", graph.get("edges")))
+            is_directed = is_directed or graph.get("directed") is True
+    nodes = _list_objects(graph.get("nodes"))
+    links = _list_objects(graph.get("links", graph.get("edges")))
     if not nodes or links is None:
         raise InputError(
             f"{file}: this JSON file has no graph with the lists nodes and links; write it with "
             "networkx.node_link_data, or in another format such as GraphML"
         )
 
-    records = GraphRecords(file, "link")
+    records = GraphRecords(file, unit="link")
     have_ids = all("id" in node for node in nodes)
-    for place, node in enumerate(nodes):
-        records.node(str(node["id"] if have_ids else place), place, _texts(node, without=("id",)))
+    for index, node in enumerate(nodes):
+        key = str(node["id"] if have_ids else index)
+        records.node(key, index, _convert_attributes_to_texts(node, without=("id",)))
     for number, link in enumerate(links, 1):
         ends = [link.get("source"), link.get("target")]
         if None in ends:
             raise records.error(number, "the source or the target is missing; add it")
         source, target = map(_identify_end, ends)
-        records.edge(source, target, number, _texts(link, without=("id", "source", "target")), arc=arcs)
+        attributes = _convert_attributes_to_texts(link, without=("id", "source", "target"))
+        records.edge(source, target, number, attributes, arc=is_directed)
     return records.edges().network(weight, directed)
 
 
@@ -59,17 +62,18 @@ def _identify_end(end: Any) -> str:
     return str(end["id"] if isinstance(end, dict) and "id" in end else end)
 
 
-def _objects(entries: Any) -> list[dict[str, Any]] | None:
+def _list_objects(entries: Any) -> list[dict[str, Any]] | None:
     """Return a list of nodes or links; None if it has another form."""
     if isinstance(entries, dict):  # the nodes by their ids
         entries = [{"id": key, **(data if isinstance(data, dict) else {})} for key, data in entries.items()]
     if not isinstance(entries, list):
         return None
+    # Cytoscape puts the attributes under the key "data". An entry that is not an object is only an id.
     objects = [entry.get("data", entry) if isinstance(entry, dict) else {"id": entry} for entry in entries]
     return objects if all(isinstance(entry, dict) for entry in objects) else None
 
 
-def _texts(data: Mapping[str, Any], without: tuple[str, ...]) -> dict[str, str]:
+def _convert_attributes_to_texts(data: Mapping[str, Any], without: tuple[str, ...]) -> dict[str, str]:
     """Return attributes as texts. Lists and objects, such as positions, have no meaning for accord."""
     simple = {key: value for key, value in data.items() if isinstance(value, str | int | float)}
     return {key: str(value) for key, value in simple.items() if key not in without}

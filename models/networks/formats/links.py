@@ -28,6 +28,9 @@ if TYPE_CHECKING:
 
 __all__ = ["has_arcs", "network_of"]
 
+_NumberedEnds = tuple[NDArray[np.int64], Sequence[str] | None]
+"""The ids of the sources and the targets, (2, m), and the names of the nodes; None if these equal the ids."""
+
 
 def network_of(
     columns: Columns,
@@ -42,14 +45,13 @@ def network_of(
     """
     refuse_scores(columns)
     (source, targets), notes_on_ends = ends_of(columns, guess)
-    has_gaps = len(targets) > 1 or columns.asked.nobody or names_friends(columns.name(targets[0]))
-    _require_names(columns, [source] if has_gaps else [source, *targets])
+    may_lack_targets = len(targets) > 1 or columns.asked.nobody or names_friends(columns.name(targets[0]))
+    _require_names(columns, [source] if may_lack_targets else [source, *targets])
 
-    is_plain = len(targets) == 1 and seems_plain(columns, source, targets[0])
-    nodes = _number_ends(columns, source, targets[0]) if is_plain else None
-    if nodes and isinstance(nodes[1], LazyNames) and nodes[1].has_any(CODES):
-        nodes = None  # there are fewer names than rows, so this search is faster than one in the columns
-    named, notes_on_names = (None, ()) if nodes else nominations(columns, source, targets)
+    # In most tables, each row is one link, and `nominees` is None. In a survey, a row can name several persons or
+    # nobody. `nominees` then has the target of each link, with its row as the index.
+    numbered_ends = _number_plain_ends(columns, source, targets)
+    nominees, notes_on_names = (None, ()) if numbered_ends else nominations(columns, source, targets)
 
     header = columns.header
     are_traders = (source, *targets) == find_traders(columns)
@@ -57,34 +59,12 @@ def network_of(
         notes_on_names = (neighbours.NOTE, *notes_on_names)
     elif not columns.asked.ends and not (header and known_ends(header)):
         if not are_traders:
-            notes_on_names = (*_require_links(columns, source, targets[0], named), *notes_on_names)
+            notes_on_names = (*_require_links(columns, source, targets[0], nominees), *notes_on_names)
         if header and columns.file is not FRAME and not columns.is_in_comment:
-            ends = ", ".join(header[end] or "no name" for end in (source, *targets))
-            notes = (*notes, f"first line read as column names ({ends:.80})")
+            end_names = ", ".join(header[end] or "no name" for end in (source, *targets))
+            notes = (*notes, f"first line read as column names ({end_names:.80})")
 
-    data = further(columns, (source, *targets))
-    if has_arcs(columns.comments):
-        data["arcs"] = True
-    if named is None:
-        ids, labels = nodes or _number_ends(columns, source, targets[0])
-        edges = Edges(
-            file=columns.file,
-            n=int(ids.max()) + 1,
-            sources=ids[0],
-            targets=ids[1],
-            labels=labels,
-            place=columns.place,
-            **data,
-        )
-    else:
-        rows = named.index.to_numpy()
-        data["columns"] = {name: column.iloc[rows] for name, column in data["columns"].items()}
-        if not isinstance(data.get("arcs", True), bool):
-            data["arcs"] = data["arcs"][rows]
-        edges = replace(
-            neighbours.edges_to(columns.file, texts(columns.table[source]), named, columns.place), **data
-        )
-
+    edges = _build_edges(columns, source, targets, numbered_ends, nominees)
     if not columns.asked.ends:
         is_guess = columns.width > 2 and not are_traders and not names_two_ends(header or ())
         reason = explain_unfit_ends(columns, source, targets[0]) if is_guess else None
@@ -93,14 +73,59 @@ def network_of(
             reading = f"read as {count(edges.n, 'node')} from ({columns.called((source, *targets))})"
             raise columns.doubt(f"{reading}, but {reason}", (source, targets))
 
-    # in the columns friend1 and friend2, neither person is the respondent
-    asks = any(asks_for_names(columns.name(target)) for target in targets)
-    is_survey = asks and not names_friends(columns.name(source))
+    # A table with only the columns friend1 and friend2 is no survey, because neither person is the respondent.
+    targets_are_answers = any(asks_for_names(columns.name(target)) for target in targets)
+    is_survey = targets_are_answers and not names_friends(columns.name(source))
     edges = replace(edges, are_nominations=is_survey, notes=(*notes, *notes_on_ends, *notes_on_names))
     if len(targets) > 1 and weight == "weight":  # the other columns describe the person, and not the links
         return replace(edges, notes=(*edges.notes, *edges.unused(None))).network(None, directed)
     edges, weight = only_ties(edges, weight)
     return edges.network(weight, directed)
+
+
+def _number_plain_ends(columns: Columns, source: int, targets: Sequence[int]) -> _NumberedEnds | None:
+    """Return the numbered ends if each row is clearly one link; None if the cells need a closer look."""
+    if len(targets) != 1 or not seems_plain(columns, source, targets[0]):
+        return None
+    ids, labels = _number_ends(columns, source, targets[0])
+    # `seems_plain` has seen only the first rows, so a later one can still have a code for nobody. There are fewer names
+    # than rows, so it is faster to search the names than the columns.
+    if isinstance(labels, LazyNames) and labels.has_any(CODES):
+        return None
+    return ids, labels
+
+
+def _build_edges(
+    columns: Columns,
+    source: int,
+    targets: Sequence[int],
+    numbered_ends: _NumberedEnds | None,
+    nominees: "pd.Series[Any] | None",
+) -> Edges:
+    """Return the edges of a table with the data of its other columns: one for each nominee, or else for each row."""
+    edge_data = further(columns, (source, *targets))
+    if has_arcs(columns.comments):
+        edge_data["arcs"] = True
+
+    if nominees is None:
+        ids, labels = numbered_ends or _number_ends(columns, source, targets[0])
+        return Edges(
+            file=columns.file,
+            n=int(ids.max()) + 1,
+            sources=ids[0],
+            targets=ids[1],
+            labels=labels,
+            place=columns.place,
+            **edge_data,
+        )
+
+    # Each link gets the data of its row. The entry "arcs" can be missing, one value for all rows, or an array.
+    rows = nominees.index.to_numpy()
+    edge_data["columns"] = {name: column.iloc[rows] for name, column in edge_data["columns"].items()}
+    if not isinstance(edge_data.get("arcs", True), bool):
+        edge_data["arcs"] = edge_data["arcs"][rows]
+    edges = neighbours.edges_to(columns.file, texts(columns.table[source]), nominees, columns.place)
+    return replace(edges, **edge_data)
 
 
 def has_arcs(comments: Sequence[str]) -> bool:
@@ -114,36 +139,42 @@ def _require_names(columns: Columns, ends: Sequence[int]) -> None:
         column = columns.table[end]
         if column.dtype == np.int64:
             continue
-        empty = column.isna() | (column == "")
-        if empty.any():
-            row = columns.place(int(np.argmax(empty)))
-            other = "" if end == ends[0] else ", or use nobody='NA' if the row has a node without links"
+        is_empty = column.isna() | (column == "")
+        if is_empty.any():
+            row = columns.place(int(np.argmax(is_empty)))
+            other_advice = (
+                "" if end == ends[0] else ", or use nobody='NA' if the row has a node without links"
+            )
             if columns.file is FRAME:
                 raise InputError(
-                    f"given: {row} has a node without a name (None or NaN); remove the row{other}; pandas keeps the "
-                    "name NA with keep_default_na=False"
+                    f"given: {row} has a node without a name (None or NaN); remove the row{other_advice}; pandas "
+                    "keeps the name NA with keep_default_na=False"
                 )
             raise InputError(
-                f"{columns.file}, {row}: {columns.name(end) or 'a node'} is empty; add it, or delete the line{other}"
+                f"{columns.file}, {row}: {columns.name(end) or 'a node'} is empty; add it, or delete the "
+                f"line{other_advice}"
             )
 
 
 def _require_links(
-    columns: Columns, source: int, target: int, named: "pd.Series[Any] | None"
+    columns: Columns, source: int, target: int, nominees: "pd.Series[Any] | None"
 ) -> tuple[str, ...]:
     """Raise an InputError if two columns without the usual names cannot have the ends of edges. Return notes."""
-    heads = columns.table[source]
-    tails = columns.table[target] if named is None else named
+    sources = columns.table[source]
+    targets = columns.table[target] if nominees is None else nominees
     reading = (source, [target])
     if columns.header is None or columns.is_in_comment:
         are_whole = [columns.table[end].dtype == np.int64 for end in (source, target)]
-        if named is None and any(are_whole) and not all(are_whole) and heads.is_unique:
+        if nominees is None and any(are_whole) and not all(are_whole) and sources.is_unique:
             raise columns.doubt(LIST_OF_NODES, reading)  # numbers and words, such as 1,Anna
         return ()
 
+    # A table of nodes has one row for each node, and no name of its first column occurs in the second one.
     has_index = source == 1 and neighbours.counts_rows(columns.table[0])
-    if (heads.is_unique or has_index) and not _have_common_name(heads, tails):
-        if columns.file is not FRAME or (heads.dtype.kind in "iuf") != (tails.dtype.kind in "iuf"):
+    if (sources.is_unique or has_index) and not _have_common_name(sources, targets):
+        # A data frame gets only a note, unless one column has numbers and the other has words.
+        have_different_kinds = (sources.dtype.kind in "iuf") != (targets.dtype.kind in "iuf")
+        if columns.file is not FRAME or have_different_kinds:
             raise columns.doubt(LIST_OF_NODES, reading)
         return (f"the columns {columns.called((source, target))} have no name in common",)
     if any(columns.name(end).lower() in WEIGHTS for end in (source, target)) and columns.file is not FRAME:
@@ -153,25 +184,24 @@ def _require_links(
     return ()
 
 
-def _have_common_name(heads: "pd.Series[Any]", tails: "pd.Series[Any]") -> bool:
-    if heads.dtype == tails.dtype == np.int64:
-        return bool(heads.isin(tails).any())
-    return bool(texts(heads).isin(texts(tails)).any())
+def _have_common_name(sources: "pd.Series[Any]", targets: "pd.Series[Any]") -> bool:
+    if sources.dtype == targets.dtype == np.int64:
+        return bool(sources.isin(targets).any())
+    return bool(texts(sources).isin(texts(targets)).any())
 
 
-def _number_ends(
-    columns: Columns, source: int, target: int
-) -> tuple[NDArray[np.int64], Sequence[str] | None]:
+def _number_ends(columns: Columns, source: int, target: int) -> _NumberedEnds:
     """Return the ids of the sources and the targets, and the names of the nodes."""
     import pandas as pd
 
     ends = [columns.table[source], columns.table[target]]
     if all(end.dtype == np.int64 and end.min() >= 0 for end in ends):
-        written = np.stack([end.to_numpy() for end in ends])
+        node_numbers = np.stack([end.to_numpy() for end in ends])
         if re.match(r"%+\s*bip\b", "".join(columns.comments[:1]).lower()):
-            # KONECT counts the nodes of both modes from 1
-            written = written + np.array([[0], [written[0].max()]])
-        return renumbered(written)
+            # KONECT marks a network with two modes by "% bip", and counts the nodes of each mode from 1. The targets
+            # are therefore shifted past the largest source.
+            node_numbers = node_numbers + np.array([[0], [node_numbers[0].max()]])
+        return renumbered(node_numbers)
 
     ids, labels = numbered(pd.concat([end.astype(str) for end in ends], ignore_index=True), strip=True)
     begin_with_numbers = all(is_number(str(end.iloc[0])) for end in ends)
@@ -180,16 +210,17 @@ def _number_ends(
     if any(re.match(r"[+-]?0\d|\+", label) for label in labels):  # codes such as 007 or +49
         return ids, labels
 
-    # spreadsheets write whole numbers as 1.0 or 1E+00
+    # All names are numbers. Spreadsheets can write whole numbers as 1.0 or 1E+00, so compare their values.
     numbers = np.array([*map(number_in, labels)], dtype=np.float64)
     is_whole = numbers == np.floor(numbers)
     if not is_whole.all():
         has_usual_names = columns.file is FRAME and known_ends(columns.header or ())
         if columns.asked.ends or has_usual_names:
             return ids, labels
-        wrong = labels[int(np.argmin(is_whole))]
+        fractional_label = labels[int(np.argmin(is_whole))]
         raise columns.doubt(
-            f"{wrong!r:.80} is not the name of a node, or a matrix has a wrong form", (source, [target])
+            f"{fractional_label!r:.80} is not the name of a node, or a matrix has a wrong form",
+            (source, [target]),
         )
-    is_exact = numbers.min() >= 0 and numbers.max() < 2**53
+    is_exact = numbers.min() >= 0 and numbers.max() < 2**53  # floats cannot express all greater integers
     return renumbered(numbers.astype(np.int64)[ids]) if is_exact else (ids, labels)

@@ -29,7 +29,7 @@ def read(file: Path, weight: str | None = "weight", directed: bool | None = None
     `of_matrix` explains the parameters.
     """
     with file.open("rb") as stream:
-        is_archive = stream.read(2) == b"PK"
+        is_archive = stream.read(2) == b"PK"  # an .npz file is a ZIP archive
     return of_matrix(file, matrix_in(file) if is_archive else array_in(file), weight, directed)
 
 
@@ -42,34 +42,35 @@ def matrix_in(file: Path) -> Any:
     """Return a matrix that was saved with scipy.sparse.save_npz or numpy.savez. Pickled objects are never loaded."""
     from scipy.sparse import load_npz
 
-    def sizes() -> tuple[int, list[str], Any]:
+    def inspect_archive() -> tuple[int, list[str], Any]:
+        """Return the unpacked size in bytes, the names of the arrays, and the shape of a sparse matrix."""
         with zipfile.ZipFile(file) as archive:
-            unpacked = sum(member.file_size for member in archive.infolist())
+            unpacked_bytes = sum(member.file_size for member in archive.infolist())
         with np.load(file, allow_pickle=False) as arrays:
-            return unpacked, arrays.files, arrays["shape"] if "shape" in arrays.files else ()
+            return unpacked_bytes, arrays.files, arrays["shape"] if "shape" in arrays.files else ()
 
-    unpacked, names, shape = _load_file(file, sizes)
-    if unpacked > ARRAY_BYTES:
+    unpacked_bytes, names, shape = _load_file(file, inspect_archive)
+    if unpacked_bytes > ARRAY_BYTES:
         raise InputError(
-            f"{file}: the unpacked size of {unpacked:.2g} bytes exceeds the limit of {ARRAY_BYTES:.2g}; use a smaller "
-            "matrix"
+            f"{file}: the unpacked size of {unpacked_bytes:.2g} bytes exceeds the limit of {ARRAY_BYTES:.2g}; use a "
+            "smaller matrix"
         )
-    if "format" in names:
+    if "format" in names:  # scipy stores the format of a sparse matrix as an array with this name
         require_room(str(file), max(shape, default=0), 0)
-        return _load_file(file, lambda: _whole(load_npz(file)))
+        return _load_file(file, lambda: _check_indices(load_npz(file)))
     if len(names) == 1:
-        return _load_file(file, lambda: _only_array(file))
+        return _load_file(file, lambda: _load_only_array(file))
     raise InputError(
         f"{file}: the file has {len(names)} arrays ({', '.join(names)}); save only the adjacency matrix"
     )
 
 
-def _only_array(file: Path) -> Any:
+def _load_only_array(file: Path) -> Any:
     with np.load(file, allow_pickle=False) as arrays:
         return arrays[arrays.files[0]]
 
 
-def _whole(matrix: Any) -> Any:
+def _check_indices(matrix: Any) -> Any:
     """Return a sparse matrix after checking all its indices. An invalid index could read memory outside the arrays."""
     if hasattr(matrix, "check_format"):
         matrix.check_format(full_check=True)

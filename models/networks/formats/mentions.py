@@ -24,12 +24,12 @@ class Mentions:
     """
 
     def __init__(self) -> None:
-        self._packed: list[Any] = []
-        self._before = 0  # number of packed ids
-        self._loose: list[str] = []
+        self._packed: list[Any] = []  # arrays of Arrow with the earlier ids
+        self._packed_count = 0
+        self._loose: list[str] = []  # the latest ids
 
     def __len__(self) -> int:
-        return self._before + len(self._loose)
+        return self._packed_count + len(self._loose)
 
     def __getitem__(self, place: int) -> str:
         for packed in self._packed:
@@ -60,8 +60,8 @@ class Mentions:
 
         try:
             packed = pa.array(self._loose, pa.binary())
-        except UnicodeEncodeError:  # JSON can name half of a character
+        except UnicodeEncodeError:  # a text in JSON can contain a lone surrogate, which is not valid UTF-8
             packed = pa.array([key.encode(errors="surrogatepass") for key in self._loose], pa.binary())
         self._packed.append(packed)
-        self._before = len(self)
+        self._packed_count = len(self)
         self._loose = []

@@ -44,9 +44,10 @@ __all__ = ["NOTE", "columns_of", "counts_rows", "edges_to", "is_from_networkx", 
 
 NOTE: Final = "each line read as a node and its neighbours"
 
-_NODES: Final = 0.5  # smallest share of entries after the second column that are also in the first column
-_TWICE: Final = 0.1  # largest share of rows that have an entry twice
-_PAIRS: Final = re.compile(
+# At least this share of the entries after the second column must also be in the first column.
+_MIN_NODE_SHARE: Final = 0.5
+_MAX_REPEAT_SHARE: Final = 0.1  # at most this share of the rows may have an entry twice
+_END_NAMES: Final = re.compile(
     r"person|node|vertex|user|player|team|actor|author|agent|member|name|id|end|[nuvp]"
 )
 """Names of two numbered columns that have the two ends of an edge."""
@@ -66,41 +67,46 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
         )
     if asked.where is not None:
         sheet = sheet.chosen(asked.where, sheet.rows[0] if sheet.had_comment_sign else None)
-    lines, rows = _lines_and_rows(sheet)
+    lines, rows = _read_lines_and_rows(sheet)
     if is_from_networkx(sheet) and asked.nobody is None:
         asked = replace(asked, nobody=())  # all entries are nodes
-    skipped = 1 if sheet.had_comment_sign else 0
-    return _of_rows(sheet, lines[skipped:], rows[skipped:], asked).network(weight, directed)
+    header_rows = 1 if sheet.had_comment_sign else 0
+    return _of_rows(sheet, lines[header_rows:], rows[header_rows:], asked).network(weight, directed)
 
 
 def is_from_networkx(sheet: Sheet) -> bool:
     """Return whether a file has the comments that networkx writes. It writes them only above lists of neighbours."""
+    # The second comment of networkx is a timestamp that begins with GMT.
     return len(sheet.comments) > 1 and re.match(r"#\s*GMT\s", sheet.comments[1]) is not None
 
 
 def of_uneven_rows(sheet: Sheet, asked: Asked) -> Edges | None:
     """Return the edges of a table in which the number of entries varies; None if it is no list of neighbours."""
-    first = sheet.rows[0]
-    is_named = len(first) > 1 and all(map(names_friends, first[1:])) and not is_measure(first[-1])
+    first_row = sheet.rows[0]
+    has_friend_header = (
+        len(first_row) > 1 and all(map(names_friends, first_row[1:])) and not is_measure(first_row[-1])
+    )
+    # Without such a header, numbers could be weights. `CODES` are the entries that usually stand for nobody.
     numbers = filter(is_number, chain.from_iterable(sheet.rows))
-    if not is_named and any(number not in CODES for number in numbers):
+    if not has_friend_header and any(number not in CODES for number in numbers):
         return None
 
-    lines, rows = _lines_and_rows(sheet)
+    lines, rows = _read_lines_and_rows(sheet)
     nodes = {row[0] for row in rows}
-    named = [_drop_codes(row) for row in rows]
-    body = named[1:] if is_named else named
+    rows_without_codes = [_drop_codes(row) for row in rows]
+    body = rows_without_codes[1:] if has_friend_header else rows_without_codes
     are_nodes = [entry in nodes for row in body for entry in row[2:]]
-    have_twice = [len({*row}) < len(row) for row in named]
-    if not are_nodes or np.mean(are_nodes) < _NODES or np.mean(have_twice) > _TWICE:
+    have_repeats = [len({*row}) < len(row) for row in rows_without_codes]
+    if not are_nodes or np.mean(are_nodes) < _MIN_NODE_SHARE or np.mean(have_repeats) > _MAX_REPEAT_SHARE:
         return None
 
+    # The first row is data if one of its entries occurs again below. Otherwise, it is a header.
     first_has_nodes = {*rows[0]} & ({*chain(*rows[1:])} - {""})
     if first_has_nodes and not sheet.had_comment_sign:
         return _of_rows(sheet, lines, rows, asked)
     edges = _of_rows(sheet, lines[1:], rows[1:], asked)
-    edges = replace(edges, are_nominations=any(map(asks_for_names, first[1:])))
-    return replace(edges, notes=(*edges.notes, f"first line read as column names ({format_row(first)})"))
+    edges = replace(edges, are_nominations=any(map(asks_for_names, first_row[1:])))
+    return replace(edges, notes=(*edges.notes, f"first line read as column names ({format_row(first_row)})"))
 
 
 def _drop_codes(row: Sequence[str]) -> list[str]:
@@ -114,38 +120,43 @@ def columns_of(columns: Columns, *, has_index: bool) -> tuple[int, tuple[int, ..
     the columns say so, such as `friend1` and `friend2`. With `has_index`, the first column could have the numbers of
     the rows. Raises InputError if both readings are possible.
     """
+    # First look for a group of columns with similar names, such as friend1 and friend2.
     header = columns.header or ()
-    friends = friend_columns(header)
+    friend_groups = friend_columns(header)
     other_groups = [group for group in numbered_columns(header) if not names_friends(header[group[0]])]
-    for group in (*friends, *other_groups):
-        if ends := _respondents(columns, group, are_friends=group in friends):
+    for group in (*friend_groups, *other_groups):
+        if ends := _find_respondents(columns, group, are_friends=group in friend_groups):
             return ends
 
+    # Otherwise, the nodes must be in the first column, and all columns must have the same kind: numbers or words.
     table = columns.table
     if header and has_index and plain(header[0]) != "id":
         return None
     has_numbers = _has_numbers(table[0])
     if has_numbers and (header or columns.width < 4 or not table[0].is_unique):
         return None
-    for place in table:
-        beginning = table[place].iloc[:50]
+    for position in table:
+        beginning = table[position].iloc[:50]
         if _has_numbers(beginning) != has_numbers and _mark_names(beginning).any():
             return None
 
-    others = [column for column in range(1, columns.width) if _mark_names(table[column]).any()]
-    if len(others) < 2 or any(_has_numbers(table[column]) != has_numbers for column in others):
+    target_columns = [column for column in range(1, columns.width) if _mark_names(table[column]).any()]
+    if len(target_columns) < 2 or any(
+        _has_numbers(table[column]) != has_numbers for column in target_columns
+    ):
         return None
-    later = [entry for column in others[1:] for entry in table[column].iloc[:1000].unique()]
-    if not has_numbers and not table[0].isin(later).any():
-        return None  # this look is much faster than the next one
+    later_entries = [entry for column in target_columns[1:] for entry in table[column].iloc[:1000].unique()]
+    if not has_numbers and not table[0].isin(later_entries).any():
+        return None  # this test is much faster than `_measure_shares`
 
-    shares, twice = _evidence(columns, 0, others)
-    are_nodes = [share >= (1 if has_numbers else _NODES) for share in shares[1:]]
-    if not any(are_nodes) or twice > _TWICE:
+    node_shares, repeat_share = _measure_shares(columns, 0, target_columns)
+    # The first target column has nodes in a list of edges too, so only the later ones tell the two forms apart.
+    are_nodes = [share >= (1 if has_numbers else _MIN_NODE_SHARE) for share in node_shares[1:]]
+    if not any(are_nodes) or repeat_share > _MAX_REPEAT_SHARE:
         return None
     if all(are_nodes) and not header and not has_numbers:
-        return 0, (*others,)
-    raise _doubt(columns, 0, others, (0, others[0]))
+        return 0, (*target_columns,)
+    raise _build_ambiguity_error(columns, 0, target_columns, (0, target_columns[0]))
 
 
 def counts_rows(column: "pd.Series[Any]") -> bool:
@@ -164,7 +175,8 @@ def edges_to(
     import pandas as pd
 
     rows = named.index.to_numpy()
-    # each node is also its own neighbour until all nodes have numbers, because it may have no others
+    # `numbered` takes all sources and then all targets. A loop is added for each node, so that nodes without links
+    # also get numbers. The slices below leave these loops out again.
     ids, labels = numbered(pd.concat([nodes.iloc[rows], nodes, named, nodes], ignore_index=True).astype(str))
     return Edges(
         file=file,
@@ -176,91 +188,131 @@ def edges_to(
     )
 
 
-def _respondents(
+def _find_respondents(
     columns: Columns, group: list[int], *, are_friends: bool
 ) -> tuple[int, tuple[int, ...]] | None:
-    """Return the column whose nodes a group of columns names, and those of the group that have names."""
+    """Return the column with the respondents whose answers are in a group of columns, and the columns with answers.
+
+    `are_friends` says whether the names of the group have a word for friends. The result is None if the group does not
+    list neighbours. Raises InputError if each row could also be a single edge.
+    """
+    table = columns.table
+    reading = _choose_source_column(columns, group, are_friends=are_friends)
+    if reading is None:
+        return None
+    source, targets, node_shares = reading
+    mean_share = float(np.mean(node_shares))
+    is_numbered = any({*targets} <= {*numbered} for numbered in numbered_columns(columns.header or ()))
+    if not is_numbered and min(node_shares) < _MIN_NODE_SHARE:
+        return None
+
+    # Two full columns could also be the two ends of an edge. A column `id` then numbers the edges, and most of its
+    # entries are not nodes.
+    nodes = table[source]
+    has_gaps = not all(_mark_names(table[column]).all() for column in targets)
+    could_be_pairs = len(targets) == 2 and not has_gaps
+    if could_be_pairs and plain(columns.name(source)) == "id" and _has_numbers(nodes):
+        named_share = texts(nodes).isin([*texts(table[targets[0]]), *texts(table[targets[1]])]).mean()
+        stem = re.sub(r"[\W_\d]", "", columns.name(targets[0]).lower())
+        names_pairs = not are_friends and _END_NAMES.fullmatch(stem)
+        if counts_rows(nodes) and (named_share < _MIN_NODE_SHARE or names_pairs):
+            return None
+        if counts_rows(nodes) and not are_friends and mean_share >= _MIN_NODE_SHARE:
+            raise _build_ambiguity_error(columns, source, targets, (targets[0], targets[1]))
+
+    # Friends need not be respondents themselves if each respondent has only one row.
+    if are_friends:
+        could_be_answers = mean_share > 0 or not could_be_pairs
+        is_survey = mean_share >= _MIN_NODE_SHARE or (nodes.is_unique and could_be_answers)
+        if not is_survey and nodes.is_unique and source < targets[0] and not counts_rows(nodes):
+            raise _build_ambiguity_error(columns, source, targets, (targets[0], targets[1]))
+        return (source, (*targets,)) if is_survey else None
+
+    # Other numbered columns must follow the source, and all of them after the first must mostly have nodes.
+    later_shares = node_shares[1:]
+    if source > targets[0] or (source > 0 and not nodes.is_unique) or max(later_shares) < _MIN_NODE_SHARE:
+        return None
+    if min(later_shares) < _MIN_NODE_SHARE:
+        raise _build_ambiguity_error(columns, source, targets, (source, targets[0]))
+
+    # Numbers count as neighbours only if the table has no other data.
+    if source == 0:
+        filled_columns = sum(_mark_names(table[column]).any() for column in range(1, columns.width))
+        if len(targets) == filled_columns:
+            return source, (*targets,)
+    return None if _has_numbers(nodes) else (source, (*targets,))
+
+
+def _choose_source_column(
+    columns: Columns, group: list[int], *, are_friends: bool
+) -> tuple[int, list[int], list[float]] | None:
+    """Return the column outside a group that has the largest share of the group's entries; None if none is suitable.
+
+    The other results are the columns of the group that are its targets, and the share of each that the column has.
+    """
     table = columns.table
     filled = [column for column in group if _mark_names(table[column]).any()]
-    free = [place for place in range(min(columns.width, 50)) if place not in group]
-    free = [place for place in free if not _names_time_or_measure(columns.name(place))]
+    outside = [column for column in range(min(columns.width, 50)) if column not in group]
+    possible_sources = [column for column in outside if not _names_time_or_measure(columns.name(column))]
     if not filled:
         return None
 
-    candidates = []
-    for place in free:
-        alike = [column for column in filled if _has_numbers(table[column]) == _has_numbers(table[place])]
-        # columns such as friend_since describe a link
-        if len(alike) > 1 or (alike == filled and are_friends):
-            shares, twice = _evidence(columns, place, alike)
-            is_index = plain(columns.name(place)) in ("", "index", "unnamed0", "edge", "link")
-            if twice <= _TWICE and not (is_index and counts_rows(table[place])):
-                candidates.append((float(np.mean(shares)), -place, alike, shares))
-    if not candidates:
-        return None
-    share, place, alike, shares = max(candidates)
-    source = -place
-    is_numbered = any({*alike} <= {*numbered} for numbered in numbered_columns(columns.header or ()))
-    if not is_numbered and min(shares) < _NODES:
-        return None
+    readings: list[tuple[int, list[int], list[float]]] = []
+    for source in possible_sources:
+        # Targets have the same kind as the source, numbers or words. This can exclude a column such as friend_since.
+        targets = [column for column in filled if _has_numbers(table[column]) == _has_numbers(table[source])]
+        if len(targets) > 1 or (targets == filled and are_friends):
+            node_shares, repeat_share = _measure_shares(columns, source, targets)
+            is_index = plain(columns.name(source)) in ("", "index", "unnamed0", "edge", "link")
+            if repeat_share <= _MAX_REPEAT_SHARE and not (is_index and counts_rows(table[source])):
+                readings.append((source, targets, node_shares))
 
-    nodes = table[source]
-    has_gaps = not all(_mark_names(table[column]).all() for column in alike)
-    could_be_pairs = len(alike) == 2 and not has_gaps
-    if could_be_pairs and plain(columns.name(source)) == "id" and _has_numbers(nodes):
-        # the id can also be that of an edge, and then most ids are no nodes
-        named_share = texts(nodes).isin([*texts(table[alike[0]]), *texts(table[alike[1]])]).mean()
-        stem = re.sub(r"[\W_\d]", "", columns.name(alike[0]).lower())
-        names_pairs = not are_friends and _PAIRS.fullmatch(stem)
-        if counts_rows(nodes) and (named_share < _NODES or names_pairs):
-            return None
-        if counts_rows(nodes) and not are_friends and share >= _NODES:
-            raise _doubt(columns, source, alike, (alike[0], alike[1]))
+    def average_shares(reading: tuple[int, list[int], list[float]]) -> float:
+        _, _, shares = reading
+        return float(np.mean(shares))
 
-    if are_friends:
-        could_be_answers = share > 0 or not could_be_pairs
-        is_survey = share >= _NODES or (nodes.is_unique and could_be_answers)
-        if not is_survey and nodes.is_unique and source < alike[0] and not counts_rows(nodes):
-            raise _doubt(columns, source, alike, (alike[0], alike[1]))
-        return (source, (*alike,)) if is_survey else None
-
-    if source > alike[0] or (source > 0 and not nodes.is_unique) or max(shares[1:]) < _NODES:
-        return None
-    if min(shares[1:]) < _NODES:
-        raise _doubt(columns, source, alike, (source, alike[0]))
-    if source == 0:
-        filled_columns = sum(_mark_names(table[column]).any() for column in range(1, columns.width))
-        if len(alike) == filled_columns:
-            return source, (*alike,)
-    return None if _has_numbers(nodes) else (source, (*alike,))
+    return max(readings, key=average_shares) if readings else None  # in a tie, the leftmost column wins
 
 
 def _names_time_or_measure(name: str) -> bool:
     return is_time(name) or is_measure(name)
 
 
-def _evidence(columns: Columns, source: int, others: Sequence[int]) -> tuple[list[float], float]:
-    """Return for other columns the share of their names that are sources, and the share of rows with a name twice."""
+def _measure_shares(columns: Columns, source: int, others: Sequence[int]) -> tuple[list[float], float]:
+    """Return the evidence that other columns list the neighbours of the nodes in the column `source`.
+
+    The first result has, for each other column, the share of its names that also occur as sources. The second result is
+    the share of rows that have a name twice.
+    """
     import pandas as pd
 
     names = pd.concat([texts(columns.table[column]) for column in [source, *others]], ignore_index=True)
     nodes = {*names.iloc[: len(columns.table)].unique()}
-    codes = {*CODES, "0", "99", "999", "9999", *(columns.asked.nobody or ())} - nodes | {""}
-    numbers, known = pd.factorize(names.where(~names.isin([*codes])))  # nobody has the number -1
+    # A code stands for nobody unless a source has this name. An empty cell always does.
+    possible_codes = {*CODES, "0", "99", "999", "9999", *(columns.asked.nobody or ())}
+    codes = (possible_codes - nodes) | {""}
+
+    # `entries` has a number for each name and -1 for nobody, (columns, rows). The sources come first.
+    numbers, distinct_names = pd.factorize(names.where(~names.isin([*codes])))
     entries = numbers.reshape(-1, len(columns.table))
-    is_node = np.zeros(len(known), dtype=np.bool_)
-    is_node[entries[0][entries[0] >= 0]] = True
+    is_node = np.zeros(len(distinct_names), dtype=np.bool_)
+    sources = entries[0]
+    is_node[sources[sources >= 0]] = True
 
     shares = []
     for of_column in entries[1:]:
         named = of_column[of_column >= 0]
         shares.append(float(is_node[named].mean()) if len(named) else 1.0)
 
+    # After sorting the entries of each row of the table, equal names are next to each other.
     entries = np.sort(entries, axis=0)
-    return shares, float(((entries[1:] == entries[:-1]) & (entries[1:] >= 0)).any(axis=0).mean())
+    is_repeat = (entries[1:] == entries[:-1]) & (entries[1:] >= 0)
+    return shares, float(is_repeat.any(axis=0).mean())
 
 
-def _doubt(columns: Columns, source: int, others: Sequence[int], edge: tuple[int, int]) -> InputError:
+def _build_ambiguity_error(
+    columns: Columns, source: int, others: Sequence[int], edge: tuple[int, int]
+) -> InputError:
     reason = "each row could have an edge, or a node and all its neighbours"
     return columns.doubt(reason, (source, others), (edge[0], edge[1:]))
 
@@ -269,18 +321,18 @@ def _of_rows(sheet: Sheet, lines: Sequence[int], rows: Sequence[Sequence[str]], 
     """Return the edges from the first entry of each row to all others. `lines` has the line of each row."""
     import pandas as pd
 
-    missing = next((line for line, row in zip(lines, rows, strict=True) if not row[0]), None)
-    if missing is not None:
-        raise sheet.error(missing, "the first entry is empty; add the node")
+    line_without_node = next((line for line, row in zip(lines, rows, strict=True) if not row[0]), None)
+    if line_without_node is not None:
+        raise sheet.error(line_without_node, "the first entry is empty; add the node")
     nodes = pd.Series([row[0] for row in rows], dtype=str)
-    places = np.repeat(np.arange(len(rows)), [len(row) - 1 for row in rows])
-    cells = pd.Series([*chain.from_iterable(row[1:] for row in rows)], index=places, dtype=str)
-    named, notes = names_in(nodes, cells, asked.nobody, is_survey=False, has_header=False)
-    edges = edges_to(sheet.file, nodes, named, lambda row: f"line {lines[row]}")
+    row_of_cell = np.repeat(np.arange(len(rows)), [len(row) - 1 for row in rows])
+    cells = pd.Series([*chain.from_iterable(row[1:] for row in rows)], index=row_of_cell, dtype=str)
+    nominees, notes = names_in(nodes, cells, asked.nobody, is_survey=False, has_header=False)
+    edges = edges_to(sheet.file, nodes, nominees, lambda row: f"line {lines[row]}")
     return replace(edges, notes=(*sheet.notes, NOTE, *notes))
 
 
-def _lines_and_rows(sheet: Sheet) -> tuple[Sequence[int], Sequence[Sequence[str]]]:
+def _read_lines_and_rows(sheet: Sheet) -> tuple[Sequence[int], Sequence[Sequence[str]]]:
     lines, rows = zip(*sheet.numbered_rows(), strict=True)
     return lines, [[entry.strip() for entry in row] for row in rows]
 
