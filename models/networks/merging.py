@@ -13,12 +13,16 @@ __all__ = ["extremes", "merged_links", "simple_links"]
 def extremes(sources: NDArray[np.int64], targets: NDArray[np.int64]) -> tuple[int, int, NDArray[np.int64]]:
     """Return the least and the greatest end of all edges, or 0 without edges, and the places of self-loops."""
 
-    def look(block: slice) -> tuple[int, int, NDArray[np.int64]]:
-        one, other = sources[block], targets[block]
-        loops = int(block.start) + np.flatnonzero(one == other)
-        return min(int(one.min()), int(other.min())), max(int(one.max()), int(other.max())), loops
+    def find_extremes(block: slice) -> tuple[int, int, NDArray[np.int64]]:
+        block_sources, block_targets = sources[block], targets[block]
+        loops = int(block.start) + np.flatnonzero(block_sources == block_targets)
+        return (
+            min(int(block_sources.min()), int(block_targets.min())),
+            max(int(block_sources.max()), int(block_targets.max())),
+            loops,
+        )
 
-    by_block = in_blocks(look, len(sources)) or [(0, 0, np.zeros(0, dtype=np.int64))]
+    by_block = in_blocks(find_extremes, len(sources)) or [(0, 0, np.zeros(0, dtype=np.int64))]
     least, greatest, loops = zip(*by_block, strict=True)
     return min(least), max(greatest), np.concatenate(loops)
 
@@ -39,25 +43,28 @@ def merged_links(
     if weights is not None and not directed:  # both directions then add the weights in the same order
         sources, targets = np.minimum(sources, targets), np.maximum(sources, targets)
     bits = n.bit_length()
-    # the high bits of a code are the node that hears, and the low bits are the node that it hears
+    # Each arc becomes one integer, its code. The high bits are the node that hears, and the low bits are the node that
+    # it hears. An undirected edge is two arcs, and the second half of the codes has the reverse ones.
     codes = np.empty(m if directed else 2 * m, dtype=np.int64)
 
-    def fill(block: slice) -> None:
-        for heard, hearers, part in ((sources, targets, codes[:m]), (targets, sources, codes[m:])):
-            if len(part):
-                np.left_shift(hearers[block], bits, out=part[block])
-                part[block] |= heard[block]
+    def encode_arcs(block: slice) -> None:
+        for heard, hearers, direction_codes in ((sources, targets, codes[:m]), (targets, sources, codes[m:])):
+            if len(direction_codes):
+                np.left_shift(hearers[block], bits, out=direction_codes[block])
+                direction_codes[block] |= heard[block]
 
-    in_blocks(fill, m)
+    in_blocks(encode_arcs, m)
     if weights is None:
         sort(codes)
     else:
         order = stable_order(codes, 1 << 2 * bits)
         codes = codes[order]
-        weights = np.resize(weights, len(codes))[order]
+        weights = np.resize(weights, len(codes))[order]  # `resize` repeats the weights for the reverse arcs
+
+    # Parallel arcs have equal codes, which are now adjacent. Only the first of them is kept.
     is_first = np.ones(len(codes), dtype=np.bool_)
 
-    def merge(block: slice) -> tuple[int, NDArray[np.int64], NDArray[np.int32]]:
+    def merge_arcs(block: slice) -> tuple[int, NDArray[np.int64], NDArray[np.int32]]:
         """Return the first hearer in a block, the degrees from this node on, and the nodes that they hear."""
         start = max(block.start, 1)
         np.not_equal(
@@ -65,15 +72,16 @@ def merged_links(
         )
         links = codes[block][is_first[block]]
         hearers = links >> bits
-        least = int(hearers[0]) if len(links) else 0
-        hearers -= least
-        links &= (1 << bits) - 1
-        return least, np.bincount(hearers), links.astype(np.int32)
+        first_hearer = int(hearers[0]) if len(links) else 0
+        hearers -= first_hearer
+        links &= (1 << bits) - 1  # only the nodes that are heard remain
+        return first_hearer, np.bincount(hearers), links.astype(np.int32)
 
+    # Entry i + 1 first gets the degree of node i. The cumulative sum then turns the degrees into offsets.
     indptr = np.zeros(n + 1, dtype=np.int32)
     indices = [np.empty(0, dtype=np.int32)]
-    for least, degrees, heard in in_blocks(merge, len(codes)):
-        indptr[least + 1 :][: len(degrees)] += degrees.astype(np.int32)
+    for first_hearer, degrees, heard in in_blocks(merge_arcs, len(codes)):
+        indptr[first_hearer + 1 :][: len(degrees)] += degrees.astype(np.int32)
         indices.append(heard)
     if weights is not None and not is_first.all():
         weights = np.add.reduceat(weights, np.flatnonzero(is_first))
@@ -96,9 +104,9 @@ def simple_links(
     columns = np.concatenate(heard, dtype=np.int32, casting="same_kind")
     data = np.ones(len(rows), dtype=np.int8) if weights is None else np.concatenate([weights] * len(heard))
 
-    both = coo_array((data, (rows, columns)), shape=(n, n))
-    both.has_canonical_format = True  # there are no duplicates to sum
-    matrix = both.tocsr()
+    entries = coo_array((data, (rows, columns)), shape=(n, n))
+    entries.has_canonical_format = True  # there are no duplicates to sum
+    matrix = entries.tocsr()
     matrix.sort_indices()  # does nothing if they are sorted
     indptr, indices = (array.astype(np.int32, copy=False) for array in (matrix.indptr, matrix.indices))
     return indptr, indices, None if weights is None else matrix.data

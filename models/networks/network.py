@@ -140,57 +140,63 @@ class Network:
             If there is no node, an edge has a node outside 0..n-1, a weight is not a positive finite number, or there
             are more than `MAX_NODES` nodes or `MAX_EDGES` edges.
         """
-        first, second = (np.asarray(ends, dtype=np.int64).reshape(-1) for ends in (sources, targets))
+        source_ids, target_ids = (np.asarray(ends, dtype=np.int64).reshape(-1) for ends in (sources, targets))
         if n < 1:
             raise InputError(f"{name}: n={n}, but a network needs at least one node; use n >= 1")
-        require_room(name, n, len(first))
-        least, greatest, loops = extremes(first, second)
+        require_room(name, n, len(source_ids))
+        least, greatest, loops = extremes(source_ids, target_ids)
         if least < 0 or greatest >= n:
             raise InputError(f"{name}: an edge has a node outside 0..{n - 1}; use ids in this range")
 
         try:
-            values = None if weights is None else np.asarray(weights, dtype=np.float64).ravel()
+            link_weights = None if weights is None else np.asarray(weights, dtype=np.float64).ravel()
         except (TypeError, ValueError, OverflowError):
             raise InputError(f"{name}: weights must be one number for each edge") from None
-        if values is not None:
-            is_valid = np.isfinite(values) & (values > 0)
+        if link_weights is not None:
+            is_valid = np.isfinite(link_weights) & (link_weights > 0)
             if not is_valid.all():
-                bad = int(np.argmin(is_valid))
-                one, other = (_label(labels, ends[bad]) for ends in (first, second))
-                link = f"arc {one}→{other}" if directed else f"edge {one} - {other}"
+                invalid_edge = int(np.argmin(is_valid))
+                weight = link_weights[invalid_edge]
+                source = _get_label(labels, source_ids[invalid_edge])
+                target = _get_label(labels, target_ids[invalid_edge])
+                link = f"arc {source}→{target}" if directed else f"edge {source} - {target}"
                 raise InputError(
-                    f"{name}: the {link} has the weight {values[bad]}; use positive numbers, and omit edges of weight "
-                    f"0{reason_against(values[bad])}"
+                    f"{name}: the {link} has the weight {weight}; use positive numbers, and omit edges of weight "
+                    f"0{reason_against(weight)}"
                 )
 
         if len(loops):
             notes = (*notes, f"{count(len(loops), 'self-loop')} dropped")
-            if values is not None:
-                self_weights = np.bincount(first[loops], values[loops], minlength=n)
+            if link_weights is not None:
+                self_weights = np.bincount(source_ids[loops], link_weights[loops], minlength=n)
                 attributes = {**(attributes or {}), SELF_WEIGHT: tuple(self_weights.tolist())}
-            first, second = in_threads(lambda ends: np.delete(ends, loops), (first, second))
-            values = None if values is None else np.delete(values, loops)
+            source_ids, target_ids = in_threads(lambda ends: np.delete(ends, loops), (source_ids, target_ids))
+            link_weights = None if link_weights is None else np.delete(link_weights, loops)
 
-        indptr, indices, values = merged_links(n, first, second, values, directed=directed)
-        means = None
-        links = len(indices) if directed else len(indices) // 2
-        merged = len(first) - links
-        if merged:
-            notes = (*notes, f"{count(merged, 'parallel edge')} merged")
-            if values is not None:
-                _, _, listings = merged_links(n, first, second, np.ones(len(first)), directed=directed)
-                means = values / np.asarray(listings)
+        indptr, indices, link_weights = merged_links(
+            n, source_ids, target_ids, link_weights, directed=directed
+        )
+        mean_weights = None
+        n_links = len(indices) if directed else len(indices) // 2
+        n_merged = len(source_ids) - n_links
+        if n_merged:
+            notes = (*notes, f"{count(n_merged, 'parallel edge')} merged")
+            if link_weights is not None:
+                _, _, times_listed = merged_links(
+                    n, source_ids, target_ids, np.ones(len(source_ids)), directed=directed
+                )
+                mean_weights = link_weights / np.asarray(times_listed)
         return cls(
             indptr=indptr,
             indices=indices,
-            edge_weights=None if values is None or (values == 1).all() else values,
+            edge_weights=None if link_weights is None or (link_weights == 1).all() else link_weights,
             labels=labels,
             name=name,
             notes=notes,
             positions=positions,
             directed=directed,
             attributes=attributes,
-            mean_weights=means,
+            mean_weights=mean_weights,
         )
 
     @classmethod
@@ -216,11 +222,11 @@ class Network:
         """
         if weights is not None and (weights == 1).all():
             weights = None
-        indptr, indices, values = simple_links(n, low, high, weights, directed=directed)
+        indptr, indices, link_weights = simple_links(n, low, high, weights, directed=directed)
         return cls(
             indptr=indptr,
             indices=indices,
-            edge_weights=values,
+            edge_weights=link_weights,
             labels=labels,
             name=name,
             notes=notes,
@@ -285,29 +291,31 @@ class Network:
         import networkx as nx
 
         graph: nx.Graph[Any] = (nx.DiGraph if self.directed else nx.Graph)()
-        data = self.graph_data
-        names: Sequence[Any] = range(self.n) if data is None or ids else data.names
+        graph_data = self.graph_data
+        names: Sequence[Any] = range(self.n) if graph_data is None or ids else graph_data.names
 
-        nodes = [{"label": label} for label in self.node_labels]
-        if data is not None:
-            for place, attributes in enumerate(data.nodes):
-                nodes[place] |= attributes
-        columns: dict[str, Sequence[Any]] = {} if data else dict(self.attributes or {})
+        node_attributes = [{"label": label} for label in self.node_labels]
+        if graph_data is not None:
+            for node_id, attributes in enumerate(graph_data.nodes):
+                node_attributes[node_id] |= attributes
+        columns: dict[str, Sequence[Any]] = {} if graph_data else dict(self.attributes or {})
         if self.positions is not None:
             columns["pos"] = list(map(tuple, self.positions.tolist()))
         for name, values in columns.items():
-            for node, value in zip(nodes, values, strict=True):
+            for attributes_of_node, value in zip(node_attributes, values, strict=True):
                 if value is not None:  # networkx cannot write a subclass of `str` to a file
-                    node[name] = str(value) if isinstance(value, Flag) else value
-        graph.add_nodes_from(zip(names, nodes, strict=True))
+                    attributes_of_node[name] = str(value) if isinstance(value, Flag) else value
+        graph.add_nodes_from(zip(names, node_attributes, strict=True))
 
         sources, targets, weights = (column.tolist() for column in self.edge_list)
         is_weighted = self.edge_weights is not None
-        if data is not None:
-            graph.graph.update(data.graph)
+        if graph_data is not None:
+            graph.graph.update(graph_data.graph)
             for source, target, weight in zip(sources, targets, weights, strict=True):
-                link = data.of_link(source, target, directed=self.directed)
-                graph.add_edges_from([(names[source], names[target], _add_weight(link, weight, is_weighted))])
+                link_attributes = graph_data.of_link(source, target, directed=self.directed)
+                graph.add_edges_from(
+                    [(names[source], names[target], _add_weight(link_attributes, weight, is_weighted))]
+                )
         elif is_weighted:
             graph.add_weighted_edges_from(zip(sources, targets, weights, strict=True))
         else:
@@ -405,7 +413,9 @@ class Network:
         return self.indices[self.indptr[node] : self.indptr[node + 1]]
 
     def _note_read(self) -> None:
-        if self.initial is not None and not self.clock:  # only `network` returns such a network
+        """Report that the first links of a changing network are read, to warn a model that never advances it."""
+        # Only the function `network`, which users call, returns a network that has `initial` at the clock 0.
+        if self.initial is not None and not self.clock:
             standstill.note_read(self.name)
 
     def advanced(self, rng: np.random.Generator, opinions: ArrayLike | None = None) -> "Network":
@@ -434,13 +444,14 @@ class Network:
             raise InputError(f"rng={rng!r:.80} is not a numpy Generator; use the attribute rng of your model")
         if self.changes is None:
             return self
-        whole = self.initial or self
+        initial = self.initial or self
+        current = self if self.clock else initial
         clock = self.clock + 1
-        known = self.changes.checked(opinions, self.n)
-        links = self.changes.step(self if self.clock else whole, whole, clock, known, rng)
+        checked_opinions = self.changes.checked(opinions, self.n)
+        next_network = self.changes.step(current, initial, clock, checked_opinions, rng)
         standstill.note_advanced(self.name)
-        kept = {name: getattr(whole, name) for name in ("notes", "changes", "graph_data")}
-        advanced: Network = replace(links, initial=whole, clock=clock, **kept)
+        constant_fields = {name: getattr(initial, name) for name in ("notes", "changes", "graph_data")}
+        advanced: Network = replace(next_network, initial=initial, clock=clock, **constant_fields)
         return advanced
 
     def in_neighbours(self, node: int) -> NDArray[np.int32]:
@@ -456,13 +467,13 @@ class Network:
         """The network with all arcs in the opposite direction. An undirected network is returned unchanged."""
         if not self.directed:
             return self
-        turned = self.heard.T.tocsr()
-        weights = None if self.edge_weights is None else turned.data
+        transposed = self.heard.T.tocsr()
+        weights = None if self.edge_weights is None else transposed.data
         means = None if self.mean_weights is None else self.with_lengths_as_weights().reversed.lengths
         return replace(
             self,
-            indptr=turned.indptr.astype(np.int32, copy=False),
-            indices=turned.indices.astype(np.int32, copy=False),
+            indptr=transposed.indptr.astype(np.int32, copy=False),
+            indices=transposed.indices.astype(np.int32, copy=False),
             edge_weights=weights,
             mean_weights=means,
             graph_data=self.graph_data and self.graph_data.reversed,
@@ -472,8 +483,10 @@ class Network:
     @cached_property
     def is_mutual(self) -> bool:
         """Whether each node is heard by all nodes that it hears. This is true for every undirected network."""
-        turned = self.reversed
-        return np.array_equal(self.indptr, turned.indptr) and np.array_equal(self.indices, turned.indices)
+        reversed_network = self.reversed
+        return np.array_equal(self.indptr, reversed_network.indptr) and np.array_equal(
+            self.indices, reversed_network.indices
+        )
 
     def undirected(self, rule: Literal["either", "both"] = "either") -> "Network":
         """Return the network without directions. An undirected network is returned unchanged.
@@ -495,10 +508,11 @@ class Network:
         sources, targets, weights = self.arcs
         note = arcs_as_edges(self.m)
         if rule == "both":
+            # Each arc gets a number. An arc is mutual if its number is also the number of a reversed arc.
             forth = sources.astype(np.int64) * self.n + targets
             back = targets.astype(np.int64) * self.n + sources
-            mutual = np.isin(forth, back)
-            sources, targets, weights = sources[mutual], targets[mutual], weights[mutual]
+            is_mutual = np.isin(forth, back)
+            sources, targets, weights = sources[is_mutual], targets[is_mutual], weights[is_mutual]
             note = f"kept only the {count(len(sources) // 2, 'edge')} between nodes that hear each other"
 
         network = self.from_edges(
@@ -525,24 +539,26 @@ class Network:
         if self.directed:
             return np.arange(len(self.indices))
         rows = self.rows.astype(np.int64)
+        # Both directions of an edge get the same code. The codes of the entries with row < column are ascending, and in
+        # the order of `edge_list`.
         codes = np.minimum(rows, self.indices) * self.n + np.maximum(rows, self.indices)
         return np.searchsorted(codes[rows < self.indices], codes)
 
     def with_links(self, kept: NDArray[np.bool_]) -> "Network":
         """Return the network with some of its links. `kept` has one entry for each link, by its number."""
-        here = kept[self.link_numbers]
-        degrees = np.bincount(self.rows[here], minlength=self.n)
+        is_entry_kept = kept[self.link_numbers]
+        degrees = np.bincount(self.rows[is_entry_kept], minlength=self.n)
         return replace(
             self,
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
-            indices=self.indices[here],
-            edge_weights=_select(self.edge_weights, here),
-            mean_weights=_select(self.mean_weights, here),
-            delays=_select(self.delays, here),
+            indices=self.indices[is_entry_kept],
+            edge_weights=_select_entries(self.edge_weights, is_entry_kept),
+            mean_weights=_select_entries(self.mean_weights, is_entry_kept),
+            delays=_select_entries(self.delays, is_entry_kept),
         )
 
     @property
-    def _pattern(self) -> csr_array:
+    def _unweighted_matrix(self) -> csr_array:
         """The unweighted adjacency matrix. Its entries need no memory, because they all refer to the same number."""
         ones = np.broadcast_to(np.int8(1), self.indices.shape)
         return csr_array((ones, self.indices, self.indptr), shape=(self.n, self.n))
@@ -550,7 +566,7 @@ class Network:
     @cached_property
     def components(self) -> NDArray[np.int32]:
         """The number of each node's component, (n,). Components are numbered from 0, and ignore directions."""
-        labels: NDArray[np.int32] = connected_components(self._pattern, directed=False)[1]
+        labels: NDArray[np.int32] = connected_components(self._unweighted_matrix, directed=False)[1]
         return labels
 
     @cached_property
@@ -562,7 +578,7 @@ class Network:
         """
         if not self.directed:
             return self.components
-        labels: NDArray[np.int32] = connected_components(self._pattern, connection="strong")[1]
+        labels: NDArray[np.int32] = connected_components(self._unweighted_matrix, connection="strong")[1]
         return labels
 
     @cached_property
@@ -574,7 +590,7 @@ class Network:
             return bool(self.components.max() == 0)
         if self.m < self.n - 1 or not self.degrees.all():
             return False
-        reached = breadth_first_order(self._pattern, 0, directed=True, return_predecessors=False)
+        reached = breadth_first_order(self._unweighted_matrix, 0, directed=True, return_predecessors=False)
         return len(reached) == self.n
 
     @property
@@ -614,30 +630,32 @@ class Network:
 
         components = self.strong_components if strong else self.components
         sizes = np.bincount(components)
-        inside = components == sizes.argmax()
-        new_id = np.cumsum(inside, dtype=np.int32) - np.int32(1)
+        is_inside = components == sizes.argmax()
+        new_id = np.cumsum(is_inside, dtype=np.int32) - np.int32(1)
         rows = self.rows
-        kept = inside[rows] & inside[self.indices]
-        degrees = np.bincount(rows[kept], minlength=self.n)[inside]
+        is_entry_kept = is_inside[rows] & is_inside[self.indices]
+        degrees = np.bincount(rows[is_entry_kept], minlength=self.n)[is_inside]
 
-        labels = None if self.labels is None else tuple(compress(self.labels, inside))
+        labels = None if self.labels is None else tuple(compress(self.labels, is_inside))
         attributes = None
         if self.attributes is not None:
-            attributes = {name: tuple(compress(values, inside)) for name, values in self.attributes.items()}
+            attributes = {
+                name: tuple(compress(values, is_inside)) for name, values in self.attributes.items()
+            }
         kind = "strong " if strong and self.directed else ""
-        kept_of_all = f"{sizes.max()} of {self.n} nodes, 1 of {len(sizes)} {kind}components"
+        size_text = f"{sizes.max()} of {self.n} nodes, 1 of {len(sizes)} {kind}components"
         return replace(
             self,
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
-            indices=new_id[self.indices[kept]],
-            edge_weights=_select(self.edge_weights, kept),
-            mean_weights=_select(self.mean_weights, kept),
-            delays=_select(self.delays, kept),
+            indices=new_id[self.indices[is_entry_kept]],
+            edge_weights=_select_entries(self.edge_weights, is_entry_kept),
+            mean_weights=_select_entries(self.mean_weights, is_entry_kept),
+            delays=_select_entries(self.delays, is_entry_kept),
             labels=labels,
-            notes=(*self.notes, f"used only the giant {kind}component: {kept_of_all}"),
-            positions=_select(self.positions, inside),
+            notes=(*self.notes, f"used only the giant {kind}component: {size_text}"),
+            positions=_select_entries(self.positions, is_inside),
             attributes=attributes,
-            graph_data=self.graph_data and self.graph_data.at(np.flatnonzero(inside).tolist()),
+            graph_data=self.graph_data and self.graph_data.at(np.flatnonzero(is_inside).tolist()),
             initial=None,  # it has other nodes
         )
 
@@ -656,9 +674,9 @@ class Network:
     def fingerprint(self) -> str:
         """A checksum of all fields, for the keys of caches. Unlike `digest`, it can differ between processes."""
         in_digest = ("indptr", "indices", "edge_weights", "labels", "directed")
-        others = [getattr(self, entry.name) for entry in fields(self) if entry.name not in in_digest]
+        other_fields = [getattr(self, entry.name) for entry in fields(self) if entry.name not in in_digest]
         try:
-            return hashlib.sha256(self.digest.encode() + pickle.dumps(others)).hexdigest()
+            return hashlib.sha256(self.digest.encode() + pickle.dumps(other_fields)).hexdigest()
         except Exception:  # attributes can be any objects; such a network shares nothing with another one
             return uuid4().hex
 
@@ -670,8 +688,10 @@ class Network:
         'path.gml: 3 nodes, 2 edges, 1 parallel edge merged'
         """
         links = f"directed, {count(self.m, 'arc')}" if self.directed else count(self.m, "edge")
-        is_noted = self.edge_weights is None or any(note.startswith("weights from") for note in self.notes)
-        weighted = () if is_noted else ("weighted",)
+        needs_no_remark = self.edge_weights is None or any(
+            note.startswith("weights from") for note in self.notes
+        )
+        weighted = () if needs_no_remark else ("weighted",)
         return ", ".join(
             [f"{PurePath(self.name).name}: {count(self.n, 'node')}", links, *weighted, *self.notes]
         )
@@ -699,12 +719,12 @@ class Network:
     __hash__ = None  # type: ignore[assignment]  # arrays are not hashable
 
 
-def _select(values: NDArray[Any] | None, chosen: NDArray[np.bool_]) -> NDArray[Any] | None:
+def _select_entries(values: NDArray[Any] | None, is_selected: NDArray[np.bool_]) -> NDArray[Any] | None:
     """Return some entries of an optional array."""
-    return None if values is None else values[chosen]
+    return None if values is None else values[is_selected]
 
 
-def _label(labels: Sequence[str] | None, node: int) -> str:
+def _get_label(labels: Sequence[str] | None, node: int) -> str:
     return str(node) if labels is None else labels[int(node)]
 
 

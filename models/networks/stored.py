@@ -29,40 +29,42 @@ from .roster import Roster
 __all__ = ["find", "is_network_file_intact", "remember_network", "search_in", "serialise_networks"]
 
 _DETAILS: Final = "details"  # the array with everything that is not in the matrix, as JSON
-_folders: list[Path] = []  # the latest first
-_kept: dict[str, Network] = {}  # by their digests, the oldest first
-_MOST: Final = 100
+_folders: list[Path] = []  # the folders that `find` searches, the latest first
+_kept: dict[str, Network] = {}  # the networks without files, by their digests, the oldest first
+_MAX_REMEMBERED: Final = 100
 
 
 def serialise_networks(networks: Iterable[Network]) -> dict[str, bytes]:
     """Return the content of the file of each network, by the name of the file."""
-    return {f"{network.digest}.npz": _content(network) for network in networks}
+    return {f"{network.digest}.npz": _serialise_network(network) for network in networks}
 
 
 def search_in(folder: Path) -> None:
     """Let `find` search a folder before all others."""
     if folder.is_dir():
-        _folders[:] = [folder, *(known for known in _folders if known != folder)]
+        _folders[:] = [folder, *(other for other in _folders if other != folder)]
 
 
 def remember_network(network: Network) -> Network:
     """Let `find` return a network without a file, and return this network."""
     _kept.pop(network.digest, None)
     _kept[network.digest] = network
-    if len(_kept) > _MOST:
+    if len(_kept) > _MAX_REMEMBERED:
         del _kept[next(iter(_kept))]
     return network
 
 
 def find(text: str) -> Network | None:
     """Return the network whose text form contains a text such as "trade#95074eb2"; None if it is unknown."""
-    name, _, digest = text.rpartition("#")
-    if not digest.isalnum():
+    name, _, digest_prefix = text.rpartition("#")
+    if not digest_prefix.isalnum():
         return None
-    remembered = next((network for known, network in _kept.items() if known.startswith(digest)), None)
+    remembered = next(
+        (network for full_digest, network in _kept.items() if full_digest.startswith(digest_prefix)), None
+    )
     if remembered is not None and remembered.name == name:
         return remembered
-    file = next((file for folder in _folders for file in folder.glob(f"{digest}*.npz")), None)
+    file = next((file for folder in _folders for file in folder.glob(f"{digest_prefix}*.npz")), None)
     if file is None:
         return remembered
     try:
@@ -76,7 +78,7 @@ def is_network_file_intact(file: Path) -> bool:
     return _read(file, file.stem) is not None
 
 
-def _content(network: Network) -> bytes:
+def _serialise_network(network: Network) -> bytes:
     labels = None if network.labels is None else list(network.labels)
     positions = None if network.positions is None else network.positions.tolist()
     mean_weights = None if network.mean_weights is None else network.mean_weights.tolist()
@@ -89,11 +91,12 @@ def _content(network: Network) -> bytes:
         "has_zero_entries": network.has_zero_entries,
     }
     attributes = network.attributes or {}
-    flags = [name for name, column in attributes.items() if Flag in map(type, column)]
-    if flags:  # JSON turns them into plain strings
-        details["flags"] = flags
+    flag_columns = [name for name, column in attributes.items() if Flag in map(type, column)]
+    if flag_columns:  # JSON turns them into plain strings
+        details["flags"] = flag_columns
 
     stream = BytesIO()
+    # Let scipy write its own format, and then add the details as one more array, so that scipy can still read the file.
     save_npz(stream, network.adjacency)
     arrays: dict[str, Any] = dict(np.load(BytesIO(stream.getvalue())))
 
@@ -106,6 +109,7 @@ def _content(network: Network) -> bytes:
 
 @lru_cache(maxsize=16)
 def _read_cached_network(file: Path, name: str, _checksum: str) -> Network | None:
+    """Return the network in a file. The checksum is only in the key of the cache, so a changed file is read again."""
     return _read(file, name)
 
 
@@ -138,6 +142,7 @@ def _read(file: Path, name: str) -> Network | None:
         return None
 
     network = replace(network, labels=labels, notes=(), attributes=attributes or None, positions=positions)
-    if file.stem != network.digest and not network.m:  # a table of parties, whose digest covers its entries
+    # A file without links can have a table of parties. The digest of such a `Roster` also covers its attributes.
+    if file.stem != network.digest and not network.m:
         network = Roster.of(name, attributes)
     return network if file.stem == network.digest else None

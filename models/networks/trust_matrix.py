@@ -38,10 +38,11 @@ from .phrases import count
 __all__ = ["SUFFIXES", "TrustMatrix", "digest", "of_frame", "read"]
 
 SUFFIXES: Final = frozenset({*TABLES, ".mtx", ".npy", ".npz"})
+# The largest size of a file in bytes, and what to use instead. The key "" stands for all formats here.
 _LIMITS: Final = {"": (2**30, "a sparse matrix (.npz)")}
 _LOG: Final = getLogger(__name__)
-_ROUNDED: Final = 0.1  # largest difference between one and the sum of a rounded row
-_FEW: Final = 10  # largest number of parties for which the text form has all entries
+_MAX_ROUNDING_ERROR: Final = 0.1  # largest difference between one and the sum of a rounded row
+_MAX_PARTIES_IN_TEXT: Final = 10  # largest number of parties for which the text form has all entries
 
 
 class TrustMatrix:
@@ -65,14 +66,14 @@ class TrustMatrix:
         self.name = name
         self.labels = None if labels is None else tuple(labels)
         try:
-            whole: Any = entries if issparse(entries) else np.asarray(entries, dtype=np.float64)
-            square = whole.ndim == 2 and whole.shape[0] == whole.shape[1] > 0
-            entries = csr_array(whole, dtype=np.float64) if square else None
+            array: Any = entries if issparse(entries) else np.asarray(entries, dtype=np.float64)
+            is_square = array.ndim == 2 and array.shape[0] == array.shape[1] > 0
+            entries = csr_array(array, dtype=np.float64) if is_square else None
         except (TypeError, ValueError, OverflowError):
             raise InputError(f"{name}: a trust matrix needs one number for each pair of parties") from None
-        if not square:
+        if not is_square:
             raise InputError(
-                f"{name}: a trust matrix must be square, but this one has the shape {whole.shape}"
+                f"{name}: a trust matrix must be square, but this one has the shape {array.shape}"
             )
 
         self.entries: Any = entries
@@ -80,13 +81,13 @@ class TrustMatrix:
         self.entries.eliminate_zeros()
 
         sums: NDArray[np.float64] = self.entries.sum(axis=1)
-        off = np.flatnonzero(~(abs(sums - 1) <= 1e-9))  # also for NaN
-        if len(off):
+        inexact_rows = np.flatnonzero(~(abs(sums - 1) <= 1e-9))  # the negation also finds sums that are NaN
+        if len(inexact_rows):
             self.entries = self.entries.copy()  # the user's matrix stays as it is
-            notes = (*notes, f"{count(len(off), 'rounded row')} scaled to the sum one")
-        for row in off:
+            notes = (*notes, f"{count(len(inexact_rows), 'rounded row')} scaled to the sum one")
+        for row in inexact_rows:
             values = self.entries.data[self.entries.indptr[row] : self.entries.indptr[row + 1]]
-            if not abs(sums[row] - 1) <= _rounding(values):
+            if not abs(sums[row] - 1) <= _bound_rounding_error(values):
                 raise InputError(
                     f"{name}: row {row} sums to {sums[row]:.10g}, but each row must sum to one; divide each row by its "
                     "sum"
@@ -118,11 +119,11 @@ class TrustMatrix:
     def network(self) -> Network:
         """The directed network in which each party hears the parties whose opinions have a weight for it."""
         weights = self.entries.tocoo()
-        others = weights.row != weights.col
+        is_off_diagonal = weights.row != weights.col
         return Network.from_edges(
             self.n,
-            weights.col[others],
-            weights.row[others],
+            weights.col[is_off_diagonal],
+            weights.row[is_off_diagonal],
             labels=self.labels,
             name=self.name,
             notes=self.notes,
@@ -150,16 +151,16 @@ class TrustMatrix:
                 "or omit the network to use the links of the matrix"
             )
         trusted = self.network.heard
-        known = network.heard.astype(bool)
-        unheard = (trusted - trusted.multiply(known)).tocoo()
+        is_heard = network.heard.astype(bool)
+        unheard = (trusted - trusted.multiply(is_heard)).tocoo()
         unheard.eliminate_zeros()
         if unheard.nnz:
             hearer, heard = int(unheard.row[0]), int(unheard.col[0])
-            one, other = network.node_labels[hearer], network.node_labels[heard]
+            hearer_label, heard_label = network.node_labels[hearer], network.node_labels[heard]
             raise InputError(
                 f"{self.name}: entry ({hearer}, {heard}) is {self.entries[hearer, heard]:.6g}, but in {network.name} "
-                f"{one} does not hear {other}; set the entry to 0, add the arc {other}→{one}, or omit the network to "
-                "use the links of the matrix"
+                f"{hearer_label} does not hear {heard_label}; set the entry to 0, add the arc "
+                f"{heard_label}→{hearer_label}, or omit the network to use the links of the matrix"
             )
         return np.asarray(self.entries[network.rows, network.indices], dtype=np.float64)
 
@@ -167,21 +168,21 @@ class TrustMatrix:
     def digest(self) -> str:
         """SHA-256 of the entries, in hexadecimal digits."""
         content = sha256()
-        for array, kind in (
+        for array, dtype in (
             (self.entries.indptr, np.int64),
             (self.entries.indices, np.int64),
             (self.entries.data, np.float64),
         ):
-            content.update(array.astype(kind).tobytes())
+            content.update(array.astype(dtype).tobytes())
         return content.hexdigest()
 
     def canonical(self) -> Any:
         """Return the entries of a small matrix, or the digest of a large one, as plain JSON values."""
-        return self.entries.toarray().tolist() if self.n <= _FEW else f"matrix#{self.digest}"
+        return self.entries.toarray().tolist() if self.n <= _MAX_PARTIES_IN_TEXT else f"matrix#{self.digest}"
 
     def __str__(self) -> str:
         """Return the text form. It has all entries of a small matrix, and only identifies a large one."""
-        return str(self.canonical()) if self.n <= _FEW else f"matrix#{self.digest[:8]}"
+        return str(self.canonical()) if self.n <= _MAX_PARTIES_IN_TEXT else f"matrix#{self.digest[:8]}"
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, TrustMatrix) and self.digest == other.digest
@@ -190,11 +191,12 @@ class TrustMatrix:
         return hash(self.digest)
 
 
-def _rounding(row: NDArray[np.float64]) -> float:
+def _bound_rounding_error(row: NDArray[np.float64]) -> float:
     """Return by how much the sum of a row can change if its entries are rounded to two or more digits."""
-    sufficient = (digits for digits in range(2, 10) if (abs(row - row.round(digits)) < 1e-12).all())
-    digits = next(sufficient, 10)
-    return min(len(row) * 0.5 * 0.1**digits, _ROUNDED) + 1e-12
+    sufficient_digits = (digits for digits in range(2, 10) if (abs(row - row.round(digits)) < 1e-12).all())
+    digits = next(sufficient_digits, 10)
+    # Each entry can be wrong by half a unit of its last digit.
+    return min(len(row) * 0.5 * 0.1**digits, _MAX_ROUNDING_ERROR) + 1e-12
 
 
 def digest(path: str) -> str:
@@ -209,15 +211,16 @@ def read(path: str, sheet: str | None = None, where: str | None = None) -> Trust
     formats are Matrix Market (.mtx), and matrices saved with numpy.save or scipy.sparse.save_npz.
     `where` chooses the rows of one of several matrices. The columns that it names do not belong to the matrix.
     """
-    return _read(path, sheet, where, digest(path))
+    return _read_cached_matrix(path, sheet, where, digest(path))
 
 
 @lru_cache(maxsize=4)
-def _read(path: str, sheet: str | None, where: str | None, _content: str) -> TrustMatrix:
+def _read_cached_matrix(path: str, sheet: str | None, where: str | None, _checksum: str) -> TrustMatrix:
+    """Return the matrix in a file. The checksum is only in the key of the cache, so a changed file is read again."""
     file = files.checked_path(path, _LIMITS, "")
     try:
         with with_other_sheets(file, sheet, "weights."):
-            return TrustMatrix(*_entries(file, path, sheet, where))
+            return TrustMatrix(*_read_arguments(file, path, sheet, where))
     except InputError:
         raise
     except Exception as error:  # the libraries raise many types of errors for malformed files
@@ -232,46 +235,48 @@ def of_frame(frame: Any, where: str | None = None) -> tuple[Any, Sequence[str] |
     Raises InputError if the rows and the columns have different names.
     """
     frame = frame if where is None else chosen_matrix(frame, where)
-    rows, columns = index_names(frame), index_names(frame.T)
-    is_plain = frame.shape[0] == frame.shape[1] and all(kind.kind in "biuf" for kind in frame.dtypes)
+    row_names, column_names = index_names(frame), index_names(frame.T)
+    is_plain = frame.shape[0] == frame.shape[1] and all(dtype.kind in "biuf" for dtype in frame.dtypes)
     reading = None if is_plain else matrix_in_frame(frame)
     if reading is not None:
         entries, names, notes = reading
-        if not issparse(entries):
+        if not issparse(entries):  # a sparse result has two modes, and is no trust matrix
             if notes:
                 _LOG.info("trust matrix: %s", ", ".join(notes))
             return entries, names
 
-    if rows is None or columns is None:
-        return frame.to_numpy(), rows or columns
-    if sorted(rows) != sorted(columns) or len({*rows}) < len(rows):
+    if row_names is None or column_names is None:
+        return frame.to_numpy(), row_names or column_names
+    if sorted(row_names) != sorted(column_names) or len({*row_names}) < len(row_names):
         raise InputError(
             "the rows and the columns of the trust matrix have different names, or a name occurs twice; use the same "
             "names for both"
         )
-    return frame.to_numpy()[:, [columns.index(row) for row in rows]], rows
+    return frame.to_numpy()[:, [column_names.index(name) for name in row_names]], row_names
 
 
-def _entries(file: Path, name: str, sheet: str | None, where: str | None) -> tuple[Any, ...]:
+def _read_arguments(file: Path, name: str, sheet: str | None, where: str | None) -> tuple[Any, ...]:
     """Return the arguments of `TrustMatrix` for the matrix in a file."""
     suffix = suffix_by_content(file) or file.suffix.lower()
     if suffix in (".npy", ".npz", ".mtx"):
         from scipy.io import mmread
 
         refuse_sheet(file, sheet)
-        Asked(where=where).refuse(file, "no table")
+        Asked(where=where).refuse(file, "no table")  # raises an error if the user gave a condition
         if suffix == ".mtx":
             return mmread(BytesIO(files.text(file).encode()), spmatrix=False), name
-        return matrix_in(file) if is_zipfile(file) else array_in(file), name
+        matrix = matrix_in(file) if is_zipfile(file) else array_in(file)
+        return matrix, name
 
     table = rows_of(file, sheet)
     if where is not None:
         header = None if all(map(is_amount, table.rows[0])) else table.rows[0]
         table = table.chosen(where, header, drop=True)
 
+    # First try to read only numbers, and then a matrix with the names of the parties.
     not_square: NDArray[np.float64] | None = None
-    for reading in _readings(table):
-        numbers = _numbers(reading)
+    for reading in _vary_separators(table):
+        numbers = _parse_numbers(reading)
         if numbers is None:
             continue
         if numbers.shape[0] == numbers.shape[1]:
@@ -290,14 +295,14 @@ def _entries(file: Path, name: str, sheet: str | None, where: str | None) -> tup
     return not_square, name  # `TrustMatrix` explains the mistake
 
 
-def _readings(table: Sheet) -> Iterator[Sheet]:
+def _vary_separators(table: Sheet) -> Iterator[Sheet]:
     """Yield a table, and then its forms with other separators. Only a square result shows what a comma means."""
     yield table
     for signs in ("[;,]", ";"):
         yield replace(table, text=re.sub(f"{signs}|#.*", " ", table.text), separator=None)
 
 
-def _numbers(table: Sheet) -> NDArray[np.float64] | None:
+def _parse_numbers(table: Sheet) -> NDArray[np.float64] | None:
     """Return the entries of a table that has only numbers; None for other tables."""
     if not all(map(is_amount, chain(*table.rows[:2]))):
         return None

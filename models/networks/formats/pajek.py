@@ -44,8 +44,8 @@ _SECTION: Final = re.compile(r"\*\s*(\w+)\s*(.*)")
 _VERTEX: Final = re.compile(r'(\d+)(?:\s+(?:"([^"]*)"|(\S+)))?')
 _RELATION: Final = re.compile(r':\s*(\d+)\s*"?([^"]*)')
 _INTERVAL: Final = re.compile(r"\s\[\d+[-,]?[\d*,-]*\]")
-_LINKS: Final = ("arcs", "edges", "arcslist", "edgeslist", "matrix")
-_OTHERS: Final = ("partition", "vector", "permutation", "cluster", "hierarchy")
+_LINK_SECTIONS: Final = ("arcs", "edges", "arcslist", "edgeslist", "matrix")
+_DATA_SECTIONS: Final = ("partition", "vector", "permutation", "cluster", "hierarchy")
 """Data about the vertices of a network. These sections repeat the number of vertices."""
 
 
@@ -57,31 +57,31 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     text = files.text(file)
     lines = text.split("\n")
     links: _Links | None = None
-    in_network = True
-    for kind, rest, start, end in _sections(lines):
+    in_network = True  # False after a section with data about the vertices, until the next *Network
+    for keyword, arguments, start, end in _find_sections(lines):
         body = _read_body(lines, start, end)
-        begins_network = kind == "network" or (kind == "vertices" and in_network)
+        begins_network = keyword == "network" or (keyword == "vertices" and in_network)
         if links is not None and begins_network:
             links.notes.append("read the first of several networks")
             break
-        if kind == "network" or kind in _OTHERS:
-            in_network = kind == "network"
+        if keyword == "network" or keyword in _DATA_SECTIONS:
+            in_network = keyword == "network"
         elif not in_network:
             continue
-        elif kind == "vertices":
-            links = _Links(file, start + 1, rest, body)
-        elif kind in _LINKS:
+        elif keyword == "vertices":
+            links = _Links(file, start + 1, arguments, body)
+        elif keyword in _LINK_SECTIONS:
             if links is None:
                 raise InputError(
                     f"{file}, line {start + 1}: there are no vertices; write *Vertices 5 before this line"
                 )
-            links.add(kind, rest, body)
+            links.add(keyword, arguments, body)
         elif links is not None:
-            links.notes.append(f"section *{kind:.40} in line {start + 1} not used")
+            links.notes.append(f"section *{keyword:.40} in line {start + 1} not used")
 
     if links is None:
         raise InputError(f"{file}: this is not a Pajek network, because it has no line *Vertices; add it")
-    if not any(kind in _LINKS for kind, *_ in _sections(lines)):
+    if not any(keyword in _LINK_SECTIONS for keyword, *_ in _find_sections(lines)):
         raise InputError(
             f"{file}: this Pajek file has no links; use the file with the network, and not one with a partition or a "
             "vector, or write *Edges after the vertices"
@@ -91,8 +91,8 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     return links.edges().network(weight, directed)
 
 
-def _sections(lines: list[str]) -> Iterator[tuple[str, str, int, int]]:
-    """Yield the keyword of each section, the rest of its first line, and the numbers of its first and next line."""
+def _find_sections(lines: list[str]) -> Iterator[tuple[str, str, int, int]]:
+    """Yield the keyword of each section, the rest of its first line, and its start and end as indices of `lines`."""
     starts = [number for number, line in enumerate(lines) if line.lstrip()[:1] == "*"]
     for start, end in zip(starts, [*starts, len(lines)][1:], strict=True):
         match = _SECTION.match(lines[start].strip())
@@ -108,70 +108,82 @@ def _read_body(lines: list[str], start: int, end: int) -> Iterator[tuple[int, st
 
 
 class _Links:
-    """The vertices and links of a network."""
+    """The vertices and links of a network.
 
-    def __init__(self, file: Path, number: int, sizes: str, body: Iterator[tuple[int, str]]) -> None:
+    The constructor reads the section ``*Vertices``, whose first line has the number `line_number` and ends with
+    `sizes`. A `body` yields the further lines of a section, each with its number.
+    """
+
+    def __init__(self, file: Path, line_number: int, sizes: str, body: Iterator[tuple[int, str]]) -> None:
         self.file = file
         self.notes: list[str] = []
         match = re.match(r"(\d{1,18})(?:\s+(\d{1,18}))?", sizes)
         if match is None:
-            raise self._error(number, "the number of vertices is missing; write *Vertices 5")
+            raise self._create_error(line_number, "the number of vertices is missing; write *Vertices 5")
         self.n = int(match[1])
-        self.first = int(match[2] or 0)
+        self.first = int(match[2] or 0)  # 0 if the network has only one mode
         if not 0 < self.n <= MAX_VERTICES:
-            raise self._error(
-                number, f"there are {self.n} vertices; use 1 to {MAX_VERTICES}, or an edge list"
+            raise self._create_error(
+                line_number, f"there are {self.n} vertices; use 1 to {MAX_VERTICES}, or an edge list"
             )
 
         self.labels: dict[int, str] = {}
-        for number, line in body:
+        for line_number, line in body:
             vertex = _VERTEX.match(line)
             if vertex is None:
-                raise self._error(number, f"{line!r:.80} is not a vertex; write its number and its name")
-            label = vertex[3] if vertex[2] is None else vertex[2]
+                raise self._create_error(
+                    line_number, f"{line!r:.80} is not a vertex; write its number and its name"
+                )
+            vertex_number, quoted_label, bare_label = vertex.groups()
+            label = bare_label if quoted_label is None else quoted_label
             if label:
-                self.labels[self._vertex(number, vertex[1])] = unescape(label)
+                self.labels[self._parse_vertex(line_number, vertex_number)] = unescape(label)
 
-        self._relations: dict[str, str] = {}
-        self._ends = array("q")
+        self._relations: dict[str, str] = {}  # the name of each relation, by its number
+        self._ends = array("q")  # the source and the target of each link, in turn
         self._weights = array("d")
-        self._arcs = array("b")
-        self._lines = array("q")
+        self._are_arcs = array("b")
+        self._line_numbers = array("q")
 
-    def add(self, kind: str, rest: str, body: Iterator[tuple[int, str]]) -> None:
+    def add(self, keyword: str, arguments: str, body: Iterator[tuple[int, str]]) -> None:
         """Add the links of a section."""
-        relation = _RELATION.match(rest)
+        relation = _RELATION.match(arguments)
         if relation:
-            self._relations[relation[1]] = relation[2].strip() or relation[1]
-        if kind == "matrix":
+            relation_number, relation_name = relation.groups()
+            self._relations[relation_number] = relation_name.strip() or relation_number
+        if keyword == "matrix":
             self._add_matrix(body)
             return
 
-        is_arc = kind.startswith("arcs")
-        for number, line in body:
+        is_arc = keyword.startswith("arcs")
+        for line_number, line in body:
             fields = line.split()
             if fields[0][-1] == ":":  # the number of the relation, as in "2: 1 3"
                 self._relations.setdefault(fields[0][:-1], fields[0][:-1])
                 del fields[0]
             if len(fields) < 2:
-                if kind.endswith("list"):
+                if keyword.endswith("list"):
                     continue  # a vertex without neighbours
-                raise self._error(number, f"{line!r:.80} is not a link; write the numbers of two vertices")
+                raise self._create_error(
+                    line_number, f"{line!r:.80} is not a link; write the numbers of two vertices"
+                )
 
-            source = self._vertex(number, fields[0])
-            if kind.endswith("list"):
+            source = self._parse_vertex(line_number, fields[0])
+            if keyword.endswith("list"):
                 for neighbour in fields[1:]:
-                    self._link(number, source, self._vertex(number, neighbour), 1.0, is_arc)
+                    self._add_link(
+                        line_number, source, self._parse_vertex(line_number, neighbour), 1.0, is_arc
+                    )
                 continue
-            value = 1.0
+            weight = 1.0
             if len(fields) > 2 and fields[2][0] in "+-.0123456789":
                 try:
-                    value = float(fields[2])
+                    weight = float(fields[2])
                 except ValueError:
-                    raise self._error(
-                        number, f"the weight {fields[2]!r:.80} is not a number; correct it"
+                    raise self._create_error(
+                        line_number, f"the weight {fields[2]!r:.80} is not a number; correct it"
                     ) from None
-            self._link(number, source, self._vertex(number, fields[1]), value, is_arc)
+            self._add_link(line_number, source, self._parse_vertex(line_number, fields[1]), weight, is_arc)
 
     def edges(self) -> Edges:
         """Return the vertices and links."""
@@ -188,59 +200,61 @@ class _Links:
             sources=sources,
             targets=targets,
             labels=tuple(self.labels.get(vertex, str(vertex + 1)) for vertex in range(self.n)),
-            arcs=np.array(self._arcs, dtype=np.bool_),
+            arcs=np.array(self._are_arcs, dtype=np.bool_),
             columns={"weight": np.array(self._weights)},
             notes=tuple(self.notes),
-            place=lambda edge: f"line {self._lines[edge]}",
+            place=lambda edge: f"line {self._line_numbers[edge]}",
         )
 
     def _add_matrix(self, body: Iterator[tuple[int, str]]) -> None:
         """Add the links of a matrix. In a two-mode network, the columns are the vertices of the second mode."""
-        rows = self.first or self.n
+        height = self.first or self.n
         width = self.n - self.first
-        places: list[Any] = []
-        columns: list[Any] = []
-        values: list[Any] = []
-        lines: list[int] = []
-        for number, line in body:
+        row_indices: list[Any] = []
+        column_indices: list[Any] = []
+        weights: list[Any] = []
+        line_numbers: list[int] = []
+        for line_number, line in body:
             try:
                 row = np.array(line.split(), dtype=np.float64)
             except ValueError:
-                raise self._error(number, f"{line!r:.80} is not a row of numbers; correct it") from None
-            if len(row) != width or len(lines) == rows:
-                raise self._error(
-                    number, f"the matrix must have {rows} rows with {width} numbers; correct it"
+                raise self._create_error(
+                    line_number, f"{line!r:.80} is not a row of numbers; correct it"
+                ) from None
+            if len(row) != width or len(line_numbers) == height:
+                raise self._create_error(
+                    line_number, f"the matrix must have {height} rows with {width} numbers; correct it"
                 )
-            columns.append(np.flatnonzero(row))
-            places.append(np.full(len(columns[-1]), len(lines)))
-            values.append(row[columns[-1]])
-            lines.append(number)
-        if not lines:
+            linked_columns = np.flatnonzero(row)
+            column_indices.append(linked_columns)
+            row_indices.append(np.full(len(linked_columns), len(line_numbers)))
+            weights.append(row[linked_columns])
+            line_numbers.append(line_number)
+        if not line_numbers:
             return
 
-        matrix: Any = coo_array(
-            (np.concatenate(values), (np.concatenate(places), np.concatenate(columns))), (rows, width)
-        )
+        coordinates = np.concatenate(row_indices), np.concatenate(column_indices)
+        matrix: Any = coo_array((np.concatenate(weights), coordinates), (height, width))
         is_symmetric = not self.first and (matrix != matrix.T).nnz == 0
         links = triu(matrix, format="coo") if is_symmetric else matrix
         is_arc = not (is_symmetric or self.first)
         entries = zip(links.row.tolist(), links.col.tolist(), links.data.tolist(), strict=True)
-        for source, column, value in entries:
-            self._link(lines[source], source, column + self.first, value, is_arc)
+        for source, column, weight in entries:
+            self._add_link(line_numbers[source], source, column + self.first, weight, is_arc)
 
-    def _link(self, number: int, source: int, target: int, value: float, is_arc: bool) -> None:
+    def _add_link(self, line_number: int, source: int, target: int, weight: float, is_arc: bool) -> None:
         self._ends.extend((source, target))
-        self._weights.append(value)
-        self._arcs.append(is_arc)
-        self._lines.append(number)
+        self._weights.append(weight)
+        self._are_arcs.append(is_arc)
+        self._line_numbers.append(line_number)
 
-    def _vertex(self, number: int, text: str) -> int:
+    def _parse_vertex(self, line_number: int, text: str) -> int:
         """Return the id of a vertex. Pajek counts from 1."""
         if text.isdecimal() and len(text) < 18 and 0 < int(text) <= self.n:
             return int(text) - 1
-        raise self._error(
-            number, f"{text!r:.80} is not one of the {self.n} vertices; use a number from 1 to {self.n}"
+        raise self._create_error(
+            line_number, f"{text!r:.80} is not one of the {self.n} vertices; use a number from 1 to {self.n}"
         )
 
-    def _error(self, number: int, message: str) -> InputError:
-        return InputError(f"{self.file}, line {number}: {message}")
+    def _create_error(self, line_number: int, message: str) -> InputError:
+        return InputError(f"{self.file}, line {line_number}: {message}")

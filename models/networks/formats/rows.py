@@ -14,7 +14,7 @@ from .header import could_be_link, usual_names
 
 __all__ = ["is_link", "rows_of"]
 
-_BEGINNING: Final = 2**17  # characters in which the header ends
+_MAX_HEADER_END: Final = 2**17  # the header is sought only in so many characters at the start of the text
 
 
 def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -> Sheet:
@@ -22,18 +22,21 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
 
     `sheet` names the sheet of a workbook. `names` are the columns that the user names; they show the header.
     """
-    asked = {name.lower() for name in _list_words(names) if name != "weight"}
+    asked_names = {name.lower() for name in _list_words(names) if name != "weight"}
 
-    def known(row: Sequence[str]) -> int:
-        others = [other for other in whole.rows if other != row]
-        usual = 0 if could_be_link(row, others) else usual_names(row)
-        return usual + len(asked & {name.lower() for name in row})
+    whole = tidy = Sheet.of(file, sheet, prepare=_clean_networkx_text)
 
-    whole = tidy = Sheet.of(file, sheet, prepare=_from_networkx)
+    def count_column_names(row: Sequence[str]) -> int:
+        """Return how many entries of a row are usual names of columns, or names that the user asked for."""
+        other_rows = [other for other in whole.rows if other != row]
+        n_usual = 0 if could_be_link(row, other_rows) else usual_names(row)
+        return n_usual + len(asked_names & {name.lower() for name in row})
+
+    # networkx ends each line with the data of its edge, such as {'weight': 2}. Such a file is not tidied.
     has_edge_data = whole.rows and whole.rows[0][-1].endswith("}")
     if not has_edge_data:
-        whole = _with_full_header(whole)
-        tidy = _with_last_links(whole.tidied(known), whole)
+        whole = _pad_header(whole)
+        tidy = _restore_last_links(whole.tidied(count_column_names), whole)
     if not tidy.rows:
         raise InputError(f"{file}: the file has no edges; add at least one")
     return tidy
@@ -55,41 +58,52 @@ def _list_words(entries: Collection[str]) -> list[str]:
 
 
 def _count_used_columns(row: Sequence[str]) -> int:
-    return max((place + 1 for place, entry in enumerate(row) if entry), default=0)
+    return max((column + 1 for column, entry in enumerate(row) if entry), default=0)
 
 
-def _with_full_header(sheet: Sheet) -> Sheet:
+def _pad_header(sheet: Sheet) -> Sheet:
     """Return a sheet whose header ends with as many separators as the rows below it."""
     rows = sheet.rows
-    if not rows or not sheet.separator or re.search(r'\n"1",.*\n"2",', sheet.text[:_BEGINNING]):
+    if not rows or not sheet.separator or re.search(r'\n"1",.*\n"2",', sheet.text[:_MAX_HEADER_END]):
         return sheet  # R writes no name above the numbers of the rows
 
     header = max(rows, key=_count_used_columns)
     width = max(map(len, rows))
-    lines = sheet.text[:_BEGINNING].split("\n")[:-1]
-    place = next((at for at, line in enumerate(lines) if split(line, sheet.separator) == header), None)
-    if len(header) == width or place is None:
+    lines = sheet.text[:_MAX_HEADER_END].split("\n")[:-1]
+    header_index = next(
+        (index for index, line in enumerate(lines) if split(line, sheet.separator) == header), None
+    )
+    if len(header) == width or header_index is None:
         return sheet
-    end = len("\n".join(lines[: place + 1]))
-    return replace(sheet, text=sheet.text[:end] + sheet.separator * (width - len(header)) + sheet.text[end:])
+    header_end = len("\n".join(lines[: header_index + 1]))
+    return replace(
+        sheet,
+        text=sheet.text[:header_end] + sheet.separator * (width - len(header)) + sheet.text[header_end:],
+    )
 
 
-def _with_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
-    """Return a tidied sheet with its last rows, if these are links and no totals."""
+def _restore_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
+    """Return a tidied sheet with the rows that it left out as totals, if the first of them is really a link.
+
+    `whole` is the sheet before it was tidied.
+    """
     note = next((note for note in tidy.notes if " at the end left out: " in note), None)
     if note is None:
         return tidy
 
-    kept = [(line, [*map(str.strip, row)]) for line, row in tidy.numbered_rows()]
-    last = kept[-1][0]
-    first = next([*map(str.strip, row)] for line, row in whole.numbered_rows() if line > last)
-    if not is_link(first, [row for _, row in kept]):
+    tidy_rows = [(line, [*map(str.strip, row)]) for line, row in tidy.numbered_rows()]
+    last_line, _ = tidy_rows[-1]
+    first_omitted_row = next(
+        [*map(str.strip, row)] for line, row in whole.numbered_rows() if line > last_line
+    )
+    if not is_link(first_omitted_row, [row for _, row in tidy_rows]):
         return tidy
-    text = "\n".join([*tidy.text.split("\n")[:last], *whole.text.split("\n")[last:]])
+    text = "\n".join([*tidy.text.split("\n")[:last_line], *whole.text.split("\n")[last_line:]])
     return replace(tidy, text=text, notes=tuple(other for other in tidy.notes if other != note))
 
 
-def _from_networkx(text: str) -> str:
+def _clean_networkx_text(text: str) -> str:
+    """Return the text without empty data of edges, and with quotation marks around names such as (0, 1)."""
     if "{}" in text[:10_000] and text.count("{") == text.count("{}"):
         text = text.replace(" {}", "").replace("{}", "")  # networkx writes these for edges without data
     # the name of a node is a pair, such as (0, 1)

@@ -18,9 +18,9 @@ from .graph_records import GraphRecords
 
 __all__ = ["Series"]
 
-_FORMS: Final = 16  # largest number of forms of nodes, and of edges; each one makes the search slower
-_FIRST = 2**13  # characters that are searched at once, at first
-_LARGEST = 2**18  # and at most
+_MAX_FORMS: Final = 16  # largest number of forms of nodes, and of edges; each one makes the search slower
+_FIRST_WINDOW = 2**13  # number of characters in the first search; each further search takes twice as many
+_MAX_WINDOW = 2**18  # largest number of characters in one search
 _KIND: Final = re.compile(r"\s*<(node|edge)")
 
 
@@ -32,9 +32,12 @@ class _Reader(Protocol):
 
 
 class _Sample(GraphRecords):
-    """The record that a reader makes of a form, and the rows of a table that have this form.
+    """A stand-in for the reader's records. It keeps the one node or edge that the reader makes of a form.
 
-    The record is marked if it is a group or an arc.
+    `rows` are the rows of the table of matches that have this form, and `holes` are the columns of that table with the
+    values of its holes. After the reader has seen the form, `keys` has the id of the node or the two ends of the edge,
+    and `data` its attributes. Each of them is a `Hole` or a constant text. `is_group_or_arc` says whether the node is
+    a group, or whether the edge is directed.
     """
 
     def __init__(self, file: Path, form: Form, rows: NDArray[np.intp], holes: NDArray[Any]) -> None:
@@ -43,7 +46,7 @@ class _Sample(GraphRecords):
         self.rows = rows
         self._holes = holes
 
-    def filled(self, entry: str) -> NDArray[Any]:
+    def fill_in(self, entry: str) -> NDArray[Any]:
         """Return the value of a hole in each row. Another text, such as a default, is the same in all rows."""
         if isinstance(entry, Hole):
             return self._holes[:, entry.number].take(self.rows)
@@ -52,12 +55,12 @@ class _Sample(GraphRecords):
     def node(self, key: str, line: int, data: Mapping[str, str], *, group: bool = False) -> None:
         self.keys = [key]
         self.data = data
-        self.is_marked = group
+        self.is_group_or_arc = group
 
     def edge(self, source: str, target: str, line: int, data: Mapping[str, str], *, arc: bool) -> None:
         self.keys = [source, target]
         self.data = data
-        self.is_marked = arc
+        self.is_group_or_arc = arc
 
 
 class Series:
@@ -72,76 +75,84 @@ class Series:
         self, reader: _Reader, inside: Collection[str], known: Mapping[str, Collection[str]]
     ) -> None:
         self._reader = reader
-        self._inside = inside
-        self._known = known
+        self._parent_paths = inside
+        self._allowed_elements = known
         self._forms: dict[str, list[Form]] = {"node": [], "edge": []}
 
     def __call__(self, text: str, position: int, line: int, place: str) -> tuple[int, int]:
         """Read the nodes or the edges that follow a position. Return the position and the line after them."""
-        kind = _KIND.match(text, position)
-        if place not in self._inside or kind is None:
+        start_tag = _KIND.match(text, position)
+        if place not in self._parent_paths or start_tag is None:
             return position, line
 
-        forms = self._forms[kind[1]]
-        size = _FIRST
+        kind = start_tag[1]  # "node" or "edge"
+        forms = self._forms[kind]
+        window_size = _FIRST_WINDOW
         # The last group takes all text from the first element on that has another form or is incomplete.
         pattern = re.compile("|".join([*(form.pattern for form in forms), "(.+)"]), re.DOTALL)
         while True:
-            window = text[position : position + size]
+            window = text[position : position + window_size]
             pieces = pattern.split(window)[:-1]
-            # a row has an empty text, the holes of all forms, and the rest; the holes of other forms are None
+            # The table has one row for each match. Its columns are the empty text before the match, the holes of all
+            # forms, and the last group. The holes of the forms that did not match are None.
             table = np.fromiter(pieces, object, len(pieces)).reshape(-1, pattern.groups + 1)
-            rest = table[-1, -1] if pieces else None
-            elements = table[:-1] if rest else table
+            unread_text = table[-1, -1] if pieces else None
+            elements = table[:-1] if unread_text else table
             if not len(elements):
                 break
-            line = self._add(kind[1], elements, line)
-            position += len(window) - len(rest or "")
-            size = min(2 * size, _LARGEST)
+            line = self._add_records(kind, elements, line)
+            position += len(window) - len(unread_text or "")
+            window_size = min(2 * window_size, _MAX_WINDOW)
 
-        form = form_at(text, position, self._known) if len(forms) < _FORMS else None
-        if form and form.events[0][0] == kind[1]:
-            forms.append(form)  # the parser reads this element next
+        # Learn the form of the next element. The parser reads this element itself, and thereby checks the form.
+        form = form_at(text, position, self._allowed_elements) if len(forms) < _MAX_FORMS else None
+        if form:
+            element_name, _ = form.events[0]
+            if element_name == kind:
+                forms.append(form)
         return position, line
 
-    def _add(self, kind: str, table: NDArray[Any], line: int) -> int:
+    def _add_records(self, kind: str, table: NDArray[Any], line: int) -> int:
         """Add the records in a table that begins in this line. Return the line in which it ends."""
         n = len(table)
-        samples = self._samples(kind, table, line)
+        samples = self._create_samples(kind, table, line)
         keys = np.empty((n, len(samples[0].keys)), dtype=object)
-        marks = np.empty(n, np.bool_)
+        are_groups_or_arcs = np.empty(n, np.bool_)
         breaks = np.empty(n, np.int64)
-        before = np.empty(n, np.int64)
+        breaks_before = np.empty(n, np.int64)
         for sample in samples:
             rows = sample.rows
-            marks[rows] = sample.is_marked
+            are_groups_or_arcs[rows] = sample.is_group_or_arc
             breaks[rows] = sample.form.breaks
-            before[rows] = sample.form.breaks_before
+            breaks_before[rows] = sample.form.breaks_before
             for column, key in zip(keys.T, sample.keys, strict=True):
-                column[rows] = sample.filled(key)
+                column[rows] = sample.fill_in(key)
 
-        lines = line + np.cumsum(breaks) - breaks + before
+        # An element begins after the line breaks of all earlier forms, and those in the white space before it.
+        lines = line + np.cumsum(breaks) - breaks + breaks_before
         records = self._reader.records
         ids = keys.ravel().tolist()
         if kind == "edge":
-            records.many_edges(ids, lines, _columns(samples, n), arcs=marks)
+            records.many_edges(ids, lines, _collect_columns(samples, n), arcs=are_groups_or_arcs)
         else:
-            records.many_nodes(ids, lines, _dictionaries(samples, n), groups=marks)
+            records.many_nodes(ids, lines, _collect_dictionaries(samples, n), groups=are_groups_or_arcs)
         return line + int(breaks.sum())
 
-    def _samples(self, kind: str, table: NDArray[Any], line: int) -> list[_Sample]:
+    def _create_samples(self, kind: str, table: NDArray[Any], line: int) -> list[_Sample]:
         """Show the forms in a table to the reader. Return its records in the order in which the forms first occur."""
         reader = self._reader
         records = reader.records
         samples = []
-        first = 1
+        first_hole = 1  # column 0 has the text before each match
         for form in self._forms[kind]:
-            rows = np.flatnonzero(table[:, first])  # a hole is never empty
+            rows = np.flatnonzero(table[:, first_hole])  # a hole is never empty
             if len(rows):
-                samples.append(_Sample(records.file, form, rows, table[:, first : first + form.holes]))
-            first += form.holes
+                samples.append(
+                    _Sample(records.file, form, rows, table[:, first_hole : first_hole + form.holes])
+                )
+            first_hole += form.holes
 
-        # a reader remembers what it saw last
+        # A reader remembers what it saw last, so it sees the forms in the order of their last occurrences.
         for sample in sorted(samples, key=lambda sample: sample.rows[-1]):
             reader.records = sample
             for name, content in sample.form.events:
@@ -153,23 +164,23 @@ class Series:
         return sorted(samples, key=lambda sample: sample.rows[0])
 
 
-def _columns(samples: list[_Sample], n: int) -> dict[str, list[str | None]]:
+def _collect_columns(samples: list[_Sample], n: int) -> dict[str, list[str | None]]:
     """Return the attributes of n records by their names."""
     columns: dict[str, NDArray[Any]] = {}
     for sample in samples:
         for name, entry in sample.data.items():
-            columns.setdefault(name, np.empty(n, dtype=object))[sample.rows] = sample.filled(entry)
+            columns.setdefault(name, np.empty(n, dtype=object))[sample.rows] = sample.fill_in(entry)
     return {name: column.tolist() for name, column in columns.items()}
 
 
-def _dictionaries(samples: list[_Sample], n: int) -> list[Mapping[str, str]]:
+def _collect_dictionaries(samples: list[_Sample], n: int) -> list[Mapping[str, str]]:
     """Return the attributes of each of n records."""
     records = np.full(n, {})
     for sample in samples:
         if sample.data:
             of_sample: list[dict[str, str]] = [{} for _ in range(len(sample.rows))]
             for name, entry in sample.data.items():
-                for record, value in zip(of_sample, sample.filled(entry).tolist(), strict=True):
+                for record, value in zip(of_sample, sample.fill_in(entry).tolist(), strict=True):
                     record[name] = value
             records[sample.rows] = of_sample
     return list(records)

@@ -12,14 +12,18 @@ from ..room import require_room
 __all__ = ["MOST_NODES", "resize_topology", "with_nodes"]
 
 MOST_NODES = 10**9  # no memory holds a larger network
-_NEAR = 64  # largest distance between an impossible size and a size that the error suggests
+_MAX_SUGGESTION_DISTANCE = (
+    64  # largest distance between an impossible size and a size that the error suggests
+)
 
 
 def resize_topology(topology: Any, nodes: int) -> Iterator[Any]:
     """Yield the copies that have a number of nodes, and keep the parameters that the user gave."""
-    for way in topology.ways_to(nodes):
+    for parameters in topology.ways_to(nodes):
         with suppress(InputError):
-            resized = topology.but(**{name: way[name] for name in way.keys() - topology.model_fields_set})
+            unset_names = parameters.keys() - topology.model_fields_set
+            resized = topology.but(**{name: parameters[name] for name in unset_names})
+            # The size is the number of nodes and the number of links, if they are known.
             if resized.size is not None and resized.size[0] == nodes:
                 yield resized
 
@@ -27,7 +31,7 @@ def resize_topology(topology: Any, nodes: int) -> Iterator[Any]:
 def with_nodes(topology: Any, nodes: Any) -> Any:
     """Return the topology that `n` stands for, or raise an InputError that says which sizes are possible."""
     name = get_public_name(type(topology))
-    inner = vars(topology).get("of")
+    inner = vars(topology).get("of")  # a topology such as switching(of=ring) has the size of the inner one
     if isinstance(inner, Parameters):
         if "n" in inner.model_fields_set and vars(inner)["n"] != nodes:
             raise InputError(f"{topology} already states its size; give the size in one place")
@@ -44,7 +48,7 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
 
     count = int(float(nodes))
     require_room(f"{name}(n={count})", count, 0)
-    if resized := _typical(topology, count):
+    if resized := _find_resized_copy(topology, count):
         return resized
 
     if topology.model_fields_set.issuperset(topology.size_parameters):
@@ -52,20 +56,20 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
             f"{topology} already states its size; give either n or {' and '.join(topology.size_parameters)}"
         )
 
-    below = range(count - 1, max(1, count - _NEAR), -1)
-    above = range(count + 1, count + _NEAR)
-    near = []
+    below = range(count - 1, max(1, count - _MAX_SUGGESTION_DISTANCE), -1)
+    above = range(count + 1, count + _MAX_SUGGESTION_DISTANCE)
+    suggestions = []
     for side in (below, above):
-        possible = next((size for size in side if _typical(topology, size)), None)
-        if possible:
-            near.append(f"n={possible}")
-    fix = " or ".join(near) or "such a size"
+        nearest_size = next((size for size in side if _find_resized_copy(topology, size)), None)
+        if nearest_size:
+            suggestions.append(f"n={nearest_size}")
+    fix = " or ".join(suggestions) or "such a size"
     raise InputError(f"{topology} cannot have {count} nodes, because {topology.possible_sizes}; use {fix}")
 
 
-def _typical(topology: Any, nodes: int) -> Any:
-    """Return the first copy with a number of nodes that keeps the shape of this topology."""
+def _find_resized_copy(topology: Any, nodes: int) -> Any:
+    """Return the first copy with a number of nodes, or None. It may be degenerate only if the topology already is."""
     for resized in resize_topology(topology, nodes):
-        if resized.is_degenerate <= topology.is_degenerate:
+        if not resized.is_degenerate or topology.is_degenerate:
             return resized
     return None

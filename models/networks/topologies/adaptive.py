@@ -67,6 +67,7 @@ class Adaptive(ChangingTopology):
         """Return that the present ties stay if none can be replaced. Otherwise, any tie can form."""
         if self.p == 0:
             return Outlook(now, period=1)
+        # `low` and `high` bound the future opinion of each party. They give the greatest distance across each link.
         distances = np.maximum(high[now.rows] - low[now.indices], high[now.indices] - low[now.rows])
         hears_everybody = np.diff(now.indptr) == now.n - 1  # such a party cannot find a new neighbour
         stays = (distances <= within(self.epsilon)) | hears_everybody[now.rows]
@@ -82,24 +83,27 @@ class Adaptive(ChangingTopology):
     ) -> Network:
         """Return the network after some ties are replaced."""
         sources, targets = (ends.astype(np.int64) for ends in now.edge_list[:2])
-        swap = (rng.random(now.m) < 0.5) & (not now.directed)
-        # in a directed network, the target of an arc hears its source, and chooses another source
-        chooser = np.where(swap, sources, targets)
-        old = np.where(swap, targets, sources)
-        new = rng.integers(now.n, size=now.m)
+        # One end of each link keeps it, and can choose a new neighbour. In a directed network, this is the target,
+        # which hears the source. Otherwise, it is a random end.
+        source_chooses = (rng.random(now.m) < 0.5) & (not now.directed)
+        chooser = np.where(source_chooses, sources, targets)
+        neighbour = np.where(source_chooses, targets, sources)
+        new_neighbour = rng.integers(now.n, size=now.m)
 
-        differ = np.abs(opinions[chooser] - opinions[old]) > within(self.epsilon)
+        differ = np.abs(opinions[chooser] - opinions[neighbour]) > within(self.epsilon)
         breaks = (rng.random(now.m) < self.p) & differ
-        candidates = np.flatnonzero(breaks & (new != chooser))
-        present = self._codes(now, old, chooser)
-        replaced = candidates[free(present, self._codes(now, new, chooser)[candidates])]
+        candidates = np.flatnonzero(breaks & (new_neighbour != chooser))
+        present_codes = self._encode_links(now, neighbour, chooser)
+        proposed_codes = self._encode_links(now, new_neighbour, chooser)[candidates]
+        # A proposed link is free if it does not exist, and no earlier candidate proposes it.
+        replaced = candidates[free(present_codes, proposed_codes)]
         if not len(replaced):
             return now
 
-        old[replaced] = new[replaced]
+        neighbour[replaced] = new_neighbour[replaced]
         return Network.from_edges(
             now.n,
-            old,
+            neighbour,
             chooser,
             None if now.edge_weights is None else now.edge_list[2],
             labels=now.labels,
@@ -110,7 +114,9 @@ class Adaptive(ChangingTopology):
         )
 
     @staticmethod
-    def _codes(network: Network, sources: NDArray[np.int64], targets: NDArray[np.int64]) -> NDArray[np.int64]:
+    def _encode_links(
+        network: Network, sources: NDArray[np.int64], targets: NDArray[np.int64]
+    ) -> NDArray[np.int64]:
         """Return a number that identifies each link."""
         if network.directed:
             return sources * network.n + targets

@@ -49,27 +49,27 @@ class Circulant(Topology):
     @property
     def size(self) -> tuple[float, float]:
         # an offset of n/2 has only n/2 edges
-        halves = self.n // 2 if self.n / 2 in self.offsets and not self.directed else 0
-        return self.n, self.n * len(self.offsets) - halves
+        duplicates = self.n // 2 if self.n / 2 in self.offsets and not self.directed else 0
+        return self.n, self.n * len(self.offsets) - duplicates
 
     @model_validator(mode="after")
     def _offsets_fit(self) -> Self:
         if len(set(self.offsets)) < len(self.offsets):
             raise InputError(f"offsets={list(self.offsets)}: an offset is repeated; give each offset once")
 
-        most, bound = (self.n - 1, "n-1") if self.directed else (self.n // 2, "n/2")
-        wrong = [offset for offset in self.offsets if not 1 <= offset <= most]
-        if wrong:
-            larger = " (larger offsets need a larger n)" if wrong[0] > 0 else ""
+        max_offset, bound_text = (self.n - 1, "n-1") if self.directed else (self.n // 2, "n/2")
+        invalid_offsets = [offset for offset in self.offsets if not 1 <= offset <= max_offset]
+        if invalid_offsets:
+            hint = " (larger offsets need a larger n)" if invalid_offsets[0] > 0 else ""
             raise InputError(
-                f"offsets={list(self.offsets)}, n={self.n}: offsets must lie in 1..{bound}; use 1 to {most} instead of "
-                f"{wrong[0]}{larger}"
+                f"offsets={list(self.offsets)}, n={self.n}: offsets must lie in 1..{bound_text}; "
+                f"use 1 to {max_offset} instead of {invalid_offsets[0]}{hint}"
             )
 
-        common = gcd(self.n, *self.offsets)
-        if common > 1:
+        divisor = gcd(self.n, *self.offsets)
+        if divisor > 1:
             raise InputError(
-                f"offsets={list(self.offsets)}, n={self.n}: the common divisor {common} results in {common} separate "
+                f"offsets={list(self.offsets)}, n={self.n}: the common divisor {divisor} results in {divisor} separate "
                 "parts; add an offset of 1, or use a prime n"
             )
         return self
@@ -77,9 +77,10 @@ class Circulant(Topology):
     def build(self, rng: np.random.Generator | None = None) -> Network:
         offsets = np.array(self.offsets)[:, None]
         nodes = np.arange(self.n)
-        halves = 2 * offsets == self.n  # links between opposite nodes would occur twice, once from each end
-        once = ~halves | (nodes < offsets) | self.directed
+        # An edge between opposite nodes would occur twice, once from each end. Only the lower end keeps it.
+        is_opposite = 2 * offsets == self.n
+        is_kept = ~is_opposite | (nodes < offsets) | self.directed
         sources, targets = np.broadcast_arrays(nodes, (nodes + offsets) % self.n)
         return Network.from_edges(
-            self.n, sources[once], targets[once], name=str(self), directed=self.directed
+            self.n, sources[is_kept], targets[is_kept], name=str(self), directed=self.directed
         )

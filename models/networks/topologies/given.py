@@ -52,15 +52,16 @@ class _Reading(Parameters):
     where: Where = None
 
 
-def _read(value: Any, directed: bool | None, reading: _Reading) -> Network:
+def _read_network(value: Any, directed: bool | None, reading: _Reading) -> Network:
     """Return the given network, with the columns and the weights that the user chose."""
     asked = Asked(source=reading.source, target=reading.target, nobody=reading.nobody, where=reading.where)
     if hasattr(value, "columns") and hasattr(value, "index"):  # without importing pandas
         return without_errors(of_frame(value, reading.weight, directed, asked))
-    asked.refuse("given", "no data frame")
+
+    asked.refuse("given", "no data frame")  # raises an error if the user chose columns or rows
     if reading.weight == "weight":
-        return _network(value, directed)
-    if hasattr(value, "adj"):
+        return _convert_to_network(value, directed)
+    if hasattr(value, "adj"):  # a networkx graph
         return Network.from_networkx(
             value, name=str(value.name) or "given", weight=reading.weight, directed=directed
         )
@@ -68,20 +69,20 @@ def _read(value: Any, directed: bool | None, reading: _Reading) -> Network:
         raise InputError(
             "given: only a data frame or a networkx graph has weights with names; leave out weight"
         )
-    return replace(_network(value, directed), edge_weights=None, mean_weights=None)
+    return replace(_convert_to_network(value, directed), edge_weights=None, mean_weights=None)
 
 
-def _network(value: Any, directed: bool | None = None) -> Network:
+def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
     """Return the given network, or raise an error that lists the valid values."""
     if isinstance(value, Network):
-        first: Network = value.initial or value  # links that change start again
-        if directed in (None, first.directed):
-            return first
-        converted = Network.from_networkx(first.to_networkx(), name=first.name, directed=directed)
-        if first.mean_weights is not None:
-            means = _network(first.with_lengths_as_weights(), directed).lengths
-            converted = replace(converted, mean_weights=means)
-        return replace(converted, has_zero_entries=first.has_zero_entries)
+        initial: Network = value.initial or value  # links that change start again
+        if directed in (None, initial.directed):
+            return initial
+        converted = Network.from_networkx(initial.to_networkx(), name=initial.name, directed=directed)
+        if initial.mean_weights is not None:
+            mean_weights = _convert_to_network(initial.with_lengths_as_weights(), directed).lengths
+            converted = replace(converted, mean_weights=mean_weights)
+        return replace(converted, has_zero_entries=initial.has_zero_entries)
 
     if hasattr(value, "columns") and hasattr(value, "index"):  # without importing pandas
         return without_errors(of_frame(value, directed=directed))
@@ -90,7 +91,7 @@ def _network(value: Any, directed: bool | None = None) -> Network:
     if all(hasattr(value, name) for name in ("edges", "is_directed", "adj")):  # without importing networkx
         return Network.from_networkx(value, name=str(value.name) or "given", directed=directed)
     if isinstance(value, list | tuple | set | frozenset) and value and all(map(_is_edge, value)):
-        return _of_edges(list(value), directed=bool(directed))
+        return _build_from_edges(list(value), directed=bool(directed))
     if isinstance(value, str) and "#" in value:  # a label from the results of a sweep
         network = find(value)
         if network is not None:
@@ -111,7 +112,7 @@ def _is_edge(item: Any) -> bool:
     return is_row and len(item) in (2, 3)
 
 
-def _of_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:
+def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:
     if len({len(edge) for edge in edges}) > 1:
         raise InputError("given: only some edges have a weight; give a weight to all edges or to none")
     import pandas as pd
@@ -127,7 +128,7 @@ def _of_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:
         raise InputError(
             "given: the weight of an edge is not a number; write edges as (source, target, weight)"
         ) from None
-    ids, labels = numbered(names)
+    ids, labels = numbered(names)  # the ids have one row for the sources, and one for the targets
     return Network.from_edges(
         int(ids.max()) + 1,
         ids[0],
@@ -142,7 +143,7 @@ def _of_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:
 class Given(Topology):
     """A graph, matrix or list of edges made in Python."""
 
-    network: Annotated[Network, BeforeValidator(_network)] = Field(
+    network: Annotated[Network, BeforeValidator(_convert_to_network)] = Field(
         description="networkx graph, Network, adjacency matrix, data frame or list of edges"
     )
     connected: Held = "required"
@@ -164,16 +165,20 @@ class Given(Topology):
         """Convert the network. The parameters for its columns are then used up, so that a copy does not repeat them."""
         if not isinstance(settings, Mapping) or "network" not in settings:
             return settings
-        reading = {name: settings[name] for name in _Reading.model_fields if name in settings}
+        column_settings = {name: settings[name] for name in _Reading.model_fields if name in settings}
         directed = settings["directed"] if isinstance(settings.get("directed"), bool) else None
-        if not reading and directed is None:
+        if not column_settings and directed is None:
             return settings
-        others = {name: value for name, value in settings.items() if name not in reading}
-        return {**others, "network": _read(settings["network"], directed, _Reading(**reading))}
+        other_settings = {name: value for name, value in settings.items() if name not in column_settings}
+        return {
+            **other_settings,
+            "network": _read_network(settings["network"], directed, _Reading(**column_settings)),
+        }
 
     @cached_property
     def linked(self) -> Network:
         """The network with the directions that the user chose."""
+        # With "any", the function changes only the directions, and keeps all components.
         return held_connected(self.network, "any", reverse=self.reverse, undirected=self.undirected)
 
     @property
@@ -196,8 +201,8 @@ class Given(Topology):
 
     def __str__(self) -> str:
         """Return a label that identifies the network. The network cannot be restored from the label."""
-        held = "" if self.connected == "required" else f", connected={self.connected}"
-        return f"given({self.network.name}#{self.linked.digest[:8]}{held})"
+        connected_text = "" if self.connected == "required" else f", connected={self.connected}"
+        return f"given({self.network.name}#{self.linked.digest[:8]}{connected_text})"
 
     def __hash__(self) -> int:
         """Return a hash of the digest, because arrays have no hash."""
