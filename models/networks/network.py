@@ -312,10 +312,8 @@ class Network:
         if graph_data is not None:
             graph.graph.update(graph_data.graph)
             for source, target, weight in zip(sources, targets, weights, strict=True):
-                link_attributes = graph_data.of_link(source, target, directed=self.directed)
-                graph.add_edges_from(
-                    [(names[source], names[target], _add_weight(link_attributes, weight, is_weighted))]
-                )
+                link = graph_data.of_link(source, target, directed=self.directed)
+                graph.add_edges_from([(names[source], names[target], _add_weight(link, weight, is_weighted))])
         elif is_weighted:
             graph.add_weighted_edges_from(zip(sources, targets, weights, strict=True))
         else:
@@ -483,10 +481,8 @@ class Network:
     @cached_property
     def is_mutual(self) -> bool:
         """Whether each node is heard by all nodes that it hears. This is true for every undirected network."""
-        reversed_network = self.reversed
-        return np.array_equal(self.indptr, reversed_network.indptr) and np.array_equal(
-            self.indices, reversed_network.indices
-        )
+        reverse = self.reversed
+        return np.array_equal(self.indptr, reverse.indptr) and np.array_equal(self.indices, reverse.indices)
 
     def undirected(self, rule: Literal["either", "both"] = "either") -> "Network":
         """Return the network without directions. An undirected network is returned unchanged.
@@ -688,10 +684,8 @@ class Network:
         'path.gml: 3 nodes, 2 edges, 1 parallel edge merged'
         """
         links = f"directed, {count(self.m, 'arc')}" if self.directed else count(self.m, "edge")
-        needs_no_remark = self.edge_weights is None or any(
-            note.startswith("weights from") for note in self.notes
-        )
-        weighted = () if needs_no_remark else ("weighted",)
+        notes_name_weights = any(note.startswith("weights from") for note in self.notes)
+        weighted = () if self.edge_weights is None or notes_name_weights else ("weighted",)
         return ", ".join(
             [f"{PurePath(self.name).name}: {count(self.n, 'node')}", links, *weighted, *self.notes]
         )

@@ -45,5 +45,5 @@ class Attribute(FromAttribute, Opening):
 
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return the value of the first attribute for each node. All attributes are checked."""
-        first, *_ = (numbers(network, column) for column in self.columns)
-        return first
+        values_by_column = [numbers(network, column) for column in self.columns]
+        return values_by_column[0]

@@ -61,55 +61,61 @@ def without_gaps(
     is_kept = np.ones(network.n, dtype=bool)
     for column in columns:
         values = attributes[column]
-        known = [value for value in values if value is not None]
-        for value in known:
+        answers = [value for value in values if value is not None]
+        for value in answers:
             reason = reason_against_comma(value) if isinstance(value, str) else None
             if reason:
                 raise InputError(f"{title}, column {quote_value(column)}: {reason}")
-        if len(known) == len(values):
+        if len(answers) == len(values):
             continue
 
-        who = listed([label for label, value in zip(labels, values, strict=True) if value is None])
-        gap = f"{title} has no value for {who} in the column {quote_value(column)}"
-        if not known:
+        parties_with_gaps = listed(
+            [label for label, value in zip(labels, values, strict=True) if value is None]
+        )
+        gap_note = f"{title} has no value for {parties_with_gaps} in the column {quote_value(column)}"
+        if not answers:
             if missing is not None:
                 raise InputError(f"{title}: the column {quote_value(column)} is empty; choose another column")
         elif missing == "drop":
             is_kept &= [value is not None for value in values]
-            notes.append(f"{gap}; these parties and their links are left out")
-        elif all(isinstance(value, float) and isfinite(value) for value in known):
+            notes.append(f"{gap_note}; these parties and their links are left out")
+        elif all(isinstance(value, float) and isfinite(value) for value in answers):
             if missing is None:
                 raise InputError(
-                    f"{gap}; add the values, leave these parties out with parties.missing=drop, or fill the gaps with "
-                    "parties.missing=mean (or median, or a number)"
+                    f"{gap_note}; add the values, leave these parties out with parties.missing=drop, "
+                    "or fill the gaps with parties.missing=mean (or median, or a number)"
                 )
-            fill = float(_FILLS[missing](known) if isinstance(missing, str) else missing)
+            fill = float(_FILLS[missing](answers) if isinstance(missing, str) else missing)
             attributes[column] = tuple(fill if value is None else value for value in values)
-            notes.append(f"{gap}; they get {fill:g}")
-    return (_among(network, is_kept, attributes) if notes else network), notes
+            notes.append(f"{gap_note}; they get {fill:g}")
+
+    if not notes:  # no gap was filled, and no party was left out
+        return network, notes
+    return _keep_nodes(network, is_kept, attributes), notes
 
 
-def _among(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, Any]) -> Network:
+def _keep_nodes(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, Any]) -> Network:
     """Return the network of some nodes. `attributes` has the values of all nodes."""
     n = int(is_kept.sum())
     labels = tuple(compress(network.node_labels, is_kept))
     attributes = {name: tuple(compress(values, is_kept)) for name, values in attributes.items()}
     if not n:
         raise InputError(f"{network.name}: no party has all answers; use parties.missing=mean")
-    if is_unlisted(network):
+    if is_unlisted(network):  # a large complete network, which stores no links
         return Everybody(n, network.name, labels, attributes)
 
-    links = is_kept[network.rows] & is_kept[network.indices]
-    degrees = np.bincount(network.rows[links], minlength=network.n)[is_kept]
-    weights = None if network.edge_weights is None else network.edge_weights[links]
-    means = None if network.mean_weights is None else network.mean_weights[links]
-    delays = None if network.delays is None else network.delays[links]
+    is_link_kept = is_kept[network.rows] & is_kept[network.indices]
+    degrees = np.bincount(network.rows[is_link_kept], minlength=network.n)[is_kept]
+    weights = None if network.edge_weights is None else network.edge_weights[is_link_kept]
+    mean_weights = None if network.mean_weights is None else network.mean_weights[is_link_kept]
+    delays = None if network.delays is None else network.delays[is_link_kept]
+    new_ids = (np.cumsum(is_kept) - 1).astype(np.int32)
     return replace(
         network,
         indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
-        indices=(np.cumsum(is_kept) - 1).astype(np.int32)[network.indices[links]],
+        indices=new_ids[network.indices[is_link_kept]],
         edge_weights=weights,
-        mean_weights=means,
+        mean_weights=mean_weights,
         delays=delays,
         positions=None if network.positions is None else network.positions[is_kept],
         labels=labels,
@@ -119,7 +125,7 @@ def _among(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, A
 
 def listed(names: Collection[str], most: int = 10) -> str:
     """Return the first names as a text."""
-    first = [*names][:most]
+    shown_names = [*names][:most]
     if len(names) > most:
-        first.append("...")
-    return ", ".join(first)
+        shown_names.append("...")
+    return ", ".join(shown_names)

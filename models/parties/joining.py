@@ -73,22 +73,25 @@ class Join:
         """
         roster = table.roster
         # the ids in a user's list of edges are names, but those of a generated network are not
-        is_users = source is not None and get_public_name(type(source)) in ("file", "given")
-        own: Any = source if is_users else None
-        present = network.attributes or {}
-        spelled = {name: roster.column(name) for name in read if name not in present}
+        is_from_user = source is not None and get_public_name(type(source)) in ("file", "given")
+        user_topology: Any = source if is_from_user else None
+        old_attributes = network.attributes or {}
+        spellings = {name: roster.column(name) for name in read if name not in old_attributes}
+        answer_columns = {*read, *filter(None, spellings.values())}
         with table.reading("parties"):
-            seats = _Seats.of(network, table, own, {*read, *filter(None, spelled.values())})
+            seats = _Seats.of(network, table, user_topology, answer_columns)
         network = seats.network
 
-        # the column of each new attribute
-        sources = {column: column for column in roster.columns if column not in (seats.names, "index")}
-        respelled = {name: column for name, column in spelled.items() if column in sources}
-        replaced = set(respelled.values()) - set(read)
-        sources = {name: column for name, column in (sources | respelled).items() if name not in replaced}
+        # Each column becomes an attribute with its own name. But if a parameter reads the column Age as age, the
+        # attribute is called age, and Age remains only if another parameter reads it.
+        data_columns = [column for column in roster.columns if column not in (seats.name_column, "index")]
+        read_columns = {name: column for name, column in spellings.items() if column in data_columns}
+        renamed_columns = set(read_columns.values()) - set(read)
+        candidates = {column: column for column in data_columns} | read_columns
+        column_of = {name: column for name, column in candidates.items() if name not in renamed_columns}
 
         attributes = dict(network.attributes or {})
-        for attribute, column in sources.items():
+        for attribute, column in column_of.items():
             values = roster.values(str(column))
             if attribute in read:
                 _refuse_errors(roster, str(column), seats.rows)
@@ -96,63 +99,64 @@ class Join:
 
         name = f"{network.name} with {roster.name}"  # errors about attributes then lead to both inputs
         joined: Network
-        if is_unlisted(network):  # `replace` would list all links
+        if is_unlisted(network):  # a large complete network stores no links, and `replace` would list them
             joined = Everybody(network.n, name, seats.labels, attributes)
         else:
             joined = replace(network, name=name, labels=seats.labels, attributes=attributes, graph_data=None)
 
-        needed_here = [attribute for attribute in needed if attribute in sources]
-        answered, notes = without_gaps(joined, needed_here, table.missing, roster.name)
-        if answered.n < joined.n and not is_unlisted(answered) and not answered.is_connected:
-            if own is not None:
-                answered = held_connected(answered, own.connected)
+        needed_from_table = [attribute for attribute in needed if attribute in column_of]
+        complete, notes = without_gaps(joined, needed_from_table, table.missing, roster.name)
+        if complete.n < joined.n and not is_unlisted(complete) and not complete.is_connected:
+            if user_topology is not None:
+                complete = held_connected(complete, user_topology.connected)
             notes.append(
-                f"without these parties, the network has several parts; the run has {answered.n} parties"
+                f"without these parties, the network has several parts; the run has {complete.n} parties"
             )
 
         names = list(filter(None, roster.columns[seats.key]))
         notes += [f"{roster.name} has {note}" for note in notes_on_spelling(names)]
-        columns = tuple(attribute for attribute in sources if attribute != seats.key)
-        return cls(answered, columns, (*seats.notes, *notes))
+        columns = tuple(attribute for attribute in column_of if attribute != seats.key)
+        return cls(complete, columns, (*seats.notes, *notes))
 
 
 @dataclass(frozen=True)
 class _Seats:
-    """The row and the name of each node. The column `key` leads to the rows, and the column `names` has the names."""
+    """The row and the name of each node. The column `key` leads to the rows, and `name_column` has the names."""
 
     network: Network
     rows: Sequence[int]
     labels: tuple[str, ...]
     key: str
-    names: str
+    name_column: str
     notes: Sequence[str]
 
     @classmethod
-    def of(cls, network: Network, table: Table, own: Any, read: set[str]) -> "_Seats":
-        """Find the rows. `own` is the topology if it is the user's file or graph, and otherwise None."""
+    def of(cls, network: Network, table: Table, user_topology: Any, answer_columns: set[str]) -> "_Seats":
+        """Find the row of each node.
+
+        `user_topology` is the topology if it is the user's file or graph, and otherwise None. `answer_columns` are the
+        columns that parameters read.
+        """
         roster = table.roster
         nodes = network.node_labels
-        connected = getattr(own, "connected", "")
-        # the giant component has its former ids as names
-        is_cut = connected.startswith("giant")
-        whole: Network = build(own.but(connected="any"), np.random.default_rng(0)) if is_cut else network
+        connected = getattr(user_topology, "connected", "")
+        # The nodes of a giant component have their former ids as labels. Only the whole network shows whether the
+        # user gave them names.
+        is_giant_component = connected.startswith("giant")
+        whole = network
+        if is_giant_component:
+            whole = build(user_topology.but(connected="any"), np.random.default_rng(0))
         has_names = whole.labels is not None
 
         # Find the column that names the most nodes.
         notes = []
-        usual = name_columns(roster, table)
-        key, matched = best_column(roster, usual, nodes)
-        if table.names is None and matched < len(nodes) and (has_names or own is not None):
-            # an answer, such as a rank, can have the same numbers as the nodes
-            ids = [column for column in roster.columns if is_id(column)]
-            others = [column for column in roster.columns if column not in read]
-            other, more = best_column(roster, [*ids, *others], nodes)
-            is_whole = more == len(nodes) and len(set(roster.columns[str(other)])) == roster.n
-            is_better = has_names and more > matched
-            if not is_better and is_whole:
-                is_better = other in ids or not is_matrix(own, whole.n)
-            if is_better:
-                key, matched = other, more
+        usual_keys = name_columns(roster, table)
+        key, n_matched = best_column(roster, usual_keys, nodes)
+        may_search = table.names is None and (has_names or user_topology is not None)
+        if may_search and n_matched < len(nodes):
+            better_key = _find_better_key(roster, nodes, n_matched, whole, user_topology, answer_columns)
+            if better_key is not None:
+                key = better_key
                 notes.append(f"{roster.name} is joined to the nodes by the column {quote_value(key)}")
         if key is None:
             raise InputError(
@@ -161,36 +165,64 @@ class _Seats:
             )
 
         # Join the rows by their names or ids, if this is possible.
-        names = _names(roster, key)
-        if has_names or own is not None:
+        names = _read_names(roster, key)
+        if has_names or user_topology is not None:
             names = spelled_like(names, nodes)
-        are_ids = own is not None and all(plain_id(name).isdecimal() for name in names)
+        are_ids = user_topology is not None and all(plain_id(name).isdecimal() for name in names)
         is_by_id = has_names or set(names) == set(whole.node_labels)
         if not is_by_id and are_ids:
-            rows_follow_matrix = roster.n == whole.n and is_matrix(own, whole.n)
+            rows_follow_matrix = roster.n == whole.n and is_matrix(user_topology, whole.n)
             is_by_id = not rows_follow_matrix
         if is_by_id:
-            network, left = _with_all_rows(network, roster, names, connected)
-            row = {name: number for number, name in enumerate(names)}
-            rows = [row[name] for name in network.node_labels]
-            if has_names or key in usual or not usual:
-                return cls(network, rows, tuple(network.node_labels), key, key, [*notes, *left])
-            names = _names(roster, usual[0])  # the nodes have only ids, so they get the names in the table
-            return cls(network, rows, tuple(names[row] for row in rows), key, usual[0], [*notes, *left])
+            network, notes_on_extra_rows = _match_nodes_and_rows(network, roster, names, connected)
+            notes += notes_on_extra_rows
+            row_by_name = {name: row for row, name in enumerate(names)}
+            rows = [row_by_name[name] for name in network.node_labels]
+            if has_names or key in usual_keys or not usual_keys:
+                return cls(network, rows, tuple(network.node_labels), key, key, notes)
+            name_column = usual_keys[0]  # the nodes have only ids, so they get the names in the table
+            names = _read_names(roster, name_column)
+            return cls(network, rows, tuple(names[row] for row in rows), key, name_column, notes)
 
         # Otherwise, the nodes get the rows in order.
-        key = usual[0]
-        names = _names(roster, key)
-        order = _in_order(whole, roster, names)
+        key = usual_keys[0]
+        names = _read_names(roster, key)
+        order = _order_rows(whole, roster, names)
         is_complete = network.m >= network.n * (network.n - 1) // 2
-        if own is not None or not is_complete:  # in a complete network, all are alike
-            first = listed([f"{names[row]} is node {node}" for node, row in enumerate(order[:6])], 5)
-            notes = [f"the nodes of {network.name} have no names, so they get the parties in order: {first}"]
-        rows = [order[int(node)] for node in nodes] if is_cut else order
-        left = [names[row] for row in sorted(set(order) - set(rows))]
-        if left:
-            notes.append(f"connected={connected} leaves out {listed(left)} of {roster.name}")
+        if user_topology is not None or not is_complete:  # in a complete network, the order does not matter
+            # `listed` shows five examples, and the sixth makes it add "..."
+            pairs = listed([f"{names[row]} is node {node}" for node, row in enumerate(order[:6])], 5)
+            notes = [f"the nodes of {network.name} have no names, so they get the parties in order: {pairs}"]
+        rows = [order[int(node)] for node in nodes] if is_giant_component else order
+        left_out = [names[row] for row in sorted(set(order) - set(rows))]
+        if left_out:
+            notes.append(f"connected={connected} leaves out {listed(left_out)} of {roster.name}")
         return cls(network, rows, tuple(names[row] for row in rows), key, key, notes)
+
+
+def _find_better_key(
+    roster: Roster,
+    nodes: Sequence[str],
+    n_matched: int,
+    whole: Network,
+    user_topology: Any,
+    answer_columns: set[str],
+) -> str | None:
+    """Return a column that suits the `nodes` better than the usual key, which names `n_matched` of them; or None.
+
+    `whole` is the network with all its components. `_Seats.of` explains the other parameters.
+    """
+    id_columns = [column for column in roster.columns if is_id(column)]
+    # an answer, such as a rank, can have the same numbers as the nodes
+    unread_columns = [column for column in roster.columns if column not in answer_columns]
+    key, n_named = best_column(roster, [*id_columns, *unread_columns], nodes)
+    if whole.labels is not None and n_named > n_matched:
+        return key
+
+    identifies_all = n_named == len(nodes) and len(set(roster.columns[str(key)])) == roster.n
+    if identifies_all and (key in id_columns or not is_matrix(user_topology, whole.n)):
+        return key
+    return None
 
 
 class WithParties(Topology):
@@ -228,6 +260,7 @@ class WithParties(Topology):
 
 
 def _refuse_errors(roster: Roster, column: str, rows: Sequence[int]) -> None:
+    """Raise InputError if one of the rows has the error of a formula, such as #DIV/0!, in a column."""
     entries = roster.columns[column]
     row = next((row for row in rows if is_error(entries[row])), None)
     if row is not None:
@@ -238,7 +271,7 @@ def _refuse_errors(roster: Roster, column: str, rows: Sequence[int]) -> None:
         )
 
 
-def _names(roster: Roster, column: str) -> list[str]:
+def _read_names(roster: Roster, column: str) -> list[str]:
     """Return the names in a column, or raise InputError if one is missing or occurs twice."""
     entries = roster.columns[column]
     _refuse_errors(roster, column, range(roster.n))
@@ -258,61 +291,65 @@ def _names(roster: Roster, column: str) -> list[str]:
     return [str(entry) for entry in entries]
 
 
-def _with_all_rows(
+def _match_nodes_and_rows(
     network: Network, roster: Roster, names: Sequence[str], connected: str
 ) -> tuple[Network, list[str]]:
     """Return the network, with a node for each party without links if `connected` allows it, and notes."""
-    nodes = Counter(network.node_labels)
-    rows = set(names)
-    missing = [node for node in nodes if node not in rows]
-    unknown = [name for name in names if name not in nodes]
-    unmatched = {*missing, *unknown}
-    similar = notes_on_spelling([*nodes, *names], unmatched) if unmatched else ()
-    near = "".join(f"; {note}" for note in similar)
+    node_counts = Counter(network.node_labels)
+    row_names = set(names)
+    without_row = [node for node in node_counts if node not in row_names]
+    without_node = [name for name in names if name not in node_counts]
+    unmatched = {*without_row, *without_node}
+    similar = notes_on_spelling([*node_counts, *names], unmatched) if unmatched else ()
+    spelling_hint = "".join(f"; {note}" for note in similar)
 
-    if missing:
-        others = f", and {network.name} has no node for {listed(unknown)}" if unknown else ""
-        is_shifted = missing == ["0"] and unknown == [str(network.n)]
+    if without_row:
+        extra_rows_text = (
+            f", and {network.name} has no node for {listed(without_node)}" if without_node else ""
+        )
+        is_shifted = without_row == ["0"] and without_node == [str(network.n)]
         raise InputError(
-            f"{roster.name} has no row for {listed(missing)}{others}{near}; give each node a row with the same name"
+            f"{roster.name} has no row for {listed(without_row)}{extra_rows_text}{spelling_hint}; "
+            "give each node a row with the same name"
             + ("; if the party 1 is the node 0, subtract 1 from the ids in the table" if is_shifted else "")
         )
-    if len(nodes) < network.n:
-        twice = [name for name, times in nodes.items() if times > 1]
+    if len(node_counts) < network.n:
+        twice = [name for name, times in node_counts.items() if times > 1]
         raise InputError(
             f"{network.name} has several nodes named {listed(twice)}; give each node its own name"
         )
 
-    if not unknown:
+    if not without_node:
         return network, []
     if connected.startswith("giant"):
-        return network, [f"connected={connected} leaves out {listed(unknown)} of {roster.name}{near}"]
+        note = f"connected={connected} leaves out {listed(without_node)} of {roster.name}{spelling_hint}"
+        return network, [note]
     if connected != "any":
         fix = (
             "; for parties without links, use network.connected=any to keep them, or network.connected=giant to leave "
             "them out"
         )
         raise InputError(
-            f"{network.name} has no node for {listed(unknown)} of {roster.name}{near}; correct the names, or remove "
-            f"the rows{fix if connected else ''}"
+            f"{network.name} has no node for {listed(without_node)} of {roster.name}{spelling_hint}; "
+            f"correct the names, or remove the rows{fix if connected else ''}"
         )
 
     attributes = {}
     for name, values in (network.attributes or {}).items():
         filler = 0.0 if name == SELF_WEIGHT else None
-        attributes[name] = (*values, *[filler] * len(unknown))
+        attributes[name] = (*values, *[filler] * len(without_node))
     larger = replace(
         network,
-        indptr=np.pad(network.indptr, (0, len(unknown)), mode="edge"),
-        labels=(*network.node_labels, *sorted(unknown)),
+        indptr=np.pad(network.indptr, (0, len(without_node)), mode="edge"),  # the new nodes have no links
+        labels=(*network.node_labels, *sorted(without_node)),
         positions=None,
         attributes=attributes,
     )
-    note = f"{network.name} has no links of {listed(unknown)}; these parties have no neighbours{near}"
+    note = f"{network.name} has no links of {listed(without_node)}; these parties have no neighbours{spelling_hint}"
     return larger, [note]
 
 
-def _in_order(network: Network, roster: Roster, names: Sequence[str]) -> list[int]:
+def _order_rows(network: Network, roster: Roster, names: Sequence[str]) -> list[int]:
     """Return the row of each node without a name. Names that are whole numbers are sorted."""
     if network.n != roster.n:
         raise InputError(

@@ -18,40 +18,41 @@ from .tables import NAMES
 
 __all__ = ["best_column", "is_id", "is_matrix", "name_columns"]
 
+# Matches a word such as id or number in the name of a column, an ending as in StudentID, or the name #.
 _ID: Final = re.compile(
     r"(?:^|[\W_])(?:id|no|nr|number|index|code|key|node|vertex)(?:$|[\W_])|[a-z](?-i:I[Dd])$|^#$", re.I
 )
-_NUMBERED: Final = frozenset((".npy", ".npz", ".mtx", ".dl", ".net", ".paj", ".pajek"))
+_NUMBERED_FORMATS: Final = frozenset((".npy", ".npz", ".mtx", ".dl", ".net", ".paj", ".pajek"))
 """The formats whose nodes are places in a matrix or a list, unless they have names."""
 
 
 def name_columns(roster: Roster, table: Any) -> list[str]:
     """Return the columns that usually have the names of the parties, with the most likely one first."""
     if table.names is not None:
-        chosen = roster.column(table.names)
-        if chosen is None:
+        column_of_user = roster.column(table.names)
+        if column_of_user is None:
             raise UnknownNameError(f"column of {roster.name}", table.names, roster.columns)
-        return [chosen]
+        return [column_of_user]
 
-    likely: list[str] = []
-    for usual in NAMES:
-        likely += [column for column in roster.columns if column.lower() == usual]
+    likely_columns: list[str] = []
+    for usual_name in NAMES:
+        likely_columns += [column for column in roster.columns if column.lower() == usual_name]
 
     # otherwise the first column, which can come after the numbers of the rows that pandas has written
-    first = next((column for column in roster.columns if not column.startswith("Unnamed: ")), None)
-    if first is None:
-        return likely
-    if any(isinstance(value, str) for value in roster.values(first)):
-        return [*likely, first]
-    if likely:
-        return likely
-    if first == "index":
-        return [*_others(roster), first]
-    are_ids = all(entry and entry.isdecimal() for entry in roster.columns[first])
-    return [first] if are_ids else []
+    first_column = next((column for column in roster.columns if not column.startswith("Unnamed: ")), None)
+    if first_column is None:
+        return likely_columns
+    if any(isinstance(value, str) for value in roster.values(first_column)):
+        return [*likely_columns, first_column]
+    if likely_columns:
+        return likely_columns
+    if first_column == "index":
+        return [*_find_names_after_index(roster), first_column]
+    are_ids = all(entry and entry.isdecimal() for entry in roster.columns[first_column])
+    return [first_column] if are_ids else []
 
 
-def _others(roster: Roster) -> list[str]:
+def _find_names_after_index(roster: Roster) -> list[str]:
     """Return the column after the index if it has a different word for each party."""
     if len(roster.columns) < 2:
         return []
@@ -63,17 +64,17 @@ def _others(roster: Roster) -> list[str]:
 
 def best_column(roster: Roster, columns: Collection[str], nodes: Sequence[str]) -> tuple[str | None, int]:
     """Return the first of the columns that names the most nodes, and the number of these nodes."""
-    known = set(nodes)
+    node_names = set(nodes)
     best = None
-    most = -1
+    best_count = -1
     for column in columns:
         names = [entry or "" for entry in roster.columns[column]]
-        count = len(known.intersection(spelled_like(names, nodes)))
-        if count > most:
-            best, most = column, count
-        if most == len(known):
+        count = len(node_names.intersection(spelled_like(names, nodes)))
+        if count > best_count:
+            best, best_count = column, count
+        if best_count == len(node_names):
             break
-    return best, max(most, 0)
+    return best, max(best_count, 0)
 
 
 def is_id(column: str) -> bool:
@@ -87,18 +88,23 @@ def is_id(column: str) -> bool:
 
 def is_matrix(source: Topology | None, n: int) -> bool:
     """Return whether a network of n nodes without names is a matrix in a file. The file then has no ids of nodes."""
-    return hasattr(source, "path") and _is_matrix(Same(source), n)
+    return hasattr(source, "path") and _is_matrix_file(Same(source), n)
 
 
 @lru_cache(maxsize=16)
-def _is_matrix(source: Same, n: int) -> bool:
-    path = source.part.path
-    if {suffix.lower() for suffix in PurePath(path).suffixes} & _NUMBERED:
+def _is_matrix_file(source: Same, n: int) -> bool:
+    """Answer `is_matrix` by reading the file. `Same` wraps the topology, so that it can be a key of the cache."""
+    topology = source.part
+    path = topology.path
+    if {suffix.lower() for suffix in PurePath(path).suffixes} & _NUMBERED_FORMATS:
         return True
-    with use_encoding(getattr(source.part, "encoding", None)):
-        sheet = Sheet.of(permitted(path), getattr(source.part, "sheet", None))
+    with use_encoding(getattr(topology, "encoding", None)):
+        sheet = Sheet.of(permitted(path), getattr(topology, "sheet", None))
 
-    # a matrix can have numbers or titles around it, but a list of edges with a header has such a shape if n is small
-    margin = 1 if n > 3 else 0
-    rows = [row for row in sheet.rows if n <= sum(map(bool, row)) <= n + margin]
-    return min(n, len(sheet.rows) - 3 * margin) <= len(rows) and n <= sheet.height <= n + 3 * margin
+    # A matrix can have a column with the numbers of its rows, and up to three further rows, such as titles. This is not
+    # allowed for n <= 3, because a list of edges with a header could then have the same shape.
+    extra_columns, extra_rows = (1, 3) if n > 3 else (0, 0)
+    full_rows = [row for row in sheet.rows if n <= sum(map(bool, row)) <= n + extra_columns]
+    # `sheet.rows` has only the first rows of a long file, and `sheet.height` counts all.
+    has_enough_full_rows = len(full_rows) >= min(n, len(sheet.rows) - extra_rows)
+    return has_enough_full_rows and n <= sheet.height <= n + extra_rows

@@ -58,9 +58,9 @@ class FromTable(Parameters, ABC):
         return nullcontext()
 
     def canonical(self) -> dict[str, Any]:
-        whole = super().canonical()
-        unset = [key for key in self.optional if whole.get(key) is None]
-        return {key: value for key, value in whole.items() if key not in unset}
+        parameters = super().canonical()
+        unset = [key for key in self.optional if parameters.get(key) is None]
+        return {key: value for key, value in parameters.items() if key not in unset}
 
 
 class FromFile(FromTable):
@@ -114,7 +114,7 @@ def roster_of(given: Any) -> Roster:
     if given.empty:
         raise InputError("the data frame is empty; give it columns and at least one row")
     roster = Roster.of_table("table", Spreadsheet.of_frame(given))
-    remember_network(roster)
+    remember_network(roster)  # a roster is a network without links, so `find` can return it by its label
     return roster
 
 
@@ -143,8 +143,10 @@ class FromFrame(FromTable):
 
     def canonical(self) -> dict[str, Any]:
         """Return the digest of the table instead of its entries."""
-        whole = super().canonical()
-        return {"name": whole.pop("name"), "sha256": whole.pop("frame"), **whole}
+        parameters = super().canonical()
+        name = parameters.pop("name")
+        digest = parameters.pop("frame")  # the type `Frame` serialises a table as its digest
+        return {"name": name, "sha256": digest, **parameters}
 
     @property
     def _settings(self) -> str:
@@ -173,11 +175,12 @@ def find_table_parts(part: Parameters) -> Iterator[FromTable]:
 
 def notes_on(part: FromTable) -> tuple[str, ...]:
     """Return one sentence with all notes on a table; empty without notes."""
-    notes = _notes(Same(part))
+    notes = _read_cached_notes(Same(part))
     return (f"notes on {part.title}: {'; '.join(notes)}",) if notes else ()
 
 
 @lru_cache(maxsize=32)  # each run asks for the notes
-def _notes(same: Same) -> tuple[str, ...]:
-    part: FromTable = same.part
+def _read_cached_notes(cache_key: Same) -> tuple[str, ...]:
+    """Return the notes of a part. `Same` wraps the part, so that it can be a key of the cache."""
+    part: FromTable = cache_key.part
     return part.notes

@@ -17,12 +17,16 @@ from .trading import Agreed
 
 __all__ = ["Book", "Broken", "Entry"]
 
+# Goods and money are whole numbers. A transfer is a row of five: payer, payee, asset, amount, and the payer's number
+# for this transfer.
 Whole = NDArray[np.int64]
 
 Broken = tuple[Agreed, Sequence[int]]
 """A signed deal, and the parties that break it."""
 
-_NAME = 6  # bytes of a block's hash on which servers vote; messages and frames store such numbers exactly
+_NAME_BYTES = (
+    6  # bytes of a block's hash on which servers vote; messages and frames store such numbers exactly
+)
 
 
 class Entry(NamedTuple):
@@ -40,7 +44,7 @@ class Entry(NamedTuple):
     @property
     def name(self) -> int:
         """The first bits of the hash of the block's header, as a number. Servers vote on it."""
-        return int.from_bytes(self.block.header.digest[:_NAME], "big")
+        return int.from_bytes(self.block.header.digest[:_NAME_BYTES], "big")
 
 
 class Book:
@@ -71,8 +75,11 @@ class Book:
         self.rejected: list[tuple[int, tuple[int, ...], Result]] = []
         self.hashes = 0
         self._period = 0
-        self._latest = Draft(transfers(()), np.zeros(0, dtype=np.bool_), (), np.zeros(0, dtype=np.int64))
-        self._checked: tuple[tuple[bytes, bytes], NDArray[np.bool_]] | None = None
+        self._latest_draft = Draft(
+            transfers(()), np.zeros(0, dtype=np.bool_), (), np.zeros(0, dtype=np.int64)
+        )
+        # the balances and the claims in the last call of `proven`, and its result
+        self._last_check: tuple[tuple[bytes, bytes], NDArray[np.bool_]] | None = None
 
     def open(self) -> None:
         """Begin a period: give every trader its endowment again."""
@@ -87,20 +94,27 @@ class Book:
         check the claim of each trader.
         """
         inputs = self.accounts.balances.tobytes(), claimed.tobytes()
-        if self._checked is None or self._checked[0] != inputs:
-            leaves_shown = _leaves(*self._endowments.claimed(claimed))
-            n = len(claimed)
-            tree = MerkleTree(_leaves(*self.accounts.balances))
-            root = tree.root()
-            paths = [tree.inclusion_proof(index) for index in range(n)]
-            lengths = np.array([1 + len(path) for path in paths])
-            self.hashes += 2 * n - 1 + int(lengths @ verifiers)
-            proven = [
-                verify_inclusion(root, index, n, leaf, path)
-                for index, (leaf, path) in enumerate(zip(leaves_shown, paths, strict=True))
-            ]
-            self._checked = inputs, np.array(proven)
-        return self._checked[1]
+        if self._last_check is not None:
+            last_inputs, last_result = self._last_check
+            if last_inputs == inputs:
+                return last_result
+
+        leaves_shown = _encode_accounts(*self._endowments.claimed(claimed))
+        n = len(claimed)
+        tree = MerkleTree(_encode_accounts(*self.accounts.balances))
+        root = tree.root()
+        paths = [tree.inclusion_proof(index) for index in range(n)]
+        # A tree with n leaves needs 2n - 1 hashes. Each verifier hashes the leaf, and once more for each step of its
+        # path.
+        hashes_per_proof = np.array([1 + len(path) for path in paths])
+        self.hashes += 2 * n - 1 + int(hashes_per_proof @ verifiers)
+        proven = [
+            verify_inclusion(root, index, n, leaf, path)
+            for index, (leaf, path) in enumerate(zip(leaves_shown, paths, strict=True))
+        ]
+        is_proven: NDArray[np.bool_] = np.array(proven)
+        self._last_check = inputs, is_proven
+        return is_proven
 
     def draft(self, deals: Sequence[Agreed], broken: Sequence[Broken] = ()) -> Draft:
         """Return the transfers of all deals. Both parties sign both transfers of a deal.
@@ -116,42 +130,49 @@ class Book:
             it only by spending the same unit or money twice: first it transfers the amount to itself, with the same
             number.
         """
-        numbers = self.accounts.numbers.tolist()
-        used = [0] * len(self._endowments.units)
-        last = np.maximum(self._endowments.units - 1, 0).tolist()
+        next_numbers = self.accounts.numbers.tolist()
+        deals_signed = [0] * len(self._endowments.units)
+        last_units = np.maximum(self._endowments.units - 1, 0).tolist()
         rows: list[tuple[int, ...]] = []
         linked: list[bool] = []
-        signed: list[Statement] = []
+        statements: list[Statement] = []
 
-        def add(*deal: tuple[int, ...]) -> None:
-            rows.extend(deal)
-            linked.extend(place > 0 for place in range(len(deal)))
-            signed.extend(Statement.signed(self._signers, row[0], self._kind, row[4], deal) for row in deal)
+        def add_transfers(*group: tuple[int, ...]) -> None:
+            """Add transfers that are valid only together. Each payer signs the whole group."""
+            rows.extend(group)
+            linked.extend(index > 0 for index in range(len(group)))
+            for payer, _, _, _, number in group:
+                statements.append(Statement.signed(self._signers, payer, self._transfer_kind, number, group))
 
-        def sign(deal: Agreed, breaking: Sequence[int] = ()) -> None:
-            buyer, seller = (numbers[party] + min(used[party], last[party]) for party in deal[:2])
-            payment = deal.buyer, deal.seller, int(Asset.MONEY), deal.price, buyer
-            delivery = deal.seller, deal.buyer, int(Asset.GOODS), 1, seller
-            for row in (payment, delivery):
-                used[row[0]] += 1
-                if row[0] in breaking:
-                    add((row[0], row[0], *row[2:]))
-            add(payment, delivery)
+        def add_deal(deal: Agreed, breaking: Sequence[int] = ()) -> None:
+            buyer, seller, price = deal
+            buyer_number = next_numbers[buyer] + min(deals_signed[buyer], last_units[buyer])
+            seller_number = next_numbers[seller] + min(deals_signed[seller], last_units[seller])
+            payment = buyer, seller, int(Asset.MONEY), price, buyer_number
+            delivery = seller, buyer, int(Asset.GOODS), 1, seller_number
+            for payer, _, asset, amount, number in (payment, delivery):
+                deals_signed[payer] += 1
+                if payer in breaking:
+                    add_transfers((payer, payer, asset, amount, number))
+            add_transfers(payment, delivery)
 
         for deal in deals:
-            sign(deal)
+            add_deal(deal)
         for deal, breaking in broken:
-            sign(deal, breaking)
-        count = sum(len(breaking) for _, breaking in broken)
-        places = np.arange(0, 2 * len(deals), 2)
-        return Draft(transfers(rows), np.array(linked, dtype=np.bool_), tuple(signed), places, count)
+            add_deal(deal, breaking)
+        n_broken = sum(len(breaking) for _, breaking in broken)
+        payment_indices = np.arange(0, 2 * len(deals), 2)
+        return Draft(
+            transfers(rows), np.array(linked, dtype=np.bool_), tuple(statements), payment_indices, n_broken
+        )
 
     def repeated(self, deals: int) -> Draft:
         """Return the transfers of the latest block, which lying servers try to enter again in place of new deals."""
-        return self._latest._replace(places=np.full(deals, -1))
+        # The index -1 says that the block does not contain a deal.
+        return self._latest_draft._replace(places=np.full(deals, -1))
 
     @property
-    def _kind(self) -> str:
+    def _transfer_kind(self) -> str:
         """The kind of all transfers that are signed now.
 
         It names the period. If a block is not committed, honest traders use the same numbers again in the next period,
@@ -176,7 +197,10 @@ class Book:
         payers = draft.transfers[:, 0].tolist()
         genuine = []
         for statement, payer, is_intact in zip(draft.statements, payers, draft.intact, strict=True):
-            is_from_payer = is_intact and (statement.kind, statement.signature.signer) == (self._kind, payer)
+            is_from_payer = is_intact and (statement.kind, statement.signature.signer) == (
+                self._transfer_kind,
+                payer,
+            )
             genuine.append(is_from_payer and statement.is_genuine(self.keys))
         return genuine
 
@@ -184,11 +208,12 @@ class Book:
         """Add a block to the chain."""
         self.accounts = entry.accounts
         self.blocks.append(entry.block)
-        for place in np.flatnonzero(entry.results).tolist():
-            row = tuple(entry.draft.transfers[place].tolist())
-            self.rejected.append((entry.block.height, row, Result(entry.results[place])))
+        for index in np.flatnonzero(entry.results).tolist():  # only `Result.SETTLED` is 0
+            row = tuple(entry.draft.transfers[index].tolist())
+            self.rejected.append((entry.block.height, row, Result(entry.results[index])))
         settled = np.flatnonzero(entry.results == Result.SETTLED).tolist()
-        self._latest = entry.draft.only(settled)
+        self._latest_draft = entry.draft.only(settled)
+        # the hashes of the block's Merkle tree, and one for its header
         self.hashes += max(2 * len(settled) - 1, 1) + 1
 
     def signed(self, server: int, header: Header) -> Statement:
@@ -206,15 +231,15 @@ class Book:
 
         `behind` is 0 for a server that shows the latest block, and 1 for a server that shows the block before.
         """
-        shown = self.blocks[-1 - behind] if behind < len(self.blocks) else None
-        if shown is None or index >= len(shown.transfers):
+        shown_block = self.blocks[-1 - behind] if behind < len(self.blocks) else None
+        if shown_block is None or index >= len(shown_block.transfers):
             return False  # the server has nothing to show
-        receipt = shown.receipt(index)
+        receipt = shown_block.receipt(index)
         self.hashes += 1 + len(receipt.proof.audit_path)
         return not receipt.failure(self.blocks[-1].header)
 
 
-def _leaves(goods: Whole, money: Whole) -> list[bytes]:
+def _encode_accounts(goods: Whole, money: Whole) -> list[bytes]:
     """Return the account of each trader as bytes, in the form of a transfer."""
     rows = np.zeros((len(goods), 5), dtype=np.int64)
     rows[:, 0], rows[:, 1], rows[:, 2] = np.arange(len(goods)), goods, money

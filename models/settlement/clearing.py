@@ -21,7 +21,7 @@ from .trading import Agreed
 
 __all__ = ["Clearing"]
 
-_FAULTS = (Result.REPLAYED, Result.OVERDRAFT)  # results of a payer that promised more than it has
+_PAYER_FAULTS = (Result.REPLAYED, Result.OVERDRAFT)  # results of a payer that promised more than it has
 
 
 class Clearing:
@@ -75,7 +75,7 @@ class Clearing:
         self.created: list[Violation] = []
         self.doubled: list[Violation] = []
         self.halved: list[Violation] = []
-        self._numbers: set[tuple[int, int]] = set()  # payer and number of each settled transfer
+        self._settled_numbers: set[tuple[int, int]] = set()  # payer and number of each settled transfer
 
     def settle(self, period: int, deals: Sequence[Agreed], broken: Sequence[Broken] = ()) -> list[bool]:
         """Settle the deals of a period, and return whether each of `deals` was settled completely.
@@ -84,33 +84,37 @@ class Clearing:
         """
         book = self._book
         proposed = book.execute(book.draft(deals, broken), self._proofs)
+        # `note` takes the number of lies that a check caught, and then the number that it missed.
         self._lies.note(Check.PARTNER, proposed.draft.broken)
         self.apart.update((deal.buyer, deal.seller) for deal, _ in broken)
         if self._proofs:
             self.convict(proposed.draft.statements)
 
-        entry = self._committed(period, len(deals), proposed)
+        entry = self._commit_block(period, len(deals), proposed)
         if entry is None:
             self.missing.append(period)
             self.stolen.append(0)
             return [False] * len(deals)
 
-        before = book.accounts.totals
+        totals_before = book.accounts.totals
         book.add(entry)
-        if book.accounts.totals != before:
-            self.created.append((period, (), f"the totals changed from {before} to {book.accounts.totals}"))
-        self.stolen.append(self._examine(period, entry))
+        if book.accounts.totals != totals_before:
+            reason = f"the totals changed from {totals_before} to {book.accounts.totals}"
+            self.created.append((period, (), reason))
+        self.stolen.append(self._record_results(period, entry))
 
+        # `alone` is the server that committed the block without a vote, if there was one.
         deceived = self._committee.alone is not None and entry is not proposed
-        self._inform(period, deals, entry, deceived)
+        self._inform_traders(period, deals, entry, deceived)
         if self._committee.alone is not None and self._proofs and deals:
             # honest traders compare the block that they were shown with the one that the server committed
             headers = proposed.block.header, entry.block.header
             self.convict(book.signed(self._committee.alone, header) for header in headers)
 
+        # `places` has the index of each deal's payment, or -1 if the block does not contain the deal.
         return [
-            place >= 0 and bool(entry.results[place] == Result.SETTLED)
-            for place in entry.draft.places.tolist()
+            payment >= 0 and bool(entry.results[payment] == Result.SETTLED)
+            for payment in entry.draft.places.tolist()
         ]
 
     def convict(self, statements: Iterable[Statement]) -> None:
@@ -121,29 +125,30 @@ class Clearing:
             if party in self._book.servers:
                 self._committee.expel(party - self._book.servers[0])
 
-    def _committed(self, period: int, deals: int, proposed: Entry) -> Entry | None:
+    def _commit_block(self, period: int, n_deals: int, proposed: Entry) -> Entry | None:
         """Let the servers commit a block, and return the block that they committed; None if they did not."""
         book, committee = self._book, self._committee
-        known = {proposed.name: proposed}
+        entry_by_name = {proposed.name: proposed}
         if committee.may_lie:
             # lying servers prefer a block in which traitors get units and money, but give nothing; if no traitor makes
             # a deal, they enter the latest block again
-            for draft in (proposed.draft.without(self.traitors), book.repeated(deals)):
+            for draft in (proposed.draft.without(self.traitors), book.repeated(n_deals)):
                 entry = book.execute(draft, self._proofs)
-                known.setdefault(entry.name, entry)
+                entry_by_name.setdefault(entry.name, entry)
 
-        lies = [name for name in known if name != proposed.name]
+        false_names = [name for name in entry_by_name if name != proposed.name]
         # a lie needs two values, and no block has the hash 0 or 1
-        entered = committee.commit(proposed.name, [*lies, 0, 1][:2] if committee.may_lie else ())
-        lying = len(committee.liars) if committee.votes else 0
-        if entered is None or entered == proposed.name:
-            self._lies.note(Check.QUORUM, lying)
-            return None if entered is None else proposed
-        self._lies.note(Check.QUORUM, 0, lying or 1)
+        lies = [*false_names, 0, 1][:2] if committee.may_lie else ()
+        committed_name = committee.commit(proposed.name, lies)
+        n_lying = len(committee.liars) if committee.votes else 0
+        if committed_name is None or committed_name == proposed.name:
+            self._lies.note(Check.QUORUM, n_lying)
+            return None if committed_name is None else proposed
+        self._lies.note(Check.QUORUM, caught=0, missed=n_lying or 1)  # without a vote, one server lied
         self._lies.believe(period, (), "the servers did not commit the block that the traders proposed")
-        return known.get(entered)
+        return entry_by_name.get(committed_name)
 
-    def _examine(self, period: int, entry: Entry) -> int:
+    def _record_results(self, period: int, entry: Entry) -> int:
         """Record the results of all transfers, and return the number of units that honest traders lost."""
         draft = entry.draft
         results = entry.results.tolist()
@@ -155,22 +160,24 @@ class Clearing:
             if result != Result.SETTLED:
                 continue
             self.settled += 1
-            if (payer, number) in self._numbers:
+            if (payer, number) in self._settled_numbers:
                 self.doubled.append((period, (payer,), f"transfer {number} of this trader was settled twice"))
-            self._numbers.add((payer, number))
+            self._settled_numbers.add((payer, number))
             if not is_intact:
                 lost += 1
                 self.halved.append((period, (payer,), "this trader gave something, and got nothing"))
                 self._lies.believe(period, (payee,), "the ledger accepted half of a deal")
-                self.apart.add((payer, payee) if asset == Asset.MONEY else (payee, payer))
+                buyer, seller = (payer, payee) if asset == Asset.MONEY else (payee, payer)
+                self.apart.add((buyer, seller))
                 self._catch(payee, Catch.SETTLEMENT)
 
         self.repeated += results.count(Result.REPLAYED)
         rejected = len(results) - results.count(Result.SETTLED) - results.count(Result.CANCELLED)
-        self._lies.note(Check.LEDGER, rejected - draft.broken, lost)
+        # `settle` has already counted the transfers of broken deals.
+        self._lies.note(Check.LEDGER, caught=rejected - draft.broken, missed=lost)
         return lost
 
-    def _inform(self, period: int, deals: Sequence[Agreed], entry: Entry, deceived: bool) -> None:
+    def _inform_traders(self, period: int, deals: Sequence[Agreed], entry: Entry, deceived: bool) -> None:
         """Let honest traders ask whether their deals were settled.
 
         `deceived` says whether one server signed the proposed block, and committed another one.
@@ -178,47 +185,52 @@ class Clearing:
         settled = entry.results == Result.SETTLED
         liars = self._committee.liars
         results = entry.results.tolist()
-        index = (np.cumsum(settled) - 1).tolist()  # in the block, which contains only settled transfers
-        asked = iter(self._committee.draw(2 * len(deals)))
+        # the index of each settled transfer in the block, which contains no other transfers of the draft
+        block_indices = (np.cumsum(settled) - 1).tolist()
+        asked_servers = iter(self._committee.draw(2 * len(deals)))
 
-        for deal, place in zip(deals, entry.draft.places.tolist(), strict=True):
-            is_settled = place >= 0 and bool(settled[place])
+        for deal, payment in zip(deals, entry.draft.places.tolist(), strict=True):
+            is_settled = payment >= 0 and bool(settled[payment])
             if is_settled:
                 self.trades += 1
-            for party, partner, other, server in (
-                (deal.buyer, deal.seller, place + 1, next(asked)),
-                (deal.seller, deal.buyer, place, next(asked)),
+            # Each party asks about the transfer of its partner. In the draft, the delivery follows the payment.
+            for party, partner, partner_transfer, server in (
+                (deal.buyer, deal.seller, payment + 1, next(asked_servers)),
+                (deal.seller, deal.buyer, payment, next(asked_servers)),
             ):
                 if party in self.traitors:
                     continue
-                shown = index[other] if is_settled else None
-                if self._is_told(period, party, shown, server in liars, deceived):
+                block_index = block_indices[partner_transfer] if is_settled else None
+                believes_settled = self._ask_server(period, party, block_index, server in liars, deceived)
+                if believes_settled:
                     continue
                 # the partner is not to blame if the servers left out something that it signed
-                failed = place >= 0 and results[other] in _FAULTS
-                if is_settled or failed:
+                has_partner_failed = payment >= 0 and results[partner_transfer] in _PAYER_FAULTS
+                if is_settled or has_partner_failed:
                     self.apart.add((deal.buyer, deal.seller))
-                if failed:
+                if has_partner_failed:
                     self._catch(partner, Catch.SETTLEMENT)
 
-    def _is_told(self, period: int, party: int, index: int | None, lies: bool, deceived: bool) -> bool:
+    def _ask_server(
+        self, period: int, party: int, index: int | None, server_lies: bool, deceived: bool
+    ) -> bool:
         """Return whether a trader believes that a deal was settled, after it asked a server.
 
         `index` is the index of the partner's transfer in the latest block, and None if the deal was not settled.
         """
         self.questions += 1
         is_settled = index is not None
-        if not lies:
+        if not server_lies:
             return self._book.proves(index) if self._proofs and index is not None else is_settled
         if self._proofs and not deceived:
             # the server shows an old ledger, and the trader asks an honest one
             caught = not self._book.proves(index or 0, behind=1)
             if caught:
                 self.questions += 1
-            self._lies.note(Check.RECEIPT, int(caught), int(not caught))
+            self._lies.note(Check.RECEIPT, caught=int(caught), missed=int(not caught))
             return is_settled
         if self._proofs and is_settled:
             return True  # both signed blocks contain the deal
-        self._lies.note(Check.RECEIPT, 0, 1)
+        self._lies.note(Check.RECEIPT, caught=0, missed=1)
         self._lies.believe(period, (party,), "the trader believed a server that showed a false ledger")
         return not is_settled

@@ -76,41 +76,51 @@ class Forwarding:
         """Let these traders, and no others, forward nothing that is true."""
         self.liars = liars
         self.camp = np.zeros(self._network.n, dtype=np.intp)
-        # whose words arrive as those of each trader, (speaker, listener); -1 for nobody. The first entry has priority
-        self._speakers: list[Nodes] = []
+        # Entry (speaker, listener) of each matrix is the trader whose words reach the listener in the speaker's name,
+        # or -1 for nobody. A later matrix counts only where the earlier ones give silence. Without any matrix, all
+        # traders hear each other unchanged.
+        self._origins: list[Nodes] = []
         if len(liars) and not self.direct:
-            self._route(self._network)
+            self._route_messages(self._network)
         self.camp[self.liars] = -1
-        self.camp = np.unique(self.camp, return_inverse=True)[1]
+        _, self.camp = np.unique(self.camp, return_inverse=True)  # number the camps from 0, without gaps
         if len(self.liars):  # the liars got the number 0
             self.camp = self.camp - 1
 
-    def _route(self, network: Network) -> None:
+    def _route_messages(self, network: Network) -> None:
         """Find out who hears whom, and whose words a trader believes without signatures."""
         nodes = np.arange(network.n)
-        lies = np.isin(nodes, self.liars)
+        is_liar = np.isin(nodes, self.liars)
         ends = np.array([network.rows, network.indices])
-        honest = ends[:, ~lies[ends].any(axis=0)]
+        honest_ends = ends[:, ~is_liar[ends].any(axis=0)]
         shape = network.n, network.n
         links = csr_array((np.ones(ends.shape[1]), ends), shape=shape)
-        honest_links = csr_array((np.ones(honest.shape[1]), honest), shape=shape)
-        self.camp = connected_components(honest_links, directed=False)[1].astype(np.intp)
+        honest_links = csr_array((np.ones(honest_ends.shape[1]), honest_ends), shape=shape)
+        _, components = connected_components(honest_links, directed=False)
+        self.camp = components.astype(np.intp)
 
-        members = np.zeros((network.n, self.camp.max() + 1))
-        members[nodes, self.camp] = ~lies
-        hears = (links @ members + members)[:, self.camp] > 0
-        hears[:, lies] = True  # the liars tell each other everything
-        self._speakers = [np.where(hears, nodes[:, None], -1)]
+        # A listener hears a speaker if the speaker is an honest member of its camp, or a neighbour of such a member.
+        is_member = np.zeros((network.n, self.camp.max() + 1))
+        is_member[nodes, self.camp] = ~is_liar
+        hears = (links @ is_member + is_member)[:, self.camp] > 0
+        hears[:, is_liar] = True  # the liars tell each other everything
+        self._origins = [np.where(hears, nodes[:, None], -1)]
         if self.signed:
             return
 
-        far, before = shortest_path(links, directed=False, unweighted=True, return_predecessors=True)
-        first = np.repeat(nodes[:, None], network.n, axis=1)
-        for distance in range(2, int(far.max()) + 1):
-            speaker, listener = np.nonzero(far == distance)
-            last = before[speaker, listener]
-            first[speaker, listener] = np.where(lies[last], last, first[speaker, last])
-        self._speakers.insert(0, first)
+        # The first copy of a message takes a shortest path. It has the words of the last liar that forwarded it, if
+        # there is one, and otherwise those of the speaker.
+        distances, predecessors = shortest_path(
+            links, directed=False, unweighted=True, return_predecessors=True
+        )
+        first_origin = np.repeat(nodes[:, None], network.n, axis=1)
+        for distance in range(2, int(distances.max()) + 1):
+            speakers, listeners = np.nonzero(distances == distance)
+            forwarder = predecessors[speakers, listeners]
+            first_origin[speakers, listeners] = np.where(
+                is_liar[forwarder], forwarder, first_origin[speakers, forwarder]
+            )
+        self._origins.insert(0, first_origin)
 
     def heard(self, step: int, said: Values, opening: Values) -> Values:
         """Return what each trader hears, (speaker, listener); NaN is silence.
@@ -139,10 +149,10 @@ class Forwarding:
                 turn=np.broadcast_to(np.linspace(0, 1, n), shape),
             )
             told[self.liars] = np.clip(lies, *self._believed)
-        if not self._speakers:
+        if not self._origins:
             return told
 
         heard = np.full((n, n), np.nan)
-        for speaker in self._speakers:
-            heard = np.where(np.isnan(heard) & (speaker >= 0), told[speaker, np.arange(n)], heard)
+        for origin in self._origins:
+            heard = np.where(np.isnan(heard) & (origin >= 0), told[origin, np.arange(n)], heard)
         return heard

@@ -81,7 +81,7 @@ class PriceSearch:
         padding: Padding | None = None,
     ) -> None:
         self._buys = buys
-        self._ends = ends
+        self._price_range = ends
         self._forwarding = forwarding
         self._table = NeighbourTable(rule, np.eye(len(buys), dtype=np.bool_), padding or Padding(rule))
         self._weights = (1 - np.eye(len(buys))) / len(buys)
@@ -89,56 +89,68 @@ class PriceSearch:
 
         self.prices = opening
         self.sent = 0
-        self._owners = self._units = np.empty(0, dtype=np.intp)
+        # One row for each bid: its owner, the number of its unit, and what each trader heard (NaN is silence).
+        self._bid_owners = self._bid_units = np.empty(0, dtype=np.intp)
         self._bids = np.empty((0, len(buys)))
         self.contradictions: dict[int, tuple[int, float, float]] = {}
         self.misquoting: set[int] = set()
         self._excluded: frozenset[int] | None = None
         self.rounds = 1
-        self._heard = np.full((len(forwarding.liars), len(buys)), np.nan)  # the liars' latest prices
+        # the latest price that each trader heard from each liar, (liar, listener)
+        self._liar_prices = np.full((len(forwarding.liars), len(buys)), np.nan)
 
     def collect(self, bids: Sequence[Sequence[float]]) -> None:
         """Let all traders send and forward their bids.
 
         `bids` has one bid for each unit of each trader, the best unit first.
         """
-        units = np.array([len(offers) for offers in bids])
-        owners, numbers, heard = [], [], []
-        for unit in range(units.max()):
+        unit_counts = np.array([len(trader_bids) for trader_bids in bids])
+        owners, unit_numbers, heard = [], [], []
+        for unit in range(unit_counts.max()):
             # a liar without such a unit can still change the bids of others
-            said = np.array([offers[min(unit, len(offers) - 1)] if offers else np.nan for offers in bids])
-            [owner] = np.nonzero(units > unit)
-            owners.append(owner)
-            numbers.append(np.full(len(owner), unit))
-            heard.append(self._forwarding.heard(1, said, said)[owner])
-        self._owners, self._units, self._bids = map(np.concatenate, (owners, numbers, heard))
-        self._compare()
+            said = np.array(
+                [
+                    trader_bids[min(unit, len(trader_bids) - 1)] if trader_bids else np.nan
+                    for trader_bids in bids
+                ]
+            )
+            [bidders] = np.nonzero(unit_counts > unit)
+            owners.append(bidders)
+            unit_numbers.append(np.full(len(bidders), unit))
+            heard.append(self._forwarding.heard(1, said, said)[bidders])
+        self._bid_owners, self._bid_units, self._bids = map(np.concatenate, (owners, unit_numbers, heard))
+        self._compare_bids()
 
-    def _compare(self) -> None:
-        """Find contradictions. Neighbours of everybody compare hashes of all bids, and forward bids if these differ."""
+    def _compare_bids(self) -> None:
+        """Record the bids for which honest traders in one camp heard different prices, and count the messages.
+
+        A camp is a group of honest traders that can reach each other. Liars have the camp -1.
+        """
         camps = self._forwarding.camp
-        bids = len(self._owners)
-        self.sent += bids * self._forwarding.copies
+        n_bids = len(self._bid_owners)
+        self.sent += n_bids * self._forwarding.copies
         if not self._forwarding.signed:  # anybody could have changed the bids
             return
 
         for camp in range(camps.max() + 1):
             heard = self._bids[:, camps == camp]
             low, high = np.fmin.reduce(heard, axis=1), np.fmax.reduce(heard, axis=1)
-            for place in np.flatnonzero(high > low).tolist():
-                contradiction = int(self._units[place]), float(low[place]), float(high[place])
-                self.contradictions.setdefault(int(self._owners[place]), contradiction)
+            for bid in np.flatnonzero(high > low).tolist():
+                contradiction = int(self._bid_units[bid]), float(low[bid]), float(high[bid])
+                self.contradictions.setdefault(int(self._bid_owners[bid]), contradiction)
 
         if self._forwarding.direct:  # each trader sends a hash to each other one, and if necessary all bids
-            messages = 1 + bids if self.contradictions else 1
+            messages = 1 + n_bids if self.contradictions else 1
             self.sent += messages * len(self.prices) * self._forwarding.copies
 
     @property
     def heard(self) -> list[tuple[int, int, float, float]]:
         """The bids that honest traders heard: the bidder, its unit, and the lowest and the highest price."""
         bids = self._bids[:, self._forwarding.camp >= 0]
-        low, high = (pick.reduce(bids, axis=1, initial=np.nan) for pick in (np.fmin, np.fmax))
-        columns = (column[~np.isnan(low)].tolist() for column in (self._owners, self._units, low, high))
+        low = np.fmin.reduce(bids, axis=1, initial=np.nan)
+        high = np.fmax.reduce(bids, axis=1, initial=np.nan)
+        is_heard = ~np.isnan(low)
+        columns = (column[is_heard].tolist() for column in (self._bid_owners, self._bid_units, low, high))
         return list(zip(*columns, strict=True))
 
     @property
@@ -155,13 +167,13 @@ class PriceSearch:
     def silent(self) -> list[int]:
         """The liars that told no honest trader any bid."""
         honest = self._forwarding.camp >= 0
-        spoke = self._owners[~np.isnan(self._bids[:, honest]).all(axis=1)]
-        return sorted(set(self._forwarding.liars.tolist()) - set(spoke.tolist()))
+        heard_bidders = self._bid_owners[~np.isnan(self._bids[:, honest]).all(axis=1)]
+        return sorted(set(self._forwarding.liars.tolist()) - set(heard_bidders.tolist()))
 
     @property
     def stated(self) -> Values:
         """The `prices`, with the mean of what honest traders last heard from each liar; NaN is silence."""
-        quotes = self._heard[:, self._forwarding.camp >= 0]
+        quotes = self._liar_prices[:, self._forwarding.camp >= 0]
         return average_quotes(self.prices, np.repeat(self._forwarding.liars, quotes.shape[1]), quotes.ravel())
 
     def run(self, excluded: Collection[int]) -> None:
@@ -169,7 +181,7 @@ class PriceSearch:
         excluded = frozenset(excluded)
         if self._excluded != excluded:
             self._excluded = excluded
-            self.prices = self._clearing(excluded)
+            self.prices = self._compute_clearing_prices(excluded)
 
         self.misquoting = set()
         for _ in range(ROUNDS):
@@ -177,23 +189,31 @@ class PriceSearch:
             heard = self._forwarding.heard(self.rounds, self.prices, self._opening)
             liars = self._forwarding.liars
             honest = self._forwarding.camp >= 0
-            self._heard = heard[liars]
+            self._liar_prices = heard[liars]
             heard[list(excluded)] = np.nan
             if len(liars):
                 errors = np.abs(heard[liars][:, honest] - self.prices[liars, None])
                 self.misquoting.update(liars[(errors > 0).any(axis=1)].tolist())  # silence is no false price
             np.fill_diagonal(heard, np.nan)
-            self.prices = np.clip(self._table.apply_rule(self.prices, heard, self._weights), *self._ends)
+            self.prices = np.clip(
+                self._table.apply_rule(self.prices, heard, self._weights), *self._price_range
+            )
             self.sent += len(self.prices) * self._forwarding.copies
 
-    def _clearing(self, excluded: frozenset[int]) -> Values:
+    def _compute_clearing_prices(self, excluded: frozenset[int]) -> Values:
         """Return the price at which the bids that each trader knows clear the market, (n,)."""
-        low, high = self._ends
-        counts = ~np.isin(self._owners, list(excluded))
-        buys = self._buys[self._owners[counts]]
-        # a missing bid counts as the worst one
-        bids = np.where(np.isnan(self._bids[counts]), np.where(buys, low, high)[:, None], self._bids[counts])
+        low, high = self._price_range
+        is_counted = ~np.isin(self._bid_owners, list(excluded))
+        is_buyer_bid = self._buys[self._bid_owners[is_counted]]
+        heard_bids = self._bids[is_counted]
+
+        # A missing bid counts as the worst one: the lowest price for a buyer, and the highest for a seller.
+        worst_bids = np.where(is_buyer_bid, low, high)[:, None]
+        bids = np.where(np.isnan(heard_bids), worst_bids, heard_bids)
+
+        # Each trader sorts its bids, and puts the ends of the price range before and after them. As many bids are
+        # below the price as units are wanted.
         ranked = np.pad(np.sort(bids, axis=0), ((1, 1), (0, 0)), constant_values=((low, high), (low, high)))
-        first = int(buys.sum())  # as many bids are below the price as units are wanted
-        prices: Values = (ranked[first] + ranked[first + 1]) / 2
+        n_wanted = int(is_buyer_bid.sum())
+        prices: Values = (ranked[n_wanted] + ranked[n_wanted + 1]) / 2
         return prices

@@ -151,6 +151,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
             pairs = traders * (traders - 1) // 2
         else:
             _, pairs = count_nodes_and_edges(self.network)
+        # A placement can try several sets of traitors, and each try counts towards the limit.
         placed = self._placements * self.traitors + self.server_placement.tried * self.servers
         return {PARTIES: traders, SETTLED: units, TRADER_PAIRS: pairs, PLACED: placed}
 
@@ -193,7 +194,8 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 f"tick={self.tick:g} allows fewer than two prices from {schedules.low:g} to {schedules.high:g}; use "
                 f"tick <= {schedules.high - schedules.low:g}"
             )
-        if schedules.high / self.tick * sum(map(len, schedules.values)) > 2.0**52:
+        most_ticks_paid = schedules.high / self.tick * sum(map(len, schedules.values))
+        if most_ticks_paid > 2.0**52:  # floating-point numbers count exactly only up to 2^53
             raise InputError(
                 f"tick={self.tick:g} is too small to count the money of all traders exactly; use a larger tick"
             )
@@ -206,7 +208,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 f"faulty_servers={self.faulty_servers} must be less than servers={self.servers}, so that one server is "
                 f"honest; use faulty_servers <= {self.servers - 1}"
             )
-        _ = self.voting
+        _ = self.voting  # building the scenario of the servers checks their parameters
         return self
 
     def list_called_hooks(self) -> Calls:
@@ -325,7 +327,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 raise InputError(
                     f"ranked=True names the traders by rank, but {owner} already has names; omit ranked"
                 )
-            names = _by_rank(schedules)
+            names = _name_by_rank(schedules)
         if self.parties is not None and set(network.node_labels) == set(schedules.labels or ()):
             names = tuple(schedules.labels or ())  # such as "buyer 1"
 
@@ -341,6 +343,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
         return with_names(network, names_by_node, source), traders
 
     def _cast(self) -> tuple[Network, Sequence[str]]:
+        """Return the network of one run with a fixed seed, and whether each node is a buyer or a seller."""
         rng = np.random.default_rng(0)
         schedules = build(self.valuation, rng)
         network, traders = self.seat(schedules, rng, rng)
@@ -369,14 +372,15 @@ class SettlementScenario(DealingScenario, FittedScenario):
         )
 
 
-def _by_rank(schedules: Schedules) -> tuple[str, ...]:
+def _name_by_rank(schedules: Schedules) -> tuple[str, ...]:
     """Return a name for each trader that has its rank on its side. The best unit decides first.
 
-    >>> _by_rank(Schedules(values=((6,), (8,)), costs=((5,), (3, 9), (4,)), low=0, high=10))
+    >>> _name_by_rank(Schedules(values=((6,), (8,)), costs=((5,), (3, 9), (4,)), low=0, high=10))
     ('buyer 2', 'buyer 1', 'seller 3', 'seller 1', 'seller 2')
     """
     names = list[str]()
     for side, units in (("buyer", schedules.values), ("seller", schedules.costs)):
         order = sorted(range(len(units)), key=units.__getitem__, reverse=side == "buyer")
+        # `order` has the trader at each rank, so its inverse has the rank of each trader.
         names += [f"{side} {rank + 1}" for rank in np.argsort(order)]
     return tuple(names)

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 __all__ = ["Agreed", "strike"]
 
-_ROUNDING = 1e-9
+_ROUNDING = 1e-9  # a value or cost this close to a whole number of money units counts as this number
 
 
 class Agreed(NamedTuple):
@@ -51,30 +51,32 @@ def strike(
     >>> strike({0: [2], 1: [2]}, worths=[[9.0], [7.0], [2.0, 6.0]], prices=[6.0, 6.4, 6.0])
     [Agreed(buyer=0, seller=2, price=6), Agreed(buyer=1, seller=2, price=6)]
     """
-    traded = [0] * len(worths)
-    wanted = [(worth, buyer) for buyer in sellers for worth in worths[buyer]]
-    wanted.sort(key=lambda unit: -unit[0])  # the most valuable units first
+    units_sold = [0] * len(worths)
+    wanted_units = [(worth, buyer) for buyer in sellers for worth in worths[buyer]]
+    wanted_units.sort(key=lambda unit: -unit[0])  # by their worth, the most valuable units first
 
     deals = []
-    for worth, buyer in wanted:
-        best: tuple[float, Agreed] | None = None  # the lowest cost so far, and its deal
-        highest = floor(worth + _ROUNDING)
+    for worth, buyer in wanted_units:
+        best_deal: Agreed | None = None
+        best_cost = 0.0  # matters only if there is a best deal
+        highest_price = floor(worth + _ROUNDING)
         for seller in sellers[buyer]:
-            left = traded[seller]
-            if left == len(worths[seller]) or (buyer, seller) in apart:
+            next_unit = units_sold[seller]
+            if next_unit == len(worths[seller]) or (buyer, seller) in apart:
                 continue
-            cost = worths[seller][left]
-            is_beaten = best is not None and cost >= best[0]
-            if cost - _ROUNDING > highest or is_beaten:
+            cost = worths[seller][next_unit]
+            is_beaten = best_deal is not None and cost >= best_cost
+            if cost - _ROUNDING > highest_price or is_beaten:
                 continue
 
             mean_price = round((prices[buyer] + prices[seller]) / 2)
-            lowest = ceil(cost - _ROUNDING)
-            price = min(max(mean_price, lowest), highest)
+            lowest_price = ceil(cost - _ROUNDING)
+            price = min(max(mean_price, lowest_price), highest_price)
             if abs(price - mean_price) <= error:
-                best = cost, Agreed(buyer, seller, price)
+                best_deal = Agreed(buyer, seller, price)
+                best_cost = cost
 
-        if best is not None:
-            deals.append(best[1])
-            traded[best[1].seller] += 1
+        if best_deal is not None:
+            deals.append(best_deal)
+            units_sold[best_deal.seller] += 1
     return deals

@@ -171,9 +171,8 @@ class _Links:
             source = self._parse_vertex(line_number, fields[0])
             if keyword.endswith("list"):
                 for neighbour in fields[1:]:
-                    self._add_link(
-                        line_number, source, self._parse_vertex(line_number, neighbour), 1.0, is_arc
-                    )
+                    target = self._parse_vertex(line_number, neighbour)
+                    self._add_link(line_number, source, target, 1.0, is_arc)
                 continue
             weight = 1.0
             if len(fields) > 2 and fields[2][0] in "+-.0123456789":

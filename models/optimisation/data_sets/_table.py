@@ -70,7 +70,7 @@ class Tabulated(FromTable, DataSet):
         if self.standardise:
             spread = features.std(axis=0)
             features = (features - features.mean(axis=0)) / np.where(spread > 0, spread, 1.0)
-        return Samples.of(features, content.targets, network, _owners(content.parties, network))
+        return Samples.of(features, content.targets, network, _find_owners(content.parties, network))
 
     @property
     def notes(self) -> tuple[str, ...]:
@@ -84,22 +84,23 @@ class Tabulated(FromTable, DataSet):
         )
 
     def _content(self) -> _Content:
-        return _read(Same(self))
+        return _read_content(Same(self))
 
 
-def _owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | None:
+def _find_owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | None:
     """Return the node of each sample's party; None if the table has no parties."""
     if not table.columns:
         return None
-    nodes = {str(node): node for node in range(network.n)}
-    nodes |= {label: node for node, label in enumerate(network.node_labels)}
+    # A table can name a party by its id or by its label. If a text is both, it means the label.
+    node_by_label = {str(node): node for node in range(network.n)}
+    node_by_label |= {label: node for node, label in enumerate(network.node_labels)}
 
     names = table.entries(table.columns[0])
     # a table can write one party in several ways, such as 3 and 3.0
     node_by_name = {}
     for name in set(names):
-        spelling = name if name in nodes else spelled_like([name], nodes)[0]
-        node_by_name[name] = nodes.get(spelling, -1)
+        spelling = name if name in node_by_label else spelled_like([name], node_by_label)[0]
+        node_by_name[name] = node_by_label.get(spelling, -1)
 
     for row, name in enumerate(names):
         if node_by_name[name] < 0:
@@ -112,10 +113,11 @@ def _owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | None:
 
 
 @lru_cache(maxsize=4)  # each run needs the samples
-def _read(same: Same) -> _Content:
-    part: Tabulated = same.part
-    target, party = part.target, part.party
-    table = part.spreadsheet((target, party))
+def _read_content(cache_key: Same) -> _Content:
+    """Return the content of a data set's table. `Same` wraps the data set, so that it can be a key of the cache."""
+    data_set: Tabulated = cache_key.part
+    target, party = data_set.target, data_set.party
+    table = data_set.spreadsheet((target, party))
     required = {"target": target}
     if party != PARTY:
         required["party"] = party
@@ -126,32 +128,38 @@ def _read(same: Same) -> _Content:
     if not table.rows:
         raise InputError(f"{table.file}: the table has no samples; add a line for each sample")
 
-    others = [column for column in table.columns if column not in (target, party)]
-    for column in {*others} & {*table.tested}:  # a column such as wave or split only chooses the rows
+    feature_columns = [column for column in table.columns if column not in (target, party)]
+    # `tested` has the columns that the condition `where` names. Such a column, for example wave or split, is no feature
+    # if it has only one value or no numbers.
+    for column in {*feature_columns} & {*table.tested}:
         entries = {*table.entries(column)}
         if len(entries) == 1 or not any(map(is_amount, entries)):
-            others.remove(column)
+            feature_columns.remove(column)
 
-    indices = [column for column in others if _may_number_rows(table, column)]
-    unused = [column for column in indices if _is_automatic_name(column)]
-    features = [_numbers(table, column) for column in others if column not in unused]
+    index_columns = [column for column in feature_columns if _may_number_rows(table, column)]
+    unused_columns = [column for column in index_columns if _is_automatic_name(column)]
+    features = [_parse_numbers(table, column) for column in feature_columns if column not in unused_columns]
     doubts = (
         f"the column {column} counts as a feature; delete it if it only numbers the rows"
-        for column in indices
-        if column not in unused
+        for column in index_columns
+        if column not in unused_columns
     )
 
-    names = [party] if party in table.columns else []
-    rows = [[entry] for name in names for entry in table.entries(name)]
+    party_columns = [party] if party in table.columns else []
+    party_rows = [[entry] for name in party_columns for entry in table.entries(name)]
+    no_features = np.empty((len(table.rows), 0))  # `column_stack` needs at least one array
     return _Content(
-        np.column_stack([np.empty((len(table.rows), 0)), *features]),
-        _numbers(table, target),
-        Spreadsheet(table.file, table.first, names, table.lines, rows, labels=table.labels),
-        (*table.notes_with(unused), *doubts),
+        features=np.column_stack([no_features, *features]),
+        targets=_parse_numbers(table, target),
+        parties=Spreadsheet(
+            table.file, table.first, party_columns, table.lines, party_rows, labels=table.labels
+        ),
+        notes=(*table.notes_with(unused_columns), *doubts),
     )
 
 
 def _may_number_rows(table: Spreadsheet, column: str) -> bool:
+    """Return whether a column seems to number the rows. A column with the name x is always a feature."""
     return column.lower() != "x" and table.is_index(column)
 
 
@@ -160,7 +168,7 @@ def _is_automatic_name(column: str) -> bool:
     return column in ("index", "#", "...1") or column.startswith("Unnamed: ")
 
 
-def _numbers(table: Spreadsheet, column: str) -> NDArray[np.float64]:
+def _parse_numbers(table: Spreadsheet, column: str) -> NDArray[np.float64]:
     """Return a column as finite numbers."""
     import pandas as pd
 
@@ -171,8 +179,7 @@ def _numbers(table: Spreadsheet, column: str) -> NDArray[np.float64]:
         raise table.fault(
             row,
             f"{shorten_text(column)}={quote_value(entries[row])} is not a finite number; "
-            "correct it, or delete the line or the "
-            "column",
+            "correct it, or delete the line or the column",
         )
     require_finite(numbers, f"{table.file}: the column {shorten_text(column)}")
     return numbers
