@@ -143,8 +143,14 @@ class DealCounts(NamedTuple):
     @classmethod
     def of(cls, deals: Iterable[Any], sessions: int = 0) -> "DealCounts":
         """Count deals by their endings."""
-        count = [getattr(deal, "ending", "agreed") for deal in deals].count
-        return cls(count("agreed"), count("breached"), count("unsettled"), count("outbid"), sessions)
+        endings = [getattr(deal, "ending", "agreed") for deal in deals]
+        return cls(
+            kept=endings.count("agreed"),
+            broken=endings.count("breached"),
+            unsettled=endings.count("unsettled"),
+            outbid=endings.count("outbid"),
+            sessions=sessions,
+        )
 
     def __str__(self) -> str:
         signed = self.kept + self.broken + self.unsettled
@@ -208,7 +214,7 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         return len(self.properties)
 
     def __getattr__(self, name: str) -> Status:
-        # copy and pickle ask for these
+        # copy and pickle ask for such names before the fields exist, and a search for a property would then recurse.
         if name.startswith("__") or name in ("properties", "judgements", "labels", "uncovered"):
             raise AttributeError(name)
         try:
@@ -277,7 +283,7 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         judgement = self[judged.name]
         text = judged.in_words(judgement.status, vacuous=judgement.vacuous)
         reason = judgement.reason
-        if not reason and text == Status.VIOLATED:
+        if not reason and text == Status.VIOLATED:  # the word "violated" alone does not say what happened
             reason = judged.violation
 
         if judgement.step is not None and not judgement.vacuous:
@@ -299,8 +305,8 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         if len(nodes) > len(names):
             names.append(f"{len(nodes) - len(names):,} more")
 
-        *first, last = names
-        return f"{', '.join(first)} and {last}" if first else last
+        *earlier_names, last_name = names
+        return f"{', '.join(earlier_names)} and {last_name}" if earlier_names else last_name
 
 
 def _needs_noun(label: str) -> bool:
@@ -342,13 +348,13 @@ def judgements_to_columns(
     witnesses = []
     vacuous = []
     for run in judged:
-        named = []
+        witness_texts = []
         untested = []
         for name, judgement in zip(names, run, strict=True):
             if judgement.witnesses:
-                named.append(f"{name}: {format_party_names(judgement.witnesses, labels)}")
+                witness_texts.append(f"{name}: {format_party_names(judgement.witnesses, labels)}")
             if judgement.vacuous:
                 untested.append(name)
-        witnesses.append("; ".join(named))
+        witnesses.append("; ".join(witness_texts))
         vacuous.append(" ".join(untested))
     return {**columns, "witnesses": witnesses, "vacuous": vacuous}

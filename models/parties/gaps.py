@@ -69,10 +69,8 @@ def without_gaps(
         if len(answers) == len(values):
             continue
 
-        parties_with_gaps = listed(
-            [label for label, value in zip(labels, values, strict=True) if value is None]
-        )
-        gap_note = f"{title} has no value for {parties_with_gaps} in the column {quote_value(column)}"
+        labels_with_gaps = [label for label, value in zip(labels, values, strict=True) if value is None]
+        gap_note = f"{title} has no value for {listed(labels_with_gaps)} in the column {quote_value(column)}"
         if not answers:
             if missing is not None:
                 raise InputError(f"{title}: the column {quote_value(column)} is empty; choose another column")

@@ -24,9 +24,8 @@ Whole = NDArray[np.int64]
 Broken = tuple[Agreed, Sequence[int]]
 """A signed deal, and the parties that break it."""
 
-_NAME_BYTES = (
-    6  # bytes of a block's hash on which servers vote; messages and frames store such numbers exactly
-)
+# Servers vote on so many bytes of a block's hash. Messages and frames store numbers of this size exactly.
+_NAME_BYTES = 6
 
 
 class Entry(NamedTuple):
@@ -197,10 +196,8 @@ class Book:
         payers = draft.transfers[:, 0].tolist()
         genuine = []
         for statement, payer, is_intact in zip(draft.statements, payers, draft.intact, strict=True):
-            is_from_payer = is_intact and (statement.kind, statement.signature.signer) == (
-                self._transfer_kind,
-                payer,
-            )
+            is_current = statement.kind == self._transfer_kind
+            is_from_payer = is_intact and is_current and statement.signature.signer == payer
             genuine.append(is_from_payer and statement.is_genuine(self.keys))
         return genuine
 

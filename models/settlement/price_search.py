@@ -104,16 +104,11 @@ class PriceSearch:
 
         `bids` has one bid for each unit of each trader, the best unit first.
         """
-        unit_counts = np.array([len(trader_bids) for trader_bids in bids])
+        unit_counts = np.array([len(offers) for offers in bids])
         owners, unit_numbers, heard = [], [], []
         for unit in range(unit_counts.max()):
             # a liar without such a unit can still change the bids of others
-            said = np.array(
-                [
-                    trader_bids[min(unit, len(trader_bids) - 1)] if trader_bids else np.nan
-                    for trader_bids in bids
-                ]
-            )
+            said = np.array([offers[min(unit, len(offers) - 1)] if offers else np.nan for offers in bids])
             [bidders] = np.nonzero(unit_counts > unit)
             owners.append(bidders)
             unit_numbers.append(np.full(len(bidders), unit))
@@ -195,9 +190,8 @@ class PriceSearch:
                 errors = np.abs(heard[liars][:, honest] - self.prices[liars, None])
                 self.misquoting.update(liars[(errors > 0).any(axis=1)].tolist())  # silence is no false price
             np.fill_diagonal(heard, np.nan)
-            self.prices = np.clip(
-                self._table.apply_rule(self.prices, heard, self._weights), *self._price_range
-            )
+            averages = self._table.apply_rule(self.prices, heard, self._weights)
+            self.prices = np.clip(averages, *self._price_range)
             self.sent += len(self.prices) * self._forwarding.copies
 
     def _compute_clearing_prices(self, excluded: frozenset[int]) -> Values:

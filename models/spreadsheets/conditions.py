@@ -60,7 +60,7 @@ _COMPARISONS: dict[type[ast.cmpop], Any] = {
     ast.Gt: operator.gt,
     ast.GtE: operator.ge,
 }
-_NO_PYTHON = re.compile(r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`([^`]*)`|([&|])""")
+_SPECIAL_TOKEN = re.compile(r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`([^`]*)`|([&|])""")
 """Texts in quotes, names in backquotes, and the operators & and |, which have another priority in Python."""
 
 
@@ -77,27 +77,32 @@ def evaluate_condition(
     >>> evaluate_condition("`network.n` // 2 == 3 and rule.str.contains('w')", levels, places).tolist()
     [False, True, False]
     """
-    names: dict[str, str] = {}
+    quoted_names: dict[str, str] = {}  # each name in backquotes, by the identifier that takes its place
 
     def as_python(match: re.Match[str]) -> str:
         name, logic = match.groups()
         if logic:
             return " and " if logic == "&" else " or "
-        if name is None:
+        if name is None:  # a text in quotes stays as it is
             return match[0]
-        names[f"_quoted_{len(names)}"] = name
-        return list(names)[-1]
+        identifier = f"_quoted_{len(quoted_names)}"
+        quoted_names[identifier] = name
+        return identifier
 
-    tree = ast.parse(_NO_PYTHON.sub(as_python, where).strip(), mode="eval")
+    tree = ast.parse(_SPECIAL_TOKEN.sub(as_python, where).strip(), mode="eval")
     try:
         with np.errstate(all="ignore"):
-            return _Points(levels, places, names).value(tree.body)
+            return _Points(levels, places, quoted_names).value(tree.body)
     except OverflowError:
         raise OverflowError("a result is too large") from None
 
 
 class _Points:
-    """The points at which an expression is evaluated. `names` has the names that had backquotes."""
+    """The points at which an expression is evaluated.
+
+    `evaluate_condition` explains `levels` and `places`. `names` has each name that had backquotes, by the identifier
+    that took its place.
+    """
 
     def __init__(
         self,
@@ -124,31 +129,37 @@ class _Points:
                 if not any(isinstance(entry, pd.Series | list) for entry in values):
                     return values
             case ast.BoolOp(op=logic):
-                both = operator.and_ if isinstance(logic, ast.And) else operator.or_
-                return reduce(both, map(self.value, node.values))
+                combine = operator.and_ if isinstance(logic, ast.And) else operator.or_
+                return reduce(combine, map(self.value, node.values))
             case ast.UnaryOp(op=ast.Not() | ast.Invert()):
                 value = self.value(node.operand)
                 return ~value if isinstance(value, pd.Series) else not value
             case ast.UnaryOp(op=sign):
-                number = _number(self.value(node.operand))
+                number = _convert_to_float(self.value(node.operand))
                 return -number if isinstance(sign, ast.USub) else number
             case ast.Compare():
                 pairs = pairwise(map(self.value, [node.left, *node.comparators]))
-                results = (_compare_values(*pair, how) for pair, how in zip(pairs, node.ops, strict=True))
+                results = (
+                    _compare_values(*pair, operation) for pair, operation in zip(pairs, node.ops, strict=True)
+                )
                 return reduce(operator.and_, results)
-            case ast.BinOp(op=how) if type(how) in _ARITHMETIC:
-                return _ARITHMETIC[type(how)](_number(self.value(node.left)), _number(self.value(node.right)))
+            case ast.BinOp(op=operation) if type(operation) in _ARITHMETIC:
+                left = _convert_to_float(self.value(node.left))
+                right = _convert_to_float(self.value(node.right))
+                return _ARITHMETIC[type(operation)](left, right)
             case ast.Call(func=ast.Name(id=name), keywords=[]) if name in FUNCTIONS:
                 function = getattr(np, name)
                 if len(node.args) == function.nin:
-                    return function(*(_number(self.value(argument)) for argument in node.args))
+                    return function(*(_convert_to_float(self.value(argument)) for argument in node.args))
             case ast.Call(
                 func=ast.Attribute(value=ast.Attribute(value=ast.Name() as owner, attr="str"), attr=method)
-            ) if method in _TEXTS:
-                return self.searched(self.factor(owner), method, node)
+            ) if method in _TEXT_METHODS:
+                return self.search_levels(self.factor(owner), method, node)
+        # No case has matched, or the one that matched has refused its operands.
         raise SyntaxError(
             f"{quote_value(ast.unparse(node))} is not allowed; use only comparisons, and, or, not, in with a list of "
-            f"values, arithmetic, functions such as abs, and .str.{', .str.'.join(_TEXTS)} after the name of a factor"
+            f"values, arithmetic, functions such as abs, "
+            f"and .str.{', .str.'.join(_TEXT_METHODS)} after the name of a factor"
         )
 
     def factor(self, node: ast.Name) -> str:
@@ -158,17 +169,17 @@ class _Points:
             raise NameError(f"{quote_value(name)} is not defined")
         return name
 
-    def searched(self, factor: str, method: str, call: ast.Call) -> "pd.Series[Any]":
+    def search_levels(self, factor: str, method: str, call: ast.Call) -> "pd.Series[Any]":
         """Return whether each point has a level that contains a text, or begins or ends with it."""
         texts = [level if isinstance(level, str) else None for level in self.levels[factor]]
         if all(text is None for text in texts):
             raise TypeError(f"{factor} has no levels that are text")
         options = {str(keyword.arg): self.value(keyword.value) for keyword in call.keywords}
-        matches = _TEXTS[method](texts, *map(self.value, call.args), **options)
+        matches = _TEXT_METHODS[method](texts, *map(self.value, call.args), **options)
         return pd.Series(np.array(matches, dtype=bool)[self.places[factor]])
 
 
-def _number(value: Any) -> Any:
+def _convert_to_float(value: Any) -> Any:
     """Return a number or a Series of numbers. Floating-point numbers limit the size of all results."""
     if isinstance(value, pd.Series) and value.dtype.kind in "biuf":
         return value if value.dtype.kind == "b" else value.astype(float)
@@ -177,18 +188,22 @@ def _number(value: Any) -> Any:
     raise TypeError("arithmetic needs numbers")
 
 
-def _compare_values(left: Any, right: Any, how: ast.cmpop) -> Any:
-    tests_membership = isinstance(how, ast.In | ast.NotIn)
+def _compare_values(left: Any, right: Any, operation: ast.cmpop) -> Any:
+    tests_membership = isinstance(operation, ast.In | ast.NotIn)
     if not tests_membership and not isinstance(left, list) and not isinstance(right, list):
-        return _COMPARISONS[type(how)](left, right)
+        return _COMPARISONS[type(operation)](left, right)
 
+    # What remains is a test whether a factor has one of some values. The factor can be on either side.
     factor, values = (left, right) if isinstance(left, pd.Series) else (right, left)
     values = [values] if isinstance(values, str) else values
-    allows_list = tests_membership or isinstance(how, ast.Eq | ast.NotEq)
+    allows_list = tests_membership or isinstance(operation, ast.Eq | ast.NotEq)
     if not (allows_list and isinstance(factor, pd.Series) and isinstance(values, list)):
         raise TypeError("a list can only follow in or not in, as in: traitors in [0, 2]")
     is_listed = factor.isin(values)
-    return ~is_listed if isinstance(how, ast.NotIn | ast.NotEq) else is_listed
+    return ~is_listed if isinstance(operation, ast.NotIn | ast.NotEq) else is_listed
+
+
+# These functions stand for the methods of `Series.str` in pandas. `na` is the result for a level that is no text.
 
 
 def contains(
@@ -209,4 +224,4 @@ def endswith(texts: Sequence[str | None], part: str, na: bool = False) -> list[b
     return [na if text is None else text.endswith(part) for text in texts]
 
 
-_TEXTS = {method.__name__: method for method in (contains, startswith, endswith)}
+_TEXT_METHODS = {method.__name__: method for method in (contains, startswith, endswith)}

@@ -35,6 +35,7 @@ DOUBTFUL_COMMAS: Final = (
 """The note on a table for which only `could_have_commas_in_names` holds."""
 
 _SEPARATORS: Final = "\t;|,"
+# a whole entry in quotation marks, in which "" stands for a quotation mark
 _QUOTED: Final = re.compile(r'(?<![^\s;|,])"(?:[^"]|"")*+"(?![^\s;|,])')
 
 
@@ -46,20 +47,22 @@ def separator_of(lines: Sequence[str]) -> str | None:
     >>> separator_of(["Survey, first wave", "name;opinion", "Ann;0,5", "Bob;1"])
     ';'
     """
-    plain = _QUOTED.sub('""', "\n".join(lines)).split("\n")
-    usual = _usual(plain)
-    if usual is not None and _is_even(plain, usual):
-        return usual
+    # Empty the entries in quotation marks, because their signs separate nothing.
+    unquoted_lines = _QUOTED.sub('""', "\n".join(lines)).split("\n")
+    guess = _guess_separator(unquoted_lines)
+    if guess is not None and _has_even_separators(unquoted_lines, guess):
+        return guess
 
-    for start in range(1, min(MOST_TITLES, len(plain) - 2) + 1):
-        below = _usual(plain[start:])
+    # Try again without the first lines, which could be titles.
+    for start in range(1, min(MOST_TITLES, len(unquoted_lines) - 2) + 1):
+        guess_below = _guess_separator(unquoted_lines[start:])
         # the first line of a table has names; otherwise, the comma could separate decimals
-        if not any(map(is_number, re.split(r"[\s;|,]+", plain[start]))):
-            if below is not None and _is_even(plain[start:], below):
-                return below
-            if below is None and _have_numbers([split(line, None) for line in plain[start:]]):
+        if not any(map(is_number, re.split(r"[\s;|,]+", unquoted_lines[start]))):
+            if guess_below is not None and _has_even_separators(unquoted_lines[start:], guess_below):
+                return guess_below
+            if guess_below is None and _have_numbers([split(line, None) for line in unquoted_lines[start:]]):
                 return None
-    return usual
+    return guess
 
 
 def has_commas_in_names(lines: Sequence[str]) -> bool:
@@ -79,6 +82,7 @@ def has_commas_in_names(lines: Sequence[str]) -> bool:
     names = [name for row in rows for name in row[:2]]
     if any(name != name.strip(",") or '"' in name for name in names):
         return False
+    # In these patterns, [^\W\d] is a letter. A region is the part of a name after its comma, as in "Lyon,FR".
     if any(re.search(r",\+[^\W\d]", name) for name in names):
         return True
 
@@ -99,12 +103,13 @@ def could_have_commas_in_names(lines: Sequence[str]) -> bool:
     names = [name for row in rows for name in row[:2]]
     if any(name != name.strip(",") or '"' in name for name in names):
         return False
-    later = [entry for row in rows for entry in row[2:]]
-    if any("," in entry and not is_amount(entry) for entry in later):
+    later_entries = [entry for row in rows for entry in row[2:]]
+    if any("," in entry and not is_amount(entry) for entry in later_entries):
         return False
 
-    fragments = [line.strip().split(",") for line in lines if "," in line]
-    if {row[0] for row in fragments} & {row[1] for row in fragments}:
+    # Commas separate the columns if splitting at them gives a name that is both a source and a target.
+    comma_rows = [line.strip().split(",") for line in lines if "," in line]
+    if {row[0] for row in comma_rows} & {row[1] for row in comma_rows}:
         return False
     # "Ann Lee,Bob Hall" has no comma in its first word, and no number after its second
     return any("," in row[0] or all(map(is_amount, row[2:])) for row in rows)
@@ -126,16 +131,17 @@ def blanks_agree(lines: Sequence[str]) -> bool:
     if any(_have_numbers(rows[start:]) for start in range(1, MOST_TITLES + 1)):
         return True  # below a title
 
-    header, *others = rows
-    widths = {len(row) for row in others} or {len(header)}
-    firsts = [row[0] for row in others]
-    has_ids = all(map(str.isdecimal, firsts)) or all(line.lstrip()[0] == '"' for line in lines[1:])
+    header, *data_rows = rows
+    widths = {len(row) for row in data_rows} or {len(header)}
+    first_entries = [row[0] for row in data_rows]
+    has_ids = all(map(str.isdecimal, first_entries)) or all(line.lstrip()[0] == '"' for line in lines[1:])
+    # A header such as "full name" names one column, unless it is longer and the rows have values.
     if re.search(r"names?$", header[-1].lower()) and not has_ids:
-        return len(header) > 2 and widths == {len(header)} and any(map(_is_value, chain(*others)))
+        return len(header) > 2 and widths == {len(header)} and any(map(_is_value, chain(*data_rows)))
     if widths == {len(header) + 1}:  # R writes no name above the names of the rows
-        has_only_values = all(_is_value(entry) for row in others for entry in row[1:])
-        is_plain = has_only_values and len({*firsts}) == len(firsts)
-        return bool(others) and (has_ids or is_plain)
+        has_only_values = all(_is_value(entry) for row in data_rows for entry in row[1:])
+        has_named_rows_of_values = has_only_values and len({*first_entries}) == len(first_entries)
+        return bool(data_rows) and (has_ids or has_named_rows_of_values)
     return len(header) > 1 and widths == {len(header)}
 
 
@@ -144,9 +150,10 @@ def stray_separator(lines: Sequence[str]) -> str:
 
     If its rows have a separator, they are split at it, so that the error is noticed. Otherwise, the result is a tab.
     """
-    plain = [re.sub(r'"[^"]*"|\([^()]*\)|\[[^][]*\]', "", line) for line in lines if not is_amount(line)]
-    counts = Counter({sign: sum(sign in line for line in plain) for sign in _SEPARATORS})
-    return max(counts, key=counts.__getitem__)
+    # Signs in quotation marks, in brackets or in a number separate nothing.
+    bare_lines = [re.sub(r'"[^"]*"|\([^()]*\)|\[[^][]*\]', "", line) for line in lines if not is_amount(line)]
+    counts = Counter({sign: sum(sign in line for line in bare_lines) for sign in _SEPARATORS})
+    return max(counts, key=counts.__getitem__)  # in a tie, the first sign wins, and the tab comes first
 
 
 def split(line: str, separator: str | None) -> list[str]:
@@ -163,14 +170,15 @@ def split(line: str, separator: str | None) -> list[str]:
     return [quoted.replace('""', '"') or plain for quoted, plain in matches]
 
 
-def _usual(lines: Sequence[str]) -> str | None:
+def _guess_separator(lines: Sequence[str]) -> str | None:
     """Return the separator that the first line has, and that occurs equally often in the most lines."""
-    first = lines[0] if lines else ""
-    signs = [sign for sign in _SEPARATORS if sign in first]
+    first_line = lines[0] if lines else ""
+    signs = [sign for sign in _SEPARATORS if sign in first_line]
     if not signs:
         return None
     counts = {sign: [line.count(sign) for line in lines] for sign in signs}
-    best = max(counts, key=lambda sign: counts[sign].count(counts[sign][0]))
+    lines_like_first = {sign: counts[sign].count(first_line.count(sign)) for sign in signs}
+    best = max(signs, key=lines_like_first.__getitem__)
 
     widths = {len(split(line, None)) for line in lines}
     if len(widths) == 1 and min(widths) > 1:
@@ -185,10 +193,10 @@ def _has_only_decimal_commas(lines: Sequence[str]) -> bool:
     return not any("," in re.sub(r"(?<=\d),(?=\d)", "", line) for line in lines)
 
 
-def _is_even(lines: Sequence[str], separator: str) -> bool:
+def _has_even_separators(lines: Sequence[str], separator: str) -> bool:
     """Return whether all lines have equally many separators. In a table of R, the first line has one less."""
-    first, *others = (line.count(separator) for line in lines)
-    return {*others} <= {first} or {*others} == {first + 1}
+    first_count, *later_counts = (line.count(separator) for line in lines)
+    return {*later_counts} <= {first_count} or {*later_counts} == {first_count + 1}
 
 
 def _have_numbers(rows: Sequence[Sequence[str]]) -> bool:

@@ -49,7 +49,7 @@ __all__ = ["Sheet", "is_number"]
 
 _SAMPLE: Final = 50  # number of lines that show the form of a file
 _BLOCK: Final = 2**16  # bytes that fit into the processor's cache
-_LINE: Final = re.compile(r"^[^\S\n]*+\S.*", re.MULTILINE)
+_LINE: Final = re.compile(r"^[^\S\n]*+\S.*", re.MULTILINE)  # a line that is not blank
 _NAMED_SEPARATOR: Final = re.compile(r'(?i)"?sep=([^\w"])"?[,;]*')
 
 
@@ -111,54 +111,60 @@ class Sheet:
             refuse_sheet(file, sheet)
             refuse_other_formats(file)
             text = text_of(file, most)
-            separator = ""
+            separator = ""  # not yet known
         else:
             text, notes, left = workbook_text(file, sheet, most or files.MOST_UNPACKED)
             separator = "\t"
-            if sheet is not None:
+            if sheet is not None:  # the user has chosen a sheet, and needs no advice on how to choose one
                 notes = tuple(note for note in notes if "sheet=NAME" not in note)
 
         comments, separator, start = _read_comments(text, separator)
+        # The comments become blank lines, so that all lines keep their numbers.
         text = prepare("\n" * text.count("\n", 0, start) + text[start:])
-        lines = _beginning(text)
+        lines = _list_first_lines(text)
         if has_header and comments and not separator:  # the header may be the last comment
-            hidden = [comments[-1].lstrip("#").strip() or "#", *lines]
-            candidate = separator_of(hidden)
-            widths = {len(split(line, candidate)) for line in hidden}
+            with_comment = [comments[-1].lstrip("#").strip() or "#", *lines]
+            candidate = separator_of(with_comment)
+            widths = {len(split(line, candidate)) for line in with_comment}
             if len(widths) == 1:
-                lines = hidden
+                lines = with_comment
 
-        chosen = separator or separator_of(lines)
-        if chosen == "," and not (separator or has_header):
+        chosen_separator = separator or separator_of(lines)
+        if chosen_separator == "," and not (separator or has_header):
             if has_commas_in_names(lines):
-                chosen = None
+                chosen_separator = None
                 notes = (*notes, COMMAS_IN_NAMES)
             elif could_have_commas_in_names(lines):
                 notes = (*notes, DOUBTFUL_COMMAS)
-        if chosen is None and has_header and not blanks_agree(lines):
-            chosen = stray_separator(lines)
+        if chosen_separator is None and has_header and not blanks_agree(lines):
+            chosen_separator = stray_separator(lines)
 
-        if chosen is None and "#" in text:
-            text = re.sub(r"(?<!['\"])#(?!N/A\b).*" if not has_header else r"(?m)^[ \t]*#.*", "", text)
-        if chosen is None and "%" in text:
+        if chosen_separator is None and "#" in text:
+            # With a header, only whole lines are comments. Otherwise, each # begins one, except after a quotation mark
+            # and in #N/A.
+            comment_pattern = r"(?m)^[ \t]*#.*" if has_header else r"(?<!['\"])#(?!N/A\b).*"
+            text = re.sub(comment_pattern, "", text)
+        if chosen_separator is None and "%" in text:
             text = re.sub(r"^[ \t]*+%.*", "", text, flags=re.MULTILINE)
-        whole = cls(file, text, tuple(comments), None if chosen == " " else chosen, notes, is_typed=is_typed)
-        return replace(whole, left=left)._without_footnotes()
+        if chosen_separator == " ":
+            chosen_separator = None
+        whole = cls(file, text, tuple(comments), chosen_separator, notes, is_typed=is_typed, left=left)
+        return whole._without_footnotes()
 
     def _without_footnotes(self) -> "Sheet":
         """Return the sheet without the footnotes below its table."""
         lines = self.text[-_BLOCK:].rstrip().split("\n")[-LAST_ROWS:]
-        count, notes = footnotes([split(line, self.separator) for line in lines])
-        cut = "\n".join(lines[len(lines) - count :])
-        if not notes or cut.count('"') % 2:  # the lines can be the end of a long entry
+        n_footnotes, notes = footnotes([split(line, self.separator) for line in lines])
+        footnote_text = "\n".join(lines[len(lines) - n_footnotes :])
+        if not notes or footnote_text.count('"') % 2:  # the lines can be the end of a long entry
             return self
-        text = self.text.rstrip().removesuffix(cut) if cut else self.text
+        text = self.text.rstrip().removesuffix(footnote_text) if footnote_text else self.text
         return replace(self, text=text, notes=(*self.notes, *notes))
 
     @cached_property
     def rows(self) -> list[list[str]]:
         """The first rows that are not blank, as lists of entries."""
-        lines = _beginning(self.text)
+        lines = _list_first_lines(self.text)
         if self.separator is not None and any(line.count('"') % 2 for line in lines):
             with suppress(InputError):  # an entry has several lines
                 return [[entry.strip() for entry in row] for _, row in islice(self.numbered_rows(), _SAMPLE)]
@@ -172,36 +178,40 @@ class Sheet:
         usual names show a header behind #.
         """
         sheet = self._with_hidden_header(known, has_header)
-        first = list(islice(sheet.numbered_rows(), _SAMPLE))
-        lines = [line for line, _ in first]
-        rows = _strip_entries(first)
+        first_rows = list(islice(sheet.numbered_rows(), _SAMPLE))
+        end_lines = [line for line, _ in first_rows]
+        rows = _strip_entries(first_rows)
         if not rows:
             return replace(sheet, text="")
 
-        starts = [line - "".join(row).count("\n") for line, row in first]  # an entry can have several lines
+        # A row has the number of its last line. It starts earlier if an entry has several lines.
+        start_lines = [line - "".join(row).count("\n") for line, row in first_rows]
         if not any(sheet.rows[0]):  # rows of empty cells above the table
-            sheet = replace(sheet._without(1, starts[0] - 1, ""), notes=sheet.notes)
-        titles = place_of_header(rows, known)
-        if titles:
+            sheet = replace(sheet._blank_lines(1, start_lines[0] - 1, ""), notes=sheet.notes)
+        n_titles = place_of_header(rows, known)
+        if n_titles:
             note = Caution(f"title left out: {format_row(rows[0])}", CautionKind.OMITTED_DATA)
-            sheet = sheet._without(1, starts[titles] - 1, note)
+            sheet = sheet._blank_lines(1, start_lines[n_titles] - 1, note)
 
-        is_header = has_header or bool(known(rows[titles]))
-        count = further_headers(rows[titles + 1 :]) if is_header else 0
-        type_rows = count_type_rows(rows[titles + 1 :])
-        if type_rows > count:
-            note = Caution(f"{TYPES_LEFT_OUT}: {format_row(rows[titles + 1])}", CautionKind.OMITTED_DATA)
-            sheet = sheet._without(lines[titles] + 1, starts[titles + type_rows + 1] - 1, note)
-        elif count:
-            row_noun = "rows" if count > 1 else "row"
+        is_header_known = has_header or bool(known(rows[n_titles]))
+        below_header = rows[n_titles + 1 :]
+        line_after_header = end_lines[n_titles] + 1
+        n_further = further_headers(below_header) if is_header_known else 0
+        n_type_rows = count_type_rows(below_header)
+        if n_type_rows > n_further:
+            note = Caution(f"{TYPES_LEFT_OUT}: {format_row(below_header[0])}", CautionKind.OMITTED_DATA)
+            sheet = sheet._blank_lines(line_after_header, start_lines[n_titles + n_type_rows + 1] - 1, note)
+        elif n_further:
+            row_noun = "rows" if n_further > 1 else "row"
             note = Caution(
-                f"{count} further header {row_noun} left out: {format_row(rows[titles + 1])}",
+                f"{n_further} further header {row_noun} left out: {format_row(below_header[0])}",
                 CautionKind.OMITTED_DATA,
             )
-            sheet = sheet._without(lines[titles] + 1, lines[titles + count], note)
+            sheet = sheet._blank_lines(line_after_header, end_lines[n_titles + n_further], note)
 
-        # a total must be compared with the right numbers, and a mean can be the only number with a comma in its column
-        sheet = sheet._without_thousands(known, has_header)._without_totals(is_header)
+        # The points between thousands are removed twice. The first pass lets a total be compared with the right
+        # numbers. The second is needed because a mean can have been the only number with a comma in its column.
+        sheet = sheet._without_thousands(known, has_header)._without_totals(is_header_known)
         return sheet._without_thousands(known, has_header)._with_doubtful_points()
 
     def _with_hidden_header(self, known: Known, has_header: bool) -> "Sheet":
@@ -211,34 +221,42 @@ class Sheet:
 
         comment = self.comments[-1]
         first, *below = self.rows
-        line = comment.lstrip("#").strip() if self.separator or comment[0] == "#" else comment.lstrip("% ")
         if self.separator and comment.lstrip("# ").startswith(self.separator):
-            line = comment  # the first column has the name #
-        names = split(line, self.separator)
+            header_line = comment  # the first column has the name #
+        elif self.separator or comment[0] == "#":
+            header_line = comment.lstrip("#").strip()
+        else:
+            header_line = comment.lstrip("% ")
+        names = split(header_line, self.separator)
         if len(names) != len(first) or is_data(names, self.rows):
             return self
 
         first_is_data = has_header and below and is_data(first, below) and not known(first)
         if known(names) <= known(first) and not first_is_data:
             return self
-        start = _LINE.search(self.text)
-        above = start.start() - 1 if start else 0
-        return replace(self, text=f"{self.text[:above]}{line}{self.text[above:]}", had_comment_sign=True)
+        # The header goes into the blank line just above the first row.
+        first_line = _LINE.search(self.text)
+        offset = first_line.start() - 1 if first_line else 0
+        text = f"{self.text[:offset]}{header_line}{self.text[offset:]}"
+        return replace(self, text=text, had_comment_sign=True)
 
     def _without_totals(self, has_header: bool) -> "Sheet":
         """Return the sheet without totals. A large table is read only if one of its last rows looks like one."""
         if len(self.text) > _BLOCK:
-            last = [split(line, self.separator) for line in _LINE.findall(self.text[-_BLOCK:])[-MOST_TOTALS:]]
-            if not any(row and could_be_total(row) for row in last):
+            last_lines = _LINE.findall(self.text[-_BLOCK:])[-MOST_TOTALS:]
+            last_rows = [split(line, self.separator) for line in last_lines]
+            if not any(row and could_be_total(row) for row in last_rows):
                 return self
 
         numbered = list(self.numbered_rows())
         rows = _strip_entries(numbered)
-        skipped = 1 if has_header or not is_data(rows[0], rows[1:_SAMPLE]) else 0
-        count, note = totals(rows[skipped:], sums_alone=has_header)
-        if not count:
+        header_height = 1 if has_header or not is_data(rows[0], rows[1:_SAMPLE]) else 0
+        n_totals, note = totals(rows[header_height:], sums_alone=has_header)
+        if not n_totals:
             return replace(self, notes=(*self.notes, note)) if note else self
-        return self._without(numbered[-1 - count][0] + 1, numbered[-1][0], note)
+        last_data_line, _ = numbered[-1 - n_totals]
+        last_line, _ = numbered[-1]
+        return self._blank_lines(last_data_line + 1, last_line, note)
 
     def _without_thousands(self, known: Known, has_header: bool) -> "Sheet":
         """Return the sheet without the points that separate thousands, as the decimal commas of other columns show."""
@@ -248,53 +266,63 @@ class Sheet:
             return self
 
         first, *below = self.rows
-        skipped = 1 if has_header or not is_data(first, below) else 0
-        header = [*[""] * (len(below[0]) - len(first)), *first] if skipped else [""] * len(first)
+        header_height = 1 if has_header or not is_data(first, below) else 0
+        if header_height:
+            n_unnamed = len(below[0]) - len(first)  # R writes no name above the names of the rows
+            header = [""] * n_unnamed + first
+        else:
+            header = [""] * len(first)
+
         # the first column usually has names, and an edge list has two such columns
         is_matrix = bool(below[0][0]) and below[0][0] in header[1:2]
-        leading = 1 if has_header or is_matrix else 2
-        names = []
-        for place, name in enumerate(header):
-            if has_names(name) or (place < leading and not known([name])):
-                names.append(place)
-        if len(header) - len(names) < 2:
+        n_leading_names = 1 if has_header or is_matrix else 2
+        name_columns = []
+        for column, name in enumerate(header):
+            if has_names(name) or (column < n_leading_names and not known([name])):
+                name_columns.append(column)
+        if len(header) - len(name_columns) < 2:
             return self
 
-        numbered = list(self.numbered_rows())[skipped:]
+        numbered = list(self.numbered_rows())[header_height:]
         rows = _strip_entries(numbered)
-        places = columns_with_thousands(rows, names, self.separator)
-        if not places:
+        thousands_columns = columns_with_thousands(rows, name_columns, self.separator)
+        if not thousands_columns:
             return self
 
         lines = self.text.split("\n")
         for end, row in numbered:
             start = end - 1 - "".join(row).count("\n")
-            lines[start:end] = without_points("\n".join(lines[start:end]), row, places).split("\n")
-        example = next(row[places[0]] for row in rows if has_two_readings(row[places[0]]))
+            row_text = "\n".join(lines[start:end])
+            lines[start:end] = without_points(row_text, row, thousands_columns).split("\n")
+        example = next(filter(has_two_readings, (row[thousands_columns[0]] for row in rows)))
         note = f"{example} read as {example.replace('.', '')}, because other columns have decimal commas"
         return replace(self, text="\n".join(lines), notes=(*self.notes, note))
 
     def _with_doubtful_points(self) -> "Sheet":
-        """Add a note if a point could separate thousands. Most files with semicolons come from such countries."""
+        """Add a note if a point could separate thousands.
+
+        Only files with semicolons get it, because they mostly come from countries that write thousands in this way.
+        """
         if self.separator != ";":
             return self
-        for place in range(min(map(len, self.rows), default=0)):
-            amounts = filter(is_amount, (row[place] for row in self.rows))
-            signed = [amount for amount in amounts if {*amount} & {*".,"}]
-            if not signed or "," in "".join(signed) or not all(map(has_two_readings, signed)):
+        for column in range(min(map(len, self.rows), default=0)):
+            amounts = filter(is_amount, (row[column] for row in self.rows))
+            punctuated = [amount for amount in amounts if {*amount} & {*".,"}]
+            if not punctuated or "," in "".join(punctuated) or not all(map(has_two_readings, punctuated)):
                 continue
 
-            whole = {row[place] for _, row in self.numbered_rows() if place < len(row)}
-            with_point = (entry for entry in whole if "." in entry)
+            # The first rows leave a doubt, so look at the whole column.
+            all_entries = {row[column] for _, row in self.numbered_rows() if column < len(row)}
+            with_point = (entry for entry in all_entries if "." in entry)
             if all(map(has_two_readings, filter(is_amount, with_point))):
-                number = with_points([signed[0], *whole])[0]
+                number = with_points([punctuated[0], *all_entries])[0]
                 if "." in number and not currency_of(number):
-                    note = f"{signed[0]} read as {float(number):g}; remove points that separate thousands"
+                    note = f"{punctuated[0]} read as {float(number):g}; remove points that separate thousands"
                     return replace(self, notes=(*self.notes, note))
         return self
 
-    def _without(self, first: int, last: int, note: str) -> "Sheet":
-        """Return the sheet in which some lines are blank, with a note."""
+    def _blank_lines(self, first: int, last: int, note: str) -> "Sheet":
+        """Return the sheet in which the lines `first` to `last`, counted from 1, are blank. It gets a further note."""
         lines = self.text.split("\n", last)
         lines[first - 1 : last] = [""] * (last - first + 1)
         return replace(self, text="\n".join(lines), notes=(*self.notes, note))
@@ -305,20 +333,22 @@ class Sheet:
         `header` has the names of the columns, if the first row is no data. The rows keep their lines.
         """
         numbered = [*self.numbered_rows()]
-        skipped = 0 if header is None else 1
+        header_height = 0 if header is None else 1
         rows = [row for _, row in numbered]
-        choice = choose(self.file, header or [""] * len(rows[0]), rows[skipped:], where, self.left)
-        chosen_rows = choice.rows | ({-1: rows[0]} if skipped else {})
+        choice = choose(self.file, header or [""] * len(rows[0]), rows[header_height:], where, self.left)
+        chosen_rows = dict(choice.rows)  # by their indices among the rows of data
+        if header_height:
+            chosen_rows[-1] = rows[0]
         dropped: Collection[int] = choice.columns if drop else ()
 
-        old = self.text.split("\n")
-        lines = [""] * len(old)
-        for place, row in chosen_rows.items():
-            end, before = numbered[place + skipped]
-            start = end - 1 - "".join(before).count("\n")
-            lines[start:end] = old[start:end]
-            if drop or row != before:
-                entries = [entry for at, entry in enumerate(row) if at not in dropped]
+        old_lines = self.text.split("\n")
+        lines = [""] * len(old_lines)
+        for index, row in chosen_rows.items():
+            end, original_row = numbered[index + header_height]
+            start = end - 1 - "".join(original_row).count("\n")
+            lines[start:end] = old_lines[start:end]
+            if drop or row != original_row:
+                entries = [entry for column, entry in enumerate(row) if column not in dropped]
                 text = StringIO()
                 csv.writer(text, delimiter=self.separator or " ").writerow(entries)
                 lines[start] = text.getvalue().removesuffix("\r\n")
@@ -329,18 +359,19 @@ class Sheet:
         """Return the sheet without empty rows, and without empty columns on the right."""
         if self.separator is None:
             return self
-        cells = f"[ {re.escape(self.separator)}]"
-        text = re.sub(f"^{cells}+$", "", self.text, flags=re.MULTILINE)
+        empty_cell_sign = f"[ {re.escape(self.separator)}]"
+        text = re.sub(f"^{empty_cell_sign}+$", "", self.text, flags=re.MULTILINE)
         rows = [row for row in self.rows if any(row)]
-        empty = min(map(_count_empty_last_entries, rows), default=0)
-        if empty:
-            # The pattern reads a line from the right.
-            ending = re.compile(f"(?: *+{re.escape(self.separator)}){{0,{empty}}}")
+        n_empty_columns = min(map(_count_empty_last_entries, rows), default=0)
+        if n_empty_columns:
+            # The pattern is applied to the reversed line. It matches the separators of the empty columns, with blanks.
+            ending = re.compile(f"(?: *+{re.escape(self.separator)}){{0,{n_empty_columns}}}")
             text = "\n".join(line[: len(line) - ending.match(line[::-1]).end()] for line in text.split("\n"))  # type: ignore[union-attr]
         return replace(self, text=text)
 
     def has_lines(self, number: int) -> bool:
         """Return whether there are at least so many line breaks. In a large file, the beginning shows this."""
+        # Count first in the text that so many short lines would fill, then in more, and only then in all of it.
         ends = (20 * number, 100 * number, len(self.text))
         return any(self.text.count("\n", 0, end) >= number for end in ends)
 
@@ -350,8 +381,8 @@ class Sheet:
         return sum(1 for _ in _LINE.finditer(self.text))
 
     @property
-    def _second_row(self) -> int:
-        """The place in the text after the first row."""
+    def _second_row_offset(self) -> int:
+        """The index of the first character after the line of the first row."""
         first = _LINE.search(self.text)
         return first.end() + 1 if first else 0
 
@@ -378,7 +409,7 @@ class Sheet:
 
         data = self.text.encode()
         can_have_quotes = self.separator or '"' in self.text
-        form: dict[str, Any] = {
+        options: dict[str, Any] = {
             "header": None,
             "names": range(width),
             "index_col": False,
@@ -386,15 +417,16 @@ class Sheet:
             "compression": None,
             "skipinitialspace": self.separator is not None,
             "quoting": csv.QUOTE_MINIMAL if can_have_quotes else csv.QUOTE_NONE,
-            "skiprows": self.text.count("\n", 0, self._second_row) if skip_first else 0,
+            "skiprows": self.text.count("\n", 0, self._second_row_offset) if skip_first else 0,
         }
         # pandas reads a file with several threads, if its text needed no change
-        is_unchanged = self.file.is_file() and _is_content(self.file, data)
+        is_unchanged = self.file.is_file() and _has_content(self.file, data)
         separator = self.separator or r"\s+"
         # Pandas reads single blanks faster than \s+. Other blanks then give empty entries, or another number of them.
         has_single_blanks = self.separator is None and "\t" not in self.text and '"' not in self.text
         attempts: list[dict[str, Any]] = [{"sep": " "}] if has_single_blanks else []
 
+        # The last attempt reads all entries as texts. It either gives a table or raises an error.
         for attempt in [*attempts, {"sep": separator}, {"sep": separator, "dtype": str}]:
             try:
                 with warnings.catch_warnings():
@@ -402,36 +434,40 @@ class Sheet:
                     warnings.simplefilter("error", pd.errors.ParserWarning)
                     warnings.simplefilter("ignore", pd.errors.DtypeWarning)
                     table: pd.DataFrame = pd.read_csv(
-                        self.file if is_unchanged else BytesIO(data), **form, **attempt
+                        self.file if is_unchanged else BytesIO(data), **options, **attempt
                     )
             except (ValueError, OverflowError, pd.errors.ParserWarning) as error:
                 if "dtype" in attempt:
                     self.point_at_fault(width, str(error))
                 continue
-            kinds = {str(table[column].dtype) for column in names}  # an object is a text or a whole number
             has_gaps = any((table[column] == "").any() for column in table)
             if has_gaps and attempt["sep"] == " ":
                 continue
-            if kinds <= {"int64", "str", "object"} and (kinds <= {"str"} or not _has_signs(data)):
+            # Names must keep their spelling. They may be read as whole numbers only if the file has none such as 007
+            # or +7. The dtype object has texts or whole numbers.
+            name_dtypes = {str(table[column].dtype) for column in names}
+            if name_dtypes <= {"str"} or (name_dtypes <= {"int64", "str", "object"} and not _has_signs(data)):
                 break
 
+        # Leave out the rows that have only empty cells.
         if has_gaps and names and (table[list(names)] == "").all(axis=1).any():
             table = table[(table != "").any(axis=1)].reset_index(drop=True)
         return table
 
     def line(self, row: int, width: int) -> int:
         """Return the number of a row's line, or raise an error if a row before has another number of entries."""
-        for place, (line, entries) in enumerate(self.numbered_rows()):
-            if len(entries) != width and place:
+        for index, (line, entries) in enumerate(self.numbered_rows()):
+            if len(entries) != width and index:
                 self.point_at_fault(width)
-            if place == row:
+            if index == row:
                 return line
         raise IndexError(row)
 
     def point_at_fault(self, width: int, otherwise: str = "it cannot be read") -> NoReturn:
         """Raise an error that names the first line whose number of entries differs from `width`."""
-        for place, (line, row) in enumerate(self.numbered_rows()):
-            if len(row) != width and (place or len(row) != width - 1):
+        for index, (line, row) in enumerate(self.numbered_rows()):
+            is_short_header = index == 0 and len(row) == width - 1  # as R writes it
+            if len(row) != width and not is_short_header:
                 raise self.error(
                     line,
                     f"the line has {len(row)} entries, but the first line has {width}; write the same number of "
@@ -454,11 +490,11 @@ def _read_comments(text: str, separator: str) -> tuple[list[str], str, int]:
     end = 0
     for match in _LINE.finditer(text):
         line = match.group().strip()
-        named = None if separator else _NAMED_SEPARATOR.fullmatch(match.group().strip(" "))
-        if named:
-            separator = named[1]  # Excel reads this line
+        separator_line = None if separator else _NAMED_SEPARATOR.fullmatch(match.group().strip(" "))
+        if separator_line:
+            separator = separator_line[1]  # Excel reads this line
         elif is_error(re.split("[,;|\t]", line, maxsplit=1)[0]):
-            break
+            break  # an entry such as #REF! is data
         elif line[0] in "#%" and not re.match(r"#[^#,;\t]*[,;\t]\s*#", line):  # two hashtags are an edge
             comments.append(line)
         else:
@@ -476,19 +512,19 @@ def _count_empty_last_entries(row: list[str]) -> int:
     return next(count for count, entry in enumerate(reversed(row)) if entry)
 
 
-def _beginning(text: str) -> list[str]:
+def _list_first_lines(text: str) -> list[str]:
     return [match.group() for match in islice(_LINE.finditer(text), _SAMPLE)]
 
 
-def _is_content(file: Path, data: bytes) -> bool:
+def _has_content(file: Path, data: bytes) -> bool:
     """Return whether a file contains exactly these bytes."""
-    place = 0
+    offset = 0
     with file.open("rb") as stream:
         while block := stream.read(2**20):
-            if not data.startswith(block, place):
+            if not data.startswith(block, offset):
                 return False
-            place += len(block)
-    return place == len(data)
+            offset += len(block)
+    return offset == len(data)
 
 
 def _has_signs(data: bytes) -> bool:
@@ -497,10 +533,11 @@ def _has_signs(data: bytes) -> bool:
         return True
     codes = np.frombuffer(data, dtype=np.uint8)
     for start in range(0, len(data), _BLOCK):
-        before, here, after = (codes[start + place :][:_BLOCK] for place in range(3))
-        # smaller codes become large; the characters from . to 9 are the point, the slash and the digits
-        begins = before[: len(after)] - np.uint8(ord(".")) > ord("9") - ord(".")
-        begins &= here[: len(after)] == ord("0")
-        if begins.any() and (after[begins] - np.uint8(ord("0")) < 10).any():
+        before, here, after = (codes[start + shift :][:_BLOCK] for shift in range(3))
+        # A zero is unneeded if a digit follows it, and no digit, point or slash precedes it. In ASCII, these are the
+        # characters from . to 9. Subtraction of bytes wraps around, so one comparison tests both ends of a range.
+        is_leading_zero = before[: len(after)] - np.uint8(ord(".")) > ord("9") - ord(".")
+        is_leading_zero &= here[: len(after)] == ord("0")
+        if is_leading_zero.any() and (after[is_leading_zero] - np.uint8(ord("0")) < 10).any():
             return True
     return False

@@ -9,8 +9,9 @@ from unicodedata import normalize
 
 __all__ = ["notes_on_spelling"]
 
-_TYPED: Final = 10_000  # largest number of names that could have been typed
-_PLAIN: Final = {
+_MAX_TYPED_NAMES: Final = 10_000  # more names were hardly typed by hand, so they are not compared
+# The table for `str.translate`. Its first line has further signs that look like apostrophes or quotation marks.
+_PLAIN_SIGNS: Final = {
     **dict.fromkeys(map(ord, '"`\xab\xb4\xbb\u02b9\u02bb\u02bc\u2032\u2033\u2039\u203a'), "'"),
     **dict.fromkeys(range(0x2018, 0x2020), "'"),  # curly apostrophes and quotation marks
     **dict.fromkeys((*range(0x2010, 0x2016), 0x2212), "-"),  # hyphens, dashes and the minus sign
@@ -26,19 +27,20 @@ def notes_on_spelling(names: Collection[str], among: Collection[str] | None = No
     >>> notes_on_spelling(["Ann", "Bob", "ANN", "Bob"])
     ('names that look the same but differ: ANN, Ann',)
     """
-    if len(names) > _TYPED * (1 if among is None else 2):  # the names of two inputs are compared
+    n_inputs = 1 if among is None else 2  # with `among`, the names of two inputs are compared
+    if len(names) > _MAX_TYPED_NAMES * n_inputs:
         return ()
-    forms: dict[str, set[str]] = {}
+    spellings: dict[str, set[str]] = {}
     for name in names:
-        forms.setdefault(_form(name), set()).add(name)
+        spellings.setdefault(_simplify_name(name), set()).add(name)
 
-    groups = [group for group in forms.values() if len(group) > 1]
+    groups = [group for group in spellings.values() if len(group) > 1]
     if among is not None:
         groups = [group for group in groups if not group.isdisjoint(among)]
     similar = ", ".join(name for group in groups for name in sorted(group))
     return (f"names that look the same but differ: {similar:.80}",) if similar else ()
 
 
-def _form(name: str) -> str:
-    plain = normalize("NFKC", name.translate(_PLAIN)).casefold()
+def _simplify_name(name: str) -> str:
+    plain = normalize("NFKC", name.translate(_PLAIN_SIGNS)).casefold()
     return " ".join(plain.split()).strip(" .,;:'")

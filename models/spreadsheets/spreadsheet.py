@@ -29,8 +29,8 @@ ROW_NAMES: Final = "index"
 """The name of a first column without a name, in which R and pandas write the names of the rows."""
 
 _SAMPLE: Final = 50  # number of rows that show the form of a table
-_SHOWN: Final = 5  # largest number of unused columns that a note names
-_INDEX: Final = re.compile(r"index|#|unnamed: \d+|\.\.\.1|x|row|rowid|no\.?|nr\.?|id|_+", re.IGNORECASE)
+_MAX_COLUMNS_IN_NOTE: Final = 5  # largest number of unused columns that a note names
+_INDEX_NAME: Final = re.compile(r"index|#|unnamed: \d+|\.\.\.1|x|row|rowid|no\.?|nr\.?|id|_+", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -89,48 +89,50 @@ class Spreadsheet:
         An InputError names the line if the first row is data, a row has the wrong number of entries, a known column
         occurs twice, or a quotation mark is missing.
         """
+        known_in_lower_case = {name.lower() for name in known}
 
-        def count(row: Sequence[str]) -> int:
-            return sum(_stem(name).lower() in forms for name in row)
+        def count_known(row: Sequence[str]) -> int:
+            return sum(_cut_suffix(name).lower() in known_in_lower_case for name in row)
 
-        forms = {name.lower() for name in known}
-        text = Sheet.of(file, sheet, has_header=True, most=most).tidied(count, has_header=True)
-        numbered = [(line, [entry.strip() for entry in row]) for line, row in text.numbered_rows()]
-        first, names = numbered.pop(0) if numbered else (1, [])
+        content = Sheet.of(file, sheet, has_header=True, most=most).tidied(count_known, has_header=True)
+        numbered = [(line, [entry.strip() for entry in row]) for line, row in content.numbered_rows()]
+        header_line, names = numbered.pop(0) if numbered else (1, [])
         rows = [row for _, row in numbered]
-        notes = text.notes
+        notes = content.notes
 
-        if rows and not count(names):
+        if rows and not count_known(names):
             if is_data(names, rows[:_SAMPLE]):
-                raise text.error(
-                    first,
+                raise content.error(
+                    header_line,
                     f"the first row is data ({format_row(names)}); add a row above it with the names of the "
                     f"columns{f', such as {next(iter(known))}' if known else ''}",
                 )
             if not has_words_above_numbers(names, rows[:_SAMPLE]):
                 notes = (*notes, f"first line read as column names ({format_row(names)})")
-        if _has_row_names(text, names, rows):
+        if _has_row_names(content, names, rows):
             names = ["", *names]
 
         has_one_name_with_blanks = len(names) == 1 and len(names[0].split()) > 1
+        # A header that ends with "name" or "names", such as "full name", does name a single column.
         if has_one_name_with_blanks and _end_with_numbers(rows) and "name" not in names[0][-5:]:
-            raise text.error(
-                first,
+            raise content.error(
+                header_line,
                 "blanks seem to separate the columns, but the rows have other numbers of words than the header; put "
                 "entries with blanks in quotation marks, or separate the columns with commas",
             )
 
+        # Fit each row to the header, in place. It may have empty entries too many, or lack those of unnamed columns.
         for line, row in numbered:
             while len(row) > len(names) and not row[-1]:
                 row.pop()
             if any(names[len(row) :]) or len(row) > len(names):
-                raise text.error(
+                raise content.error(
                     line,
                     f"the line has {len(row)} entries, but the header has {len(names)}; give one entry for "
                     "each column",
                 )
             row.extend([""] * (len(names) - len(row)))
-        table = cls(file, first, names, [line for line, _ in numbered], rows, notes, left=text.left)
+        table = cls(file, header_line, names, [line for line, _ in numbered], rows, notes, left=content.left)
         return table.named(known if respell else ())
 
     @classmethod
@@ -140,79 +142,85 @@ class Spreadsheet:
         An index with a name is a column. An index of other labels than the numbers of the rows is the column `index`.
         """
         names = [str(column).strip() for column in frame.columns]
-        columns = [_texts(frame.iloc[:, place]) for place in range(len(names))]
+        columns = [_convert_to_texts(frame.iloc[:, index]) for index in range(len(names))]
         named_levels = [level for level in frame.index.names if level is not None]
-        levels: list[Any] = [level for level in named_levels if str(level) not in names]
-        if levels:
-            names = [*map(str, levels), *names]
-            columns = [*(_texts(frame.index.get_level_values(level)) for level in levels), *columns]
+        index_levels: list[Any] = [level for level in named_levels if str(level) not in names]
+        if index_levels:
+            names = [*map(str, index_levels), *names]
+            index_columns = [_convert_to_texts(frame.index.get_level_values(level)) for level in index_levels]
+            columns = [*index_columns, *columns]
         elif index_names(frame) is not None and ROW_NAMES not in names:
             names = [ROW_NAMES, *names]
-            columns = [_texts(frame.index), *columns]
+            columns = [_convert_to_texts(frame.index), *columns]
 
         rows = [list(row) for row in zip(*columns, strict=True)]
-        below, notes_on_footnotes = footnotes([names, *rows][-LAST_ROWS:])
-        rows = rows[: len(rows) - below]
+        n_footnotes, notes_on_footnotes = footnotes([names, *rows][-LAST_ROWS:])
+        rows = rows[: len(rows) - n_footnotes]
         start = max(further_headers(rows[:_SAMPLE]), count_type_rows(rows[:_SAMPLE]))
-        count, note_on_totals = totals(rows[start:])
-        stop = len(rows) - count
+        n_totals, note_on_totals = totals(rows[start:])
+        stop = len(rows) - n_totals
 
         note_on_header = ""
         if start:
             row_noun = "rows" if start > 1 else "row"
             note_on_header = Caution(f"{start} further header {row_noun} left out", CautionKind.OMITTED_DATA)
         notes = tuple(filter(None, (note_on_header, note_on_totals, *notes_on_footnotes)))
-        places = [*range(start, stop)]
-        return cls(Path(name), 0, names, places, rows[start:stop], notes, labels=[*frame.index]).named(known)
+        row_indices = [*range(start, stop)]
+        table = cls(Path(name), 0, names, row_indices, rows[start:stop], notes, labels=[*frame.index])
+        return table.named(known)
 
     def named(self, known: Collection[str]) -> Self:
         """Return the table with a name of its own for each column, in the known spelling."""
-        forms = {name.lower(): name for name in known}
+        known_spellings = {name.lower(): name for name in known}
+        # The new name of each column that stays, by its index. A column without a name is left out if it is empty or
+        # numbers the rows.
         names: dict[int, str] = {}
-        for place, name in enumerate(self.columns):
-            entries = [] if name else [row[place] for row in self.rows]
+        for index, name in enumerate(self.columns):
+            entries = [] if name else [row[index] for row in self.rows]
             is_unique = len(set(entries)) == len(entries)
             if name:
-                names[place] = name if name in known else _normalise_name(name, forms)
+                names[index] = name if name in known else _normalise_name(name, known_spellings)
             elif any(entries) and not (is_unique and all(map(str.isdecimal, entries))):
-                is_first = place == 0 and is_unique and ROW_NAMES not in self.columns
-                names[place] = ROW_NAMES if is_first else f"column {self.left + place + 1}"
+                is_first = index == 0 and is_unique and ROW_NAMES not in self.columns
+                names[index] = ROW_NAMES if is_first else f"column {self.left + index + 1}"
 
+        # Number the columns with the same name. A number is skipped if a column already has the resulting name.
         counts = Counter(names.values())
-        seen: Counter[str] = Counter()
-        for place, name in names.items():
+        last_numbers: Counter[str] = Counter()
+        for index, name in names.items():
             if counts[name] > 1:
-                if _stem(name) in known:
+                if _cut_suffix(name) in known:
                     where = f"{self.file}, line {self.first}" if self.labels is None else self.file
                     raise InputError(
                         f"{where}: the column {quote_value(name)} occurs twice; remove one of them"
                     )
-                while names[place] in counts:
-                    seen[name] += 1
-                    names[place] = f"{name} ({seen[name]})"
+                while names[index] in counts:
+                    last_numbers[name] += 1
+                    names[index] = f"{name} ({last_numbers[name]})"
 
         notes = self.notes
-        if seen:
-            repeated = shorten_text(", ".join(seen))
+        if last_numbers:
+            repeated = shorten_text(", ".join(last_numbers))
             notes = (*notes, f"repeated columns get numbers, as in (1) and (2): {repeated}")
         rows = self.rows
         if len(names) < len(self.columns):
-            rows = [[row[at] for at in names] for row in rows]
+            rows = [[row[index] for index in names] for row in rows]
         return replace(self, columns=[*names.values()], rows=rows, notes=notes)
 
     def chosen(self, where: str | None) -> Self:
         """Return the table with the rows for which a condition is true; all rows if there is none."""
         if where is None:
             return self
-        rows, tested, note = choose(self.file, self.columns, self.rows, where, self.left)
-        lines = [self.lines[row] for row in rows]
-        names = tuple(self.columns[place] for place in tested)
-        return replace(self, lines=lines, rows=[*rows.values()], notes=(*self.notes, note), tested=names)
+        rows_by_index, tested_indices, note = choose(self.file, self.columns, self.rows, where, self.left)
+        lines = [self.lines[index] for index in rows_by_index]
+        rows = [*rows_by_index.values()]
+        tested = tuple(self.columns[index] for index in tested_indices)
+        return replace(self, lines=lines, rows=rows, notes=(*self.notes, note), tested=tested)
 
     def entries(self, column: str) -> list[str]:
         """Return the entries of a column."""
-        place = self.columns.index(column)
-        return [row[place] for row in self.rows]
+        index = self.columns.index(column)
+        return [row[index] for row in self.rows]
 
     def numbers(self, column: str, *, money: bool = True) -> list[str]:
         """Return the entries of a column, with its numbers as Python writes them. Other entries stay as they are.
@@ -231,13 +239,15 @@ class Spreadsheet:
         """Return whether a column only tells the rows apart, by its name and by its entries."""
         entries = self.entries(column)
         is_numbered = all(map(str.isdecimal, entries)) or column == ROW_NAMES
-        return bool(_INDEX.fullmatch(column)) and is_numbered and len(set(entries)) == len(entries)
+        return bool(_INDEX_NAME.fullmatch(column)) and is_numbered and len(set(entries)) == len(entries)
 
     def notes_with(self, unused: Iterable[str]) -> tuple[str, ...]:
         """Return the notes, and one more that names the columns that the reader does not use."""
         names = [f"{name:.40}" for name in unused if name not in self.tested]
-        more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
-        return (*self.notes, f"columns not used: {', '.join(names[:_SHOWN])}{more}") if names else self.notes
+        if not names:
+            return self.notes
+        more = f" and {len(names) - _MAX_COLUMNS_IN_NOTE} more" if len(names) > _MAX_COLUMNS_IN_NOTE else ""
+        return (*self.notes, f"columns not used: {', '.join(names[:_MAX_COLUMNS_IN_NOTE])}{more}")
 
     def notes_on_names(self, *columns: str) -> tuple[str, ...]:
         """Return a note for each of these columns that the table has, if it has names that look the same but differ."""
@@ -259,21 +269,29 @@ class Spreadsheet:
         return InputError(f"{self.file}, {self.place(row)}: {message}")
 
 
-def _stem(name: str) -> str:
+def _cut_suffix(name: str) -> str:
     """Return a name without what follows a dot or an @."""
     return re.split(r"[.@]", name, maxsplit=1)[0].strip()
 
 
-def _normalise_name(name: str, forms: dict[str, str]) -> str:
-    """Return a name such as "Network.N" or "Range @ 4" in the spelling of the reader."""
-    stem = _stem(name)
-    if name.lower() in forms or stem.lower() not in forms:
-        return forms.get(name.lower(), name)
-    rest = name[len(stem) :].replace(" ", "")
-    return name[: len(stem)] + rest if stem in forms.values() else forms[stem.lower()] + rest.lower()
+def _normalise_name(name: str, known_spellings: dict[str, str]) -> str:
+    """Return a name such as "Network.N" or "Range @ 4" in the spelling of the reader.
+
+    `known_spellings` has each known name by its lower case. Other names stay as they are.
+    """
+    if name.lower() in known_spellings:
+        return known_spellings[name.lower()]
+    stem = _cut_suffix(name)
+    if stem.lower() not in known_spellings:
+        return name
+
+    suffix = name[len(stem) :].replace(" ", "")
+    if stem in known_spellings.values():
+        return name[: len(stem)] + suffix
+    return known_spellings[stem.lower()] + suffix.lower()
 
 
-def _has_row_names(text: Sheet, names: list[str], rows: list[list[str]]) -> bool:
+def _has_row_names(sheet: Sheet, names: list[str], rows: list[list[str]]) -> bool:
     """Return whether each row begins with its name, above which R writes nothing.
 
     With commas, the rows could also be longer because of decimal commas. R puts the names in quotation marks.
@@ -282,17 +300,18 @@ def _has_row_names(text: Sheet, names: list[str], rows: list[list[str]]) -> bool
     if not are_longer or not any(row[-1] for row in rows):
         return False
     is_unique = len({row[0] for row in rows}) == len(rows)
-    return is_unique and (text.separator != "," or f'\n"{rows[0][0]}",' in text.text)
+    return is_unique and (sheet.separator != "," or f'\n"{rows[0][0]}",' in sheet.text)
 
 
 def _end_with_numbers(rows: list[list[str]]) -> bool:
+    """Return whether the first entry of each row has several words, of which the last is a number."""
     if not rows:
         return False
     entries = (row[0].split() for row in rows)
     return all(len(words) > 1 and is_amount(words[-1]) for words in entries)
 
 
-def _texts(column: Any) -> list[str]:
+def _convert_to_texts(column: Any) -> list[str]:
     """Return the entries of a column. pandas turns whole numbers into floats if one is missing."""
     values = column.tolist()
     has_commas = any(isinstance(value, str) and "," in value for value in values)

@@ -14,9 +14,9 @@ from .header import Rows
 
 __all__ = ["columns_with_thousands", "could_have_thousands", "has_names", "without_points"]
 
-_GROUP: Final = re.compile(r"\.[0-9]{3}(?![0-9.,])")
-_CHOICES: Final = re.compile(r"[1-9][0-9]*,[1-9][0-9]*")
-_NAMES: Final = re.compile(
+_THOUSANDS_GROUP: Final = re.compile(r"\.[0-9]{3}(?![0-9.,])")
+_PAIR_OF_NUMBERS: Final = re.compile(r"[1-9][0-9]*,[1-9][0-9]*")
+_NAME_COLUMN: Final = re.compile(
     r"(?:^|[\W_])(?:id|no|nr|code|key|index|names?|label|node|party|person|member|respondent|group|trader|source|target"
     r"|from|to)(?:$|[\W_\d])|[a-z](?-i:I[Dd])$",
     re.IGNORECASE,
@@ -25,14 +25,16 @@ _NAMES: Final = re.compile(
 
 def has_names(column: str) -> bool:
     """Return whether the name of a column says that it has names or ids."""
-    return _NAMES.search(column) is not None
+    return _NAME_COLUMN.search(column) is not None
 
 
 def could_have_thousands(text: str, rows: Rows, separator: str | None) -> bool:
     """Return whether the first rows and a quick look at the text leave the question open."""
-    if "." not in text or ('"' if separator == "," else ",") not in text:
+    # If commas separate the columns, a number with a decimal comma must be in quotation marks.
+    sign_of_decimal_comma = '"' if separator == "," else ","
+    if "." not in text or sign_of_decimal_comma not in text:
         return False
-    return not _has_decimal_point(rows) and bool(_GROUP.search(text))
+    return not _has_decimal_point(rows) and bool(_THOUSANDS_GROUP.search(text))
 
 
 def columns_with_thousands(rows: Rows, names: Collection[int], separator: str | None) -> list[int]:
@@ -47,18 +49,18 @@ def columns_with_thousands(rows: Rows, names: Collection[int], separator: str | 
     if _has_decimal_point(columns):
         return []
 
-    known: set[str] = set()
-    signed = {}  # for each column of numbers, those with a point or a comma
-    for place, column in enumerate(columns):
-        if place in names:
-            known |= column
+    row_names: set[str] = set()
+    punctuated = {}  # for each column of numbers, those with a point or a comma
+    for index, column in enumerate(columns):
+        if index in names:
+            row_names |= column
         elif all(is_amount(entry) or is_missing(entry) for entry in column):
-            signed[place] = list(filter(_is_signed_amount, column))
+            punctuated[index] = list(filter(_is_punctuated_amount, column))
 
-    numbers = chain.from_iterable(signed.values())
-    if not any(_has_decimal_comma(number, known, separator) for number in numbers):
+    numbers = chain.from_iterable(punctuated.values())
+    if not any(_has_decimal_comma(number, row_names, separator) for number in numbers):
         return []
-    return [place for place in signed if _has_only_doubtful_points(signed[place], known)]
+    return [index for index in punctuated if _has_only_doubtful_points(punctuated[index], row_names)]
 
 
 def without_points(line: str, row: Sequence[str], places: Collection[int]) -> str:
@@ -67,11 +69,12 @@ def without_points(line: str, row: Sequence[str], places: Collection[int]) -> st
     >>> without_points('"A. Lee";1.250', ["A. Lee", "1.250"], [1])
     '"A. Lee";1250'
     """
-    signs = []
-    for place, entry in enumerate(row):
-        sign = "" if place in places and is_amount(entry) else "."
-        signs += [sign] * entry.count(".")
-    return "".join(part + sign for part, sign in zip(line.split("."), [*signs, ""], strict=True))
+    replacements = []  # for each point in the line: the point itself, or nothing
+    for index, entry in enumerate(row):
+        replacement = "" if index in places and is_amount(entry) else "."
+        replacements += [replacement] * entry.count(".")
+    pieces = zip(line.split("."), [*replacements, ""], strict=True)
+    return "".join(piece + replacement for piece, replacement in pieces)
 
 
 def _has_decimal_point(lines: Iterable[Iterable[str]]) -> bool:
@@ -79,7 +82,7 @@ def _has_decimal_point(lines: Iterable[Iterable[str]]) -> bool:
     return any(decimal_signs(entry) == "." for line in lines for entry in line)
 
 
-def _is_signed_amount(entry: str) -> bool:
+def _is_punctuated_amount(entry: str) -> bool:
     return ("." in entry or "," in entry) and is_amount(entry)
 
 
@@ -94,5 +97,5 @@ def _has_decimal_comma(entry: str, names: Collection[str], separator: str | None
     """Return whether the comma of an entry separates decimals. 1,3 can also list two answers or two friends."""
     if "," not in entry or decimal_signs(entry) != ",":
         return False
-    could_be_list = separator != ";" or all(part in names for part in entry.split(","))
-    return not (could_be_list and _CHOICES.fullmatch(entry))
+    could_be_list = separator != ";" or all(piece in names for piece in entry.split(","))
+    return not (could_be_list and _PAIR_OF_NUMBERS.fullmatch(entry))

@@ -18,19 +18,21 @@ __all__ = ["MOST_TOTALS", "could_be_total", "totals"]
 MOST_TOTALS: Final = 8
 """Largest number of such rows."""
 
-_SUMS: Final = re.compile(
+_SUM_OR_MEAN: Final = re.compile(
     r"(?:grand |sub-?)?(?:totals?|totale|totaal|sums?|summe|somme|suma|soma|gesamt\w*|insgesamt|razem|итого|合计|合計"
     r"|means?|average|avg|mittel(?:wert)?|durchschnitt|moyenne|media|promedio|gemiddelde|平均|[σ∑ø⌀])"
     r"(?:\W.{0,40})?"
 )
-_OTHERS: Final = re.compile(
+_OTHER_SUMMARY: Final = re.compile(
     r"(?:median|min(?:imum)?|max(?:imum)?|n|count|sd|st(?:d|\.? ?dev)|var(?:iance)?)\W*"
 )
 
 
 def could_be_total(row: Sequence[str]) -> bool:
     """Return whether a row has numbers, and the name of a summary or an empty first entry."""
-    return any(map(is_amount, row)) and (not row[0] or _is_named(row, _SUMS) or _is_named(row, _OTHERS))
+    if not any(map(is_amount, row)):
+        return False
+    return not row[0] or _is_named(row, _SUM_OR_MEAN) or _is_named(row, _OTHER_SUMMARY)
 
 
 def totals(rows: Rows, *, sums_alone: bool = True) -> tuple[int, str]:
@@ -43,29 +45,34 @@ def totals(rows: Rows, *, sums_alone: bool = True) -> tuple[int, str]:
     >>> totals([["Shell", "40"], ["BP", "60"], ["Total", "55"]])[0]
     0
     """
-    most = 0
-    while most < min(MOST_TOTALS, len(rows) - 1) and could_be_total(rows[-1 - most]):
-        most += 1
-    if len(rows) < 3 and not most:
+    n_candidates = 0
+    while n_candidates < min(MOST_TOTALS, len(rows) - 1) and could_be_total(rows[-1 - n_candidates]):
+        n_candidates += 1
+    if len(rows) < 3 and not n_candidates:
         return 0, ""
 
-    columns = _numbers(rows)
-    for count in range(most, 0, -1):
-        end = len(rows) - count
-        is_unnamed = end > 1 and all(row[0] for row in rows[:end])
-        for place, row in enumerate(rows[end:], end):
-            fits = [_fits(column[:end], column[place]) for column in columns if column[place]]
-            is_named_sum = _is_named(row, _SUMS) and any(fits)
-            is_unnamed_sum = is_unnamed and not row[0] and fits and all(fits)
+    columns = _list_numeric_columns(rows)
+    # Try the largest number of summary rows first. One sum or mean among them is enough to leave them all out.
+    for count in range(n_candidates, 0, -1):
+        n_data_rows = len(rows) - count
+        data_have_names = n_data_rows > 1 and all(row[0] for row in rows[:n_data_rows])
+        for index, row in enumerate(rows[n_data_rows:], n_data_rows):
+            matches = [
+                _is_sum_or_mean(column[:n_data_rows], column[index]) for column in columns if column[index]
+            ]
+            is_named_sum = _is_named(row, _SUM_OR_MEAN) and any(matches)
+            is_unnamed_sum = data_have_names and not row[0] and matches and all(matches)
             if is_named_sum or is_unnamed_sum:
-                what = "total" if count == 1 else f"{count} totals"
-                note = f"{what} at the end left out: {format_row(rows[end])}"
+                subject = "total" if count == 1 else f"{count} totals"
+                note = f"{subject} at the end left out: {format_row(rows[n_data_rows])}"
                 return count, Caution(note, CautionKind.OMITTED_DATA)
 
+    # No row is left out. A note names one that has the name of a total, or whose numbers are all sums.
     with_numbers = [row for row in rows[-MOST_TOTALS:] if any(map(is_amount, row))]
-    doubtful = [row for row in with_numbers if _is_named(row, _SUMS)]
-    fits = [_fits(column[:-1], column[-1], means=False) for column in columns if column[-1]]
-    if sums_alone and len(rows) > 3 and fits and all(fits) and (len(fits) > 1 or not is_amount(rows[-1][0])):
+    doubtful = [row for row in with_numbers if _is_named(row, _SUM_OR_MEAN)]
+    matches = [_is_sum_or_mean(column[:-1], column[-1], means=False) for column in columns if column[-1]]
+    has_only_sums = bool(matches) and all(matches)
+    if sums_alone and len(rows) > 3 and has_only_sums and (len(matches) > 1 or not is_amount(rows[-1][0])):
         doubtful.append(rows[-1])
     if not doubtful:
         return 0, ""
@@ -73,19 +80,20 @@ def totals(rows: Rows, *, sums_alone: bool = True) -> tuple[int, str]:
 
 
 def _is_named(row: Sequence[str], names: re.Pattern[str]) -> bool:
+    """Return whether the first entry of a row that is neither empty nor a number matches a pattern."""
     label = next((entry for entry in filter(None, row) if not is_amount(entry)), "")
     return names.fullmatch(label.lower()) is not None
 
 
-def _numbers(rows: Rows) -> list[list[str]]:
+def _list_numeric_columns(rows: Rows) -> list[list[str]]:
     """Return the columns in which one of the last rows has a number. Entries that are no numbers are empty."""
-    places: set[int] = set()
+    indices: set[int] = set()
     for row in rows[-MOST_TOTALS:]:
-        places.update(place for place, entry in enumerate(row) if is_amount(entry))
+        indices.update(index for index, entry in enumerate(row) if is_amount(entry))
 
     columns = []
-    for place in sorted(places):
-        entries = with_points(row[place] if place < len(row) else "" for row in rows)
+    for index in sorted(indices):
+        entries = with_points(row[index] if index < len(row) else "" for row in rows)
         columns.append([entry if _is_finite(entry) else "" for entry in entries])
     return columns
 
@@ -97,22 +105,25 @@ def _is_finite(text: str) -> bool:
         return False
 
 
-def _fits(column: Sequence[str], last: str, *, means: bool = True) -> bool:
+def _is_sum_or_mean(column: Sequence[str], summary: str, *, means: bool = True) -> bool:
     """Return whether a number is the sum or the mean of a column, apart from the rounding of all these numbers."""
     values = [float(entry) for entry in column if entry]
-    if not values or not (means or any(values)):
+    if not values:
+        return False
+    if not means and not any(values):  # a zero below zeros is no evidence for a sum
         return False
 
     total = sum(values)
-    number = float(last)
+    number = float(summary)
     slack = 1e-9 * abs(total)
-    if "." in last:
-        slack += (math.sqrt(len(values)) + 1) * _rounding(last)
+    if "." in summary:
+        # The sum was rounded once. Independent rounding errors of n entries add up to about sqrt(n) times one error.
+        slack += (math.sqrt(len(values)) + 1) * _compute_rounding_error(summary)
     if abs(total - number) <= slack:
         return True
-    return means and abs(total / len(values) - number) <= _rounding(last) + 1e-9
+    return means and abs(total / len(values) - number) <= _compute_rounding_error(summary) + 1e-9
 
 
-def _rounding(number: str) -> float:
+def _compute_rounding_error(number: str) -> float:
     """Return half a unit of the last digit."""
     return 0.5 * 0.1 ** len(number.partition(".")[2]) if "e" not in number.lower() else 0.0

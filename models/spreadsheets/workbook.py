@@ -31,10 +31,11 @@ MOST_BYTES: Final = 256 * 2**20
 MOST_CELLS: Final = 5_000_000
 """Largest number of cells between the first and the last cell of a sheet."""
 
-_MEMORY: Final = 2**30
-_SECONDS: Final = 120
-_OLD: Final = b"\xd0\xcf\x11\xe0"
-_PARTS: Final = frozenset(("xl/workbook.xml", "xl/workbook.bin", "content.xml"))
+_MAX_READER_BYTES: Final = 2**30
+_MAX_READER_SECONDS: Final = 120
+_XLS_SIGNATURE: Final = b"\xd0\xcf\x11\xe0"
+# A ZIP archive is a workbook if it contains one of these files.
+_WORKBOOK_MEMBERS: Final = frozenset(("xl/workbook.xml", "xl/workbook.bin", "content.xml"))
 _ADVICE: Final = "save the sheet as CSV"
 
 
@@ -42,7 +43,9 @@ def is_workbook(file: Path) -> bool:
     """Return whether the content of a file is a workbook."""
     with file.open("rb") as stream:
         start = stream.read(4)
-    return start == _OLD or (start == ZIP and not _PARTS.isdisjoint(_sizes(file)))
+    if start == ZIP:
+        return not _WORKBOOK_MEMBERS.isdisjoint(_read_member_sizes(file))
+    return start == _XLS_SIGNATURE
 
 
 def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[str, ...], int]:
@@ -52,12 +55,12 @@ def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[
     in `sheet`, the first visible sheet with content is read. The text can have at most `most` characters. Raises
     InputError if the workbook is damaged or too large, or has no such sheet.
     """
-    size = max(file.stat().st_size, sum(_sizes(file).values()))
+    size = max(file.stat().st_size, sum(_read_member_sizes(file).values()))
     if size > MOST_BYTES:
         raise InputError(
             f"{file}: the unpacked workbook has {size:.2g} bytes, and the limit is {MOST_BYTES:.2g}; {_ADVICE}"
         )
-    text, notes, left = _read(file.absolute(), sheet, digest(file))
+    text, notes, left = _read_cached_sheet(file.absolute(), sheet, digest(file))
     if len(text) > most:
         raise InputError(f"{file}: the sheet has more than {most:.2g} characters; use a part of it")
     return text, notes, left
@@ -68,26 +71,30 @@ def with_other_sheets(file: Path, sheet: str | None, prefix: str = "") -> Iterat
     """Add the notes on a workbook to each refusal inside the block. `prefix` precedes the parameter `sheet`."""
     notes: tuple[str, ...] = ()
     try:
-        notes = workbook_text(file, sheet, sys.maxsize)[1] if is_workbook(file) else ()
+        if is_workbook(file):
+            _, notes, _ = workbook_text(file, sheet, sys.maxsize)
         yield
     except InputError as error:
-        message = "; ".join([str(error), *(note for note in notes if note[-30:] not in str(error))])
+        # The error can already contain a note. Its last 30 characters are enough to recognise it.
+        new_notes = [note for note in notes if note[-30:] not in str(error)]
+        message = "; ".join([str(error), *new_notes])
         if not notes and "sheet=NAME" not in message:
             raise
         raise InputError(message.replace(" sheet=NAME", f" {prefix}sheet=NAME")) from None
 
 
 @lru_cache(maxsize=4)
-def _read(file: Path, sheet: str | None, _checksum: str) -> tuple[str, tuple[str, ...], int]:
-    answer = _answer(file, sheet)
+def _read_cached_sheet(file: Path, sheet: str | None, _checksum: str) -> tuple[str, tuple[str, ...], int]:
+    """Return the result of `workbook_text`. The checksum is only in the key of the cache."""
+    answer = _run_reader(file, sheet)
     if "name" not in answer:
         if sheet is None:
             raise InputError(f"{file}: the workbook is empty; choose a file with content")
         raise InputError(f"{file}: {UnknownNameError('sheet', sheet, answer['names'], most=200)}")
 
     quoted_name = quote_value(answer["name"])
-    others = shorten_text(", ".join(name for name in answer["names"] if name != answer["name"]))
-    advice = [f"sheet {quoted_name} read; sheet=NAME chooses another: {others}"] if others else []
+    other_sheets = shorten_text(", ".join(name for name in answer["names"] if name != answer["name"]))
+    advice = [f"sheet {quoted_name} read; sheet=NAME chooses another: {other_sheets}"] if other_sheets else []
     if answer["rows"] is None:
         reason = (
             f"{file}: the sheet {quoted_name} is damaged, or has more than {MOST_CELLS:,} cells; delete "
@@ -99,17 +106,25 @@ def _read(file: Path, sheet: str | None, _checksum: str) -> tuple[str, tuple[str
     text = StringIO()
     text.write("\n" * above)
     writer = csv.writer(text, delimiter="\t", lineterminator="\n")
-    writer.writerows(map(_entry, row) for row in answer["rows"])
+    writer.writerows(map(_format_cell, row) for row in answer["rows"])
     return unicodedata.normalize("NFC", text.getvalue()), (*answer["notes"], *advice), left
 
 
-def _answer(file: Path, sheet: str | None) -> dict[str, Any]:
-    """Run the program that reads the workbook, and return what it prints."""
+def _run_reader(file: Path, sheet: str | None) -> dict[str, Any]:
+    """Run the program that reads the workbook, and return its answer.
+
+    The answer has the `names` of the sheets. If the wanted sheet exists, it also has its `name` and its `rows`, which
+    are None if the sheet could not be read. Rows come with `notes`, and with the row and column of their `start`.
+    """
     program = Path(__file__).with_name("workbook_cells.py")
-    words = [sys.executable, "-P", str(program), str(file), sheet or "", str(MOST_CELLS), str(_MEMORY)]
+    arguments = [str(file), sheet or "", str(MOST_CELLS), str(_MAX_READER_BYTES)]
+    command = [sys.executable, "-P", str(program), *arguments]
     answer: dict[str, Any] = {"error": "it is damaged, or a sheet has very distant cells"}
     with suppress(subprocess.SubprocessError, ValueError):
-        process = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, timeout=_SECONDS)
+        process = subprocess.run(
+            command, stdin=subprocess.DEVNULL, capture_output=True, timeout=_MAX_READER_SECONDS
+        )
+        # Each line is an answer. The last one that names a sheet is preferred to an error that follows it.
         printed = [*map(json.loads, process.stdout.splitlines())]
         with_name = [line for line in printed if "name" in line]
         if printed:
@@ -126,17 +141,17 @@ def _answer(file: Path, sheet: str | None) -> dict[str, Any]:
     return answer
 
 
-def _entry(cell: Any) -> str:
+def _format_cell(cell: Any) -> str:
     """Return a cell as text. A number gets a form with only one reading."""
     if isinstance(cell, bool):
         return str(cell).lower()
     if not isinstance(cell, float):
         return str(cell).replace("\r\n", "\n").replace("\r", "\n").replace("\0", "")
     text = str(int(cell)) if cell.is_integer() and abs(cell) < 2**53 else repr(cell)
-    return f"{text}0" if has_two_readings(text) else text
+    return f"{text}0" if has_two_readings(text) else text  # unlike 1.125, 1.1250 cannot mean 1125
 
 
-def _sizes(file: Path) -> dict[str, int]:
+def _read_member_sizes(file: Path) -> dict[str, int]:
     """Return the unpacked size of each file in an archive; none for other files."""
     with suppress(BadZipFile, OSError, ValueError, NotImplementedError), ZipFile(file) as archive:
         return {member.filename: member.file_size for member in archive.infolist()}

@@ -59,10 +59,12 @@ class Abatement:
 
     def abatements(self, members: Collection[int]) -> list[Fraction]:
         """Return the abatement of each country."""
-        bound = members if len(members) >= self.minimum else ()
-        joint = sum(self.benefits[member] for member in bound)
-        considered = [joint if country in bound else self.benefits[country] for country in range(self.n)]
-        return [benefit / self.costs[country] for country, benefit in enumerate(considered)]
+        cooperating = members if len(members) >= self.minimum else ()
+        joint_benefit = sum(self.benefits[member] for member in cooperating)
+        considered_benefits = [
+            joint_benefit if country in cooperating else self.benefits[country] for country in range(self.n)
+        ]
+        return [benefit / self.costs[country] for country, benefit in enumerate(considered_benefits)]
 
     def payoffs(self, members: Collection[int]) -> list[Fraction]:
         """Return the benefit minus the cost of each country."""
@@ -72,26 +74,29 @@ class Abatement:
 
     def incentives(self, members: Collection[int]) -> list[Fraction]:
         """Return each country's payoff as a member minus its payoff outside, if the others keep their choice."""
+        # These are the sums of b, of 1 / c and of b / c over the members. Together they abate joint * ease if they
+        # cooperate, and `alone` if they do not.
         joint = sum(self.benefits[member] for member in members)
         ease = sum(1 / self.costs[member] for member in members)
         alone = sum(self.benefits[member] / self.costs[member] for member in members)
 
         gains = []
         for country, (b, c) in enumerate(zip(self.benefits, self.costs, strict=True)):
-            others = len(members)
+            n_other_members = len(members)
             their_joint, their_ease, their_alone = joint, ease, alone
             if country in members:  # the sums must cover only the other members
-                others -= 1
+                n_other_members -= 1
                 their_joint -= b
                 their_ease -= 1 / c
                 their_alone -= b / c
 
-            # The others abate b / c_j more each. The country abates their_joint / c more, and loses by this.
+            # If the country joins, each other member j abates b / c_j more, and the country gains b from each unit.
+            # The country itself abates their_joint / c more than is best for it, which costs it the second term.
             gain = b * b * their_ease - their_joint * their_joint / (2 * c)
-            if others + 1 == self.minimum:
+            if n_other_members + 1 == self.minimum:
                 # Without this country, the others would not even cooperate with each other.
                 gain += b * (their_joint * their_ease - their_alone)
-            gains.append(gain if others + 1 >= self.minimum else Fraction(0))
+            gains.append(gain if n_other_members + 1 >= self.minimum else Fraction(0))
         return gains
 
     def movers(self, members: Collection[int]) -> list[int]:

@@ -58,7 +58,8 @@ def judge(
     The `movers` want to join or leave. `moved` says whether any country has joined or left.
     """
 
-    def unless(witnesses: Sequence[int], reason: str, *, vacuous: bool) -> Judgement:
+    def held_unless(witnesses: Sequence[int], reason: str, *, vacuous: bool) -> Judgement:
+        """Return that a property held if there is no witness against it. A violation counts only if nobody moves."""
         if not witnesses:
             return Judgement(Status.HELD, step, vacuous=vacuous)
         if not movers:
@@ -66,19 +67,19 @@ def judge(
         return Judgement(Status.INCONCLUSIVE, reason=f"not finished at step {step}; {reason}")
 
     outside = [country for country in range(game.n) if country not in members]
-    pairs = zip(game.payoffs(members), game.payoffs(()), strict=True)
-    losers = [country for country, (now, alone) in enumerate(pairs) if now < alone]
+    payoffs = zip(game.payoffs(members), game.payoffs(()), strict=True)
+    losers = [country for country, (now, alone) in enumerate(payoffs) if now < alone]
     leaving = [country for country in movers if country in members]
     joining = [country for country in movers if country not in members]
 
-    size = f"{len(members)} of {game.n} countries are members"
-    agreement = unless(outside, size, vacuous=not moved)
+    size_text = f"{len(members)} of {game.n} countries are members"
+    agreement = held_unless(outside, size_text, vacuous=not moved)
     if movers and not outside:
         agreement = Judgement(Status.INCONCLUSIVE, reason="all countries are members, but some want to leave")
     return [
         agreement,
-        unless(losers, "cooperation harms some countries", vacuous=len(members) < game.minimum),
-        unless(leaving, "some members want to leave", vacuous=not members),
-        unless(joining, "some countries want to join", vacuous=not outside),
-        unless(movers, "countries keep joining and leaving", vacuous=not moved),
+        held_unless(losers, "cooperation harms some countries", vacuous=len(members) < game.minimum),
+        held_unless(leaving, "some members want to leave", vacuous=not members),
+        held_unless(joining, "some countries want to join", vacuous=not outside),
+        held_unless(movers, "countries keep joining and leaving", vacuous=not moved),
     ]
