@@ -468,12 +468,14 @@ class Network:
         transposed = self.heard.T.tocsr()
         weights = None if self.edge_weights is None else transposed.data
         means = None if self.mean_weights is None else self.with_lengths_as_weights().reversed.lengths
+        delays = None if self.delays is None else self.delays[np.lexsort((self.rows, self.indices))]
         return replace(
             self,
             indptr=transposed.indptr.astype(np.int32, copy=False),
             indices=transposed.indices.astype(np.int32, copy=False),
             edge_weights=weights,
             mean_weights=means,
+            delays=delays,
             graph_data=self.graph_data and self.graph_data.reversed,
             initial=self.initial and self.initial.reversed,
         )

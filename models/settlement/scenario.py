@@ -148,7 +148,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units
         if self.network is None:
-            pairs = traders * (traders - 1) // 2
+            pairs: float = traders * (traders - 1) // 2
         else:
             _, pairs = count_nodes_and_edges(self.network)
         # A placement can try several sets of traitors, and each try counts towards the limit.

@@ -230,3 +230,10 @@ def test_the_summary_names_the_file_and_everything_that_was_changed() -> None:
     changes = "weights from `value`, 1 self-loop dropped, 1 parallel edge merged"
     assert network.summary == f"wiki.gml: 3 nodes, 2 edges, {changes}"
     assert Network.from_edges(2, [0], [1], directed=True).summary == "network: 2 nodes, directed, 1 arc"
+
+
+def test_reversed_arcs_keep_their_delays():
+    cycle = Network.from_edges(3, [0, 1, 2], [1, 2, 0], directed=True)
+    cycle = replace(cycle, delays=np.array([1, 2, 3]))  # the nodes 0, 1 and 2 hear 2, 0 and 1
+    assert cycle.reversed.indices.tolist() == [1, 2, 0]
+    assert cycle.reversed.delays.tolist() == [2, 3, 1]
