@@ -18,6 +18,7 @@ from pandas.api.types import is_bool_dtype, is_integer_dtype, is_numeric_dtype
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.bounds import has_declared_share, is_declared_share
 from ...experiments.frames.columns import schema
+from ...experiments.frames.gain_changes import select_possible_changes
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
     find_quantity,
@@ -448,6 +449,7 @@ def check_response(plan: "Plan", response: str) -> None:
         columns = schema(plan.model, plan.design.levels)["runs"]
         dtypes = {name: column.dtype for name, column in columns.items()}
         named += [name for name in list_names(response) if depends_on_domain(name, dtypes)]
+        named += select_possible_changes(plan.model, list_names(response))
         dtypes |= dict.fromkeys(named, "Float64")
         runs = pd.DataFrame({name: pd.Series(dtype=dtype) for name, dtype in dtypes.items()})
         if not _is_named(runs, response):

@@ -19,11 +19,13 @@ from ...core.errors import InputError, quote_value
 from ...experiments.designs.design import paired
 from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
+from ...experiments.frames.gain_changes import list_changes, select_possible_changes
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
+from ...models.shares import SHARE, has_traitor_share
 from .crossing import Crossing
 from .repeated_sweeps import round_seed
-from .response import counts_deadlocks, needed_record, success_of, with_steps
+from .response import counts_deadlocks, list_names, needed_record, success_of, with_steps
 from .tally import count_undecided, marks_of, tally_of
 
 __all__ = ["Search", "are_numbers", "run_searches", "searches_of"]
@@ -102,6 +104,8 @@ def run_searches(
     run_count = 0
     round_number = 0
     suffix = ""
+    changes = select_possible_changes(plan.model, list_names(response))
+    no_traitors = _find_levels_without_traitors(plan)
     while True:
         unsettled = [search for search in searches if not search.crossing.is_settled]
         active = unsettled[: budget - run_count]  # each active search needs at least one run
@@ -113,6 +117,8 @@ def run_searches(
         levels = [search.crossing.choose() for search in active]
         pairs = zip(active, levels, strict=True)
         points = [plan.design.point(search.points[level]) for search, level in pairs]
+        if changes and no_traitors:  # a change compares each run with the same run without traitors
+            points += [point | no_traitors for point in points]
 
         # Earlier versions chose other levels after a run without a result, or after a deadlock. The suffixes give such
         # rounds new names, so that the old rounds can stay in the folder.
@@ -130,12 +136,24 @@ def run_searches(
             progress=False,
             **options,
         )
+        if not no_traitors and set(changes).intersection(list_changes(result.runs)):
+            raise InputError(
+                f"the response {quote_value(response)} needs runs without traitors, which the search can add only if "
+                "their number is a factor; add it to the factors, as in traitors=2"
+            )
+        result = result.only(range(len(active) * replicates))
         _add_outcomes(result, response, active, levels, replicates)
         if counts_deadlocks(result.runs, response):
             suffix = "-deadlocks"
         run_count += len(active) * replicates
         round_number += 1
         yield run_count
+
+
+def _find_levels_without_traitors(plan: Plan) -> dict[str, int]:
+    """Return the level 0 for each factor that gives the number of traitors."""
+    counts = ("traitors", SHARE) if has_traitor_share(plan.model.Scenario) else ("traitors",)
+    return {factor: 0 for factor in counts if factor in plan.design.levels}
 
 
 def _add_outcomes(

@@ -17,7 +17,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.calls import count_as_one_call
-from ...core.errors import InputError, UnknownNameError, optional, quote_value
+from ...core.errors import InputError, SettingWarning, UnknownNameError, optional, quote_value
 from ...core.parameters import get_public_name
 from ...experiments.designs.design import Design
 from ...experiments.designs.given_factors import prepare_factors
@@ -28,6 +28,7 @@ from ...experiments.designs.planning import build_plan
 from ...experiments.designs.rounding import round_sample
 from ...experiments.executors.running import run_plan
 from ...experiments.frames.columns import schema
+from ...experiments.frames.gain_changes import list_changes, refuse_changes, select_possible_changes
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.frames.trade_names import add_needed_trade_names, depends_on_domain
 from ...experiments.result import Result
@@ -45,6 +46,7 @@ from .response import (
     check_statistic,
     is_condition,
     list_derived_responses,
+    list_names,
     needed_record,
     statistic_outcome,
     statistic_values,
@@ -151,6 +153,9 @@ def sensitivity(
     plan = Plan.of(
         model_class, round_sample(model_class, first_values, continuous_ranges), replicates, seed, ()
     )
+    if names := select_possible_changes(model_class, list_names(response)):
+        first_run = _simulate_first_run(model_class, plan.design, response)
+        refuse_changes(names, list_changes(first_run.runs), "sensitivity")
     if is_condition(response):
         check_response(plan, response)
     else:
@@ -271,7 +276,8 @@ def _check_response(model: type[AgreementModel], design: Design, response: str) 
 
 def _simulate_first_run(model: type[AgreementModel], design: Design, response: str) -> Result:
     """Return a single run. It shows the columns that a model does not declare, such as reporters and issues."""
-    result = sweep(model, design, record=needed_record([response]), progress=False)
+    with catch_warnings(action="ignore", category=SettingWarning):  # the other runs have other settings
+        result = sweep(model, design, record=needed_record([response]), progress=False)
     if result.runs["status"][0] != "ok":
         raise InputError(
             f"the first run failed ({result.runs['error'][0]}); correct the model or its parameters"

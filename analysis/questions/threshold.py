@@ -78,7 +78,8 @@ def threshold(
     response
         What counts as a success: a property that held ("agreement"), "solved", or a condition on the columns of the
         results ("steps < 100"), which may use values at a step ("disagreement@4 < 0.1"). The share is taken among the
-        runs that decided the response.
+        runs that decided the response. For a condition such as "honest_change >= -1", the search repeats each run
+        without traitors. These further runs do not count towards `runs`.
     by
         Another numeric factor, for the horizontal axis of the figure. The default is the first such factor.
     factors

@@ -42,6 +42,7 @@ from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_run_numbers_and_statuses
 from ..folders.store import Store
 from ..folders.writing import write_file_atomically
+from ..frames.gain_changes import list_changes, refuse_changes, select_possible_changes
 from ..maintenance.earlier_plans import keep_earlier_ties_of_study, keep_plan_of_earlier_version
 from ..maintenance.growing import locate_points_in_larger_plan
 from ..maintenance.meanings import describe_changed_meanings, read_column_meanings
@@ -124,6 +125,7 @@ def run_plan(
     if cluster is not None and workers != 1:
         raise InputError(f"workers={workers} has no effect with a cluster; remove it, or remove the cluster")
     if plan.until is not None and not issubclass(plan.model, MesaModel):  # whose outcomes are not declared
+        refuse_changes(plan.until.widths, select_possible_changes(plan.model, plan.until.widths), "until")
         plan.until.check(plan.layout.columns["runs"], plan.model.headlines)
     Meter(budget)  # checks the budget
     if plan.points.speakers:
@@ -287,6 +289,7 @@ def _run_until_precise(folder: Path, plan: Plan, meter: Meter | None, options: _
         last = _run_one_round(folder, plan, meter, options)
         first = first or last
         result = last.result
+        refuse_changes(until.widths, list_changes(result.runs), "until")  # in a society, only runs show them
 
         points = (result.runs["run"] // replicates).to_numpy()
         done = np.bincount(points, minlength=len(needed))

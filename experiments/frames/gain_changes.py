@@ -6,12 +6,15 @@ The baseline can be computed later than the run, or in another part of the sweep
 but computed from the texts of `models/deals/party_gains.py` when the runs are read.
 """
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.errors import InputError
+from ...models.agreement import AgreementModel
+from ...models.deals.base import DealingModel
 from ...models.deals.party_gains import (
     CHANGES,
     StoredGains,
@@ -36,6 +39,8 @@ __all__ = [
     "list_changes",
     "list_group_changes",
     "list_traitor_factors",
+    "refuse_changes",
+    "select_possible_changes",
 ]
 
 _NOTED = "changes"  # the key in the `attrs` of the runs that lists accord's changes; a user can have the same names
@@ -50,6 +55,28 @@ def has_gain_changes(model: str, columns: Collection[str]) -> bool:
 def list_changes(runs: "pd.DataFrame") -> list[str]:
     """Return the columns of the runs that are accord's changes. They can be empty."""
     return [name for name in runs.attrs.get(_NOTED, ()) if name in runs.columns]
+
+
+def select_possible_changes(model: type[AgreementModel], names: Iterable[str]) -> list[str]:
+    """Return the names that stand for changes in a model's runs. In a society, a reporter can also have such a name.
+
+    >>> from accord.models import Market
+    >>> select_possible_changes(Market, ["honest_gain", "honest_change_buyer"])
+    ['honest_change_buyer']
+    """
+    if not (issubclass(model, DealingModel) and model._compares_gains):
+        return []
+    return [name for name in names if name.startswith(tuple(CHANGES)) and name not in model.outcomes]
+
+
+def refuse_changes(names: Collection[str], changes: Iterable[str], tool: str) -> None:
+    """Raise InputError if one of the names is a change. `tool` is the function or argument that cannot use it."""
+    refused = [change for change in changes if change in names]
+    if refused:
+        raise InputError(
+            f"{tool} cannot use {refused[0]}, because it does not give each run a partner without traitors; choose "
+            f"another result, or get {refused[0]} from a sweep that includes traitors=0, with fixed replicates"
+        )
 
 
 def find_change(runs: "pd.DataFrame", gain: str) -> str | None:

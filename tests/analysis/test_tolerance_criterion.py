@@ -101,7 +101,7 @@ def test_a_bad_criterion_is_refused(town, criterion, message):
 
 @pytest.mark.parametrize("model", ["negotiation", "market"])
 def test_models_of_gains_are_refused(model):
-    with pytest.raises(accord.InputError, match=r"honest_change.*threshold"):
+    with pytest.raises(accord.InputError, match=r"threshold.*honest_change >= -1"):
         sweep(model, traitors=[0, 1], max_steps=1).tolerance("honest_gain > 0")
 
 

@@ -30,6 +30,7 @@ from ....core.errors import InputError, quote_value
 from ....core.parameters import get_public_name
 from ....experiments.designs.plan import check_integer, check_seed
 from ....experiments.executors.progress import open_progress_bar
+from ....experiments.frames.gain_changes import list_changes, refuse_changes
 from ....experiments.result import Result
 from ....experiments.user_code.loading import load_model
 from ..repeated_sweeps import claim, notes_once, overwritable, resumable
@@ -169,6 +170,7 @@ def fit(
     def measure(result: Result) -> pd.DataFrame:
         if observed.panel is not None:
             return panel_values(result, observed.panel)
+        refuse_changes(built_in, list_changes(result.runs), "fit")  # in a society, only runs show them
         values = statistic_values(result, built_in)
         return pd.concat([values, own_statistics.values(result)], axis=1) if own_statistics else values
 

@@ -31,6 +31,7 @@ import pandas as pd
 
 from ....core.errors import InputError, UnknownNameError, quote_value
 from ....core.parameters import get_public_name
+from ....experiments.frames.gain_changes import refuse_changes, select_possible_changes
 from ....models import files
 from ....models.agreement import AgreementModel
 from ....models.catalogue.negotiation import Negotiation
@@ -402,6 +403,7 @@ def _check_column(
             f"{name} changes with the steps; name the step, as in {name}@4, or add a column step"
         )
     elif not issubclass(model, MesaModel):
+        refuse_changes([name], select_possible_changes(model, [name]), "fit")
         valid_names = ["group", *run_outcomes, *model.Scenario.model_fields]
         close = get_close_matches(name.lower(), valid_names, n=1, cutoff=0.75)
         message = f"{get_public_name(model)} has no column or parameter {quote_value(name)}; "

@@ -4,8 +4,9 @@ import zipfile
 
 import mesa
 import numpy as np
+import pandas as pd
 import pytest
-from accord import Society, compare, sweep
+from accord import InputError, Society, compare, fit, sensitivity, sweep, threshold
 from accord.experiments import Result, bundle, merge
 from accord.experiments.designs.design import paired
 from accord.experiments.frames.gain_changes import find_change, list_changes, list_group_changes
@@ -209,3 +210,46 @@ def test_a_reporter_keeps_the_name_of_a_change():
 
 def test_other_models_have_no_changes():
     assert not list_changes(sweep("matching", traitors=[0, 1]).runs)
+
+
+@pytest.mark.slow
+def test_a_threshold_makes_the_baselines_of_a_society():
+    """Each shopper pays the lie instead of 4, and thus loses more than 2.5 from a lie of 7 on."""
+    factors = SHOP | {"traitors": 1, "conduct.value": [5, 6, 7, 8], "conduct": "stubborn"}
+    answer = threshold(Shop, "conduct.value", response="honest_change >= -2.5", factors=factors, runs=20)
+    assert (answer.shares["successes"] > 0).tolist() == (answer.shares["conduct.value"] < 7).tolist()
+    assert answer.table.loc[0, ["threshold_low", "threshold_high", "failed"]].tolist() == [6, 7, 0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("factor", "levels"), [("traitors", [0, 1]), ("traitor_share", [0, 0.2])])
+def test_a_threshold_makes_the_baselines_of_a_negotiation(factor, levels):
+    star = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "placement": "first"}
+    factors = star | {"conduct": "bluff(share=0.4)", factor: levels}
+    answer = threshold("negotiation", factor, response="honest_change > -12", factors=factors, runs=12)
+    assert answer.table.loc[0, ["trend", "failed"]].tolist() == ["falls", 0]
+
+
+def test_a_threshold_asks_for_the_number_of_traitors():
+    with pytest.raises(InputError, match="as in traitors=2"):
+        threshold("market", "periods", response="honest_change > -1", factors={"periods": [1, 2]}, runs=10)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("model", "settings"), [("market", MARKET), (Shop, SHOP)])
+def test_tools_without_baselines_refuse_a_change(model, settings, tmp_path):
+    reason = "cannot use honest_change, because it does not give each run a partner without traitors"
+    with pytest.raises(InputError, match=f"until {reason}"):
+        sweep(model, settings, traitors=[0, 1], replicates=2, until={"honest_change": 1})
+    for response in ("honest_change", "honest_change > -1"):
+        with pytest.raises(InputError, match=f"sensitivity {reason}"):
+            sensitivity(model, settings | {"traitors": "0..2"}, response=response, out=tmp_path)
+    with pytest.raises(InputError, match=f"fit {reason}"):
+        fit(model, settings | {"traitors": "1..2"}, pd.DataFrame({"honest_change": [-1, -2, -4]}), runs=100)
+
+
+def test_until_accepts_a_reporter_with_the_name_of_a_change():
+    result = sweep(
+        Shop, SHOP, traitors=1, reporter="honest_change", replicates=2, until={"honest_change": 1}, most=2
+    )
+    assert result.runs["honest_change"].tolist() == [77, 77]
