@@ -405,5 +405,6 @@ class SmallSweep:
                 replicate=np.arange(len(runs)) // len(self._plan.design),
                 traitor_nodes=runs["traitor_nodes"],
             )
-            runs = add_gain_changes(runs, texts, find_baselines(settings, texts, self.levels))
+            baselines = find_baselines(settings, texts, self.levels, get_model_address(self._plan.model))
+            runs = add_gain_changes(runs, texts, baselines)
         return append_honest_means(runs, pd.DataFrame(hidden))

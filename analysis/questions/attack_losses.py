@@ -9,7 +9,8 @@ from logging import getLogger
 from pathlib import Path
 
 from ...experiments.folders.questions import QUESTION, read_search_file
-from ...experiments.frames.gain_changes import list_traitor_factors
+from ...experiments.frames.gain_changes import list_free_factors
+from ...experiments.user_code.loading import get_model_address
 from ...models.deals.party_gains import CHANGES
 from ...models.shares import SHARE, has_traitor_share
 from .response import Response
@@ -34,16 +35,17 @@ def choose_market_ranking(gain: Response, folder: Path | None) -> Response:
 def add_points_without_traitors(strategies: Sequence[Strategy], space: Strategies) -> list[Strategy]:
     """Return the strategies with their number of traitors, followed by the points without traitors that they need.
 
-    Strategies that differ only in their conduct and placement share such a point.
+    In a built-in model, strategies that differ only in their conduct and placement share such a point.
     """
     counts = {"traitors": space.settings["traitors"]}
     if SHARE in space.settings and has_traitor_share(space.model.Scenario):
         counts[SHARE] = space.settings[SHARE]
 
+    address = get_model_address(space.model)
     baselines: dict[tuple[int, ...], Strategy] = {}
     for strategy in strategies:
-        of_traitors = list_traitor_factors(strategy)
+        free_factors = list_free_factors(strategy, address)
         # all strategies take their other levels from the same objects, which need not be hashable
-        others = tuple(id(level) for factor, level in strategy.items() if factor not in of_traitors)
+        others = tuple(id(level) for factor, level in strategy.items() if factor not in free_factors)
         baselines.setdefault(others, {**strategy, **dict.fromkeys(counts, 0)})
     return [*({**strategy, **counts} for strategy in strategies), *baselines.values()]

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...experiments.designs.plan import Plan
-from ...experiments.frames.gain_changes import list_changes, list_traitor_factors
+from ...experiments.frames.gain_changes import list_changes, list_free_factors
 from .original import Original
 
 __all__ = ["plan_with_baselines"]
@@ -33,7 +33,8 @@ def plan_with_baselines(
         if not runs:
             continue
         stored = original.get_levels_of_run(baseline_of_run[runs[0]])
-        baseline = {**levels, **{factor: stored[factor] for factor in list_traitor_factors(stored)}}
+        free_factors = list_free_factors(stored, original.result._layout.model)
+        baseline = {**levels, **{factor: stored[factor] for factor in free_factors}}
         if baseline not in points:
             points.append(baseline)
             replicates.append(0)

@@ -37,19 +37,21 @@ __all__ = [
     "find_change",
     "has_gain_changes",
     "list_changes",
+    "list_free_factors",
     "list_group_changes",
     "list_traitor_factors",
     "refuse_changes",
     "select_possible_changes",
 ]
 
+_BUILT_IN = ("market", "negotiation")  # the models of accord that have changes
 _NOTED = "changes"  # the key in the `attrs` of the runs that lists accord's changes; a user can have the same names
 
 
 def has_gain_changes(model: str, columns: Collection[str]) -> bool:
     """Return whether the runs of a model have changes, given its name and the columns that it declares."""
     is_society = "model_seed" in columns and "traitor_gain" in columns
-    return is_society or model in ("market", "negotiation")
+    return is_society or model in _BUILT_IN
 
 
 def list_changes(runs: "pd.DataFrame") -> list[str]:
@@ -114,18 +116,33 @@ def list_traitor_factors(factors: Collection[str]) -> list[str]:
     >>> list_traitor_factors(["network", "traitor_share", "conduct.share"])
     ['traitor_share', 'conduct.share']
     """
-    count = (
-        "traitors" if "traitors" in factors else SHARE
-    )  # beside `traitors`, a share is the user's own parameter
+    # beside `traitors`, a share is the user's own parameter
+    count = "traitors" if "traitors" in factors else SHARE
     return [factor for factor in factors if factor.partition(".")[0] in (count, "conduct", "placement")]
 
 
+def list_free_factors(factors: Collection[str], model: str) -> list[str]:
+    """Return the factors in which a baseline can differ from its run, given the address of the model.
+
+    A user's model can read the conduct and the placement even without traitors, so its baseline must share them.
+
+    >>> list_free_factors(["traitors", "conduct"], "market"), list_free_factors(["traitors", "conduct"], "mine.py:Town")
+    (['traitors', 'conduct'], ['traitors'])
+    """
+    return list_traitor_factors(factors) if model in _BUILT_IN else _list_count_factors(factors)
+
+
+def _list_count_factors(factors: Collection[str]) -> list[str]:
+    return [factor for factor in list_traitor_factors(factors) if factor in ("traitors", SHARE)]
+
+
 def find_baselines(
-    runs: "pd.DataFrame", texts: Sequence[str | None], factors: Collection[str]
+    runs: "pd.DataFrame", texts: Sequence[str | None], factors: Collection[str], model: str
 ) -> NDArray[np.intp]:
     """Return the position of each run's baseline in the frame, or -1 if it has none with the same parties.
 
-    `texts` has the stored gains of each run, or None. A run without traitors is its own baseline.
+    `texts` has the stored gains of each run, or None. `model` is the address of the model. A run without traitors is
+    its own baseline.
     """
     is_usable = is_ok(runs).to_numpy() & np.array([text is not None for text in texts], dtype=bool)
     has_no_traitors = _mark_runs_without_traitors(runs, factors)
@@ -134,13 +151,13 @@ def find_baselines(
     if not rows_with_traitors or not has_no_traitors.any():
         return baselines
 
-    # A society's code can read `conduct` even without traitors, so the run with the same conduct and placement comes
-    # first. Only a design that lacks this run, as with ``control={"traitors": 0}``, falls back on the others.
-    same_settings = [factor for factor in factors if factor not in list_traitor_factors(factors)]
-    same_traitors = [factor for factor in factors if factor.partition(".")[0] in ("conduct", "placement")]
+    # The run that differs only in the number of traitors comes first. A paired design or a `where` can lack it, and a
+    # built-in model then takes a run with another conduct or placement.
+    exact_factors = [factor for factor in factors if factor not in _list_count_factors(factors)]
+    loose_factors = [factor for factor in factors if factor not in list_free_factors(factors, model)]
     usable_texts = [text if usable else None for text, usable in zip(texts, is_usable, strict=True)]
-    exact = _match_runs(runs, [*same_settings, *same_traitors], has_no_traitors, usable_texts)
-    loose = _match_runs(runs, same_settings, has_no_traitors, usable_texts)
+    exact = _match_runs(runs, exact_factors, has_no_traitors, usable_texts)
+    loose = _match_runs(runs, loose_factors, has_no_traitors, usable_texts)
 
     checksums = [None if text is None else read_checksum(text) for text in usable_texts]
     for row in rows_with_traitors:
@@ -153,7 +170,7 @@ def find_baselines(
 def _mark_runs_without_traitors(runs: "pd.DataFrame", factors: Collection[str]) -> NDArray[np.bool_]:
     """Mark the runs that have no traitors. For a failed run, only its factors can show this."""
     has_none = marks(runs["traitor_nodes"] == "")
-    for factor in {"traitors", SHARE}.intersection(list_traitor_factors(factors)):
+    for factor in _list_count_factors(factors):
         has_none |= ~is_ok(runs) & marks(runs[factor] == 0)
     return has_none.to_numpy()
 

@@ -108,7 +108,7 @@ class StoredFrames(OpenFolder):
         else:
             return runs
 
-        baselines = find_baselines(runs, texts, self._list_independent_factors())
+        baselines = find_baselines(runs, texts, self._list_independent_factors(), self._layout.model)
         numbers = runs["run"].to_numpy()
         self._baselines = np.column_stack([numbers, numbers[baselines]])[baselines >= 0]
         return add_gain_changes(runs, texts, baselines)

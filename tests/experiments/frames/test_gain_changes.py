@@ -6,7 +6,7 @@ import mesa
 import numpy as np
 import pandas as pd
 import pytest
-from accord import InputError, Society, compare, fit, sensitivity, sweep, threshold
+from accord import InputError, Society, attack, compare, fit, sensitivity, sweep, threshold
 from accord.experiments import Result, bundle, merge
 from accord.experiments.designs.design import paired
 from accord.experiments.frames.gain_changes import find_change, list_changes, list_group_changes
@@ -196,6 +196,23 @@ def test_the_baseline_has_the_conduct_of_the_run():
         -3,
         -5,
     ]
+
+
+def test_a_society_takes_no_baseline_with_another_conduct():
+    conducts = ["stubborn(value=7)", "stubborn(value=9)"]
+    design = paired(SHOP | {"oddity": "reads conduct", "traitors": [0, 1], "conduct": conducts})
+    assert select_changes(sweep(Shop, design)).iloc[1].isna().all()
+
+
+@pytest.mark.slow
+def test_an_attack_on_a_society_makes_a_baseline_for_each_conduct():
+    factors = SHOP | {
+        "oddity": "reads conduct",
+        "traitors": 1,
+        "conduct": ["stubborn(value=7)", "stubborn(value=9)"],
+    }
+    answer = attack(Shop, factors, "honest_change", smallest=True, budget=4, replicates=1, checks=2)
+    assert {*answer.strategies["value"]} == {-3, -5}
 
 
 def test_a_reporter_keeps_the_name_of_a_change():
