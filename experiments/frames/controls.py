@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError
+from .gain_changes import list_changes, mark_unchanged_runs
 from .outcomes import is_cut
 
 if TYPE_CHECKING:
@@ -36,7 +37,10 @@ def subtract_control_runs(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.
             "control={'conduct': 'honest'}"
         )
     values = runs[list(outcomes)].astype(float)
-    changes: pd.DataFrame = values - _of_controls(runs, values)
+    subtracted = values.copy()
+    for name in values.columns.intersection(list_changes(runs)):
+        subtracted[name] = values[name].mask(mark_unchanged_runs(runs), 0.0)
+    changes: pd.DataFrame = values - _of_controls(runs, subtracted)
     return changes
 
 

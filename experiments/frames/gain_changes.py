@@ -40,6 +40,7 @@ __all__ = [
     "list_free_factors",
     "list_group_changes",
     "list_traitor_factors",
+    "mark_unchanged_runs",
     "refuse_changes",
     "select_possible_changes",
 ]
@@ -98,6 +99,15 @@ def find_change(runs: "pd.DataFrame", gain: str) -> str | None:
 def list_group_changes(runs: "pd.DataFrame", change: str) -> list[str]:
     """Return the columns that divide `honest_change` or `traitor_change` by class or role."""
     return [name for name in list_changes(runs) if name.startswith(f"{change}_")]
+
+
+def mark_unchanged_runs(runs: "pd.DataFrame") -> "pd.Series[bool]":
+    """Mark the finished runs without traitors.
+
+    If such a run is subtracted from another, all its changes count as 0, although `traitor_change` has no value in it.
+    The changes of the other run then appear as themselves.
+    """
+    return marks(runs["traitor_nodes"] == "") & is_ok(runs)
 
 
 def describe_changes(runs: "pd.DataFrame") -> dict[str, Column]:

@@ -128,6 +128,13 @@ def test_other_ways_to_state_the_baseline_give_the_same_changes(market, design):
     assert_frame_equal(select_changes(sweep("market", design, **SEEDED)), select_changes(market))
 
 
+def test_against_a_control_without_traitors_the_changes_appear_as_themselves(market):
+    changes = sweep("market", MARKET, traitors=2, control={"traitors": 0}, **SEEDED).changes()
+    expected = select_changes(market.select(traitors=2))
+    assert expected["traitor_change"].notna().all()
+    assert_frame_equal(changes[expected.columns], expected)
+
+
 def test_a_run_is_compared_only_with_its_own_setting(market):
     result = sweep("market", MARKET | {"periods": [2, 1]}, traitors=[2, 0], **SEEDED)
     assert_frame_equal(
