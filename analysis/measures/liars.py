@@ -6,6 +6,7 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ...experiments.frames.controls import subtract_control_runs
+from ...experiments.frames.gain_changes import list_changes
 from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
 from ..statistics.comparisons import mark_significant_rows
@@ -19,12 +20,13 @@ from . import measure
 __all__ = ["liars"]
 
 _GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
+_CHANGES = ("honest_change", "traitor_change")
 _CONTROL = "honest"  # the conduct of the traitors in control runs
 _MAX_ROWS = 12  # of the main table
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    """Return the rows with lies, ordered by their effect. Without control runs, return the gains and benchmarks."""
+    """Return the rows with lies, ordered by their effect. If it is unknown, return the gains and benchmarks."""
     lies = table[(table["traitors"] > 0) & (table["conduct"] != _CONTROL)]
     wanted: tuple[str, ...]
     if lies["traitor_change"].notna().any():
@@ -55,11 +57,12 @@ def liars(runs: DataFrame) -> DataFrame:
 
     The table shows up to 12 settings, from best to worst for the liar. One more liar can gain although the liars lose
     together; the measure `incentives` shows this.
-    The effect is known only with control runs (`--control conduct=honest`); otherwise, the report shows the gains.
     Gains are measured by the parties' true values. `honest_due` and `traitor_due` are the benchmarks, which are the
-    theoretical gains if no party lies. `honest_change` and `traitor_change` are the mean changes that lies cause for
-    the same parties: their gains minus their gains in the control run. They are missing if the sweep has no control
-    runs. `surplus` is the gain of all parties as a share of their benchmark. It exceeds 1 if others pay for the gain,
+    theoretical gains if no party lies. If the sweep has control runs, `honest_change` and `traitor_change` are the mean
+    gains minus those in the control run, which must keep the traitors (`--control conduct=honest`) to compare the same
+    parties. Otherwise, they are the runs' own changes against `traitors=0`, which `negotiation`, `market` and a
+    `Society` have. Without either baseline, they are missing, and the report shows the gains.
+    `surplus` is the gain of all parties as a share of their benchmark. It exceeds 1 if others pay for the gain,
     such as the buyers of power in dispatch. `honest_change_sure` and `traitor_change_sure` are true if the change is
     significant (5 % level, with Holm's correction for the number of rows), and missing if the change is unknown.
 
@@ -75,8 +78,7 @@ def liars(runs: DataFrame) -> DataFrame:
     """
     runs = _add_changes(described(runs))
     by = factors(runs, "conduct", "traitors")
-    changes = ("honest_change", "traitor_change")
-    columns_by_name = {name: name for name in (*_GAINS, *changes)}
+    columns_by_name = {name: name for name in (*_GAINS, *_CHANGES)}
     columns_by_name |= {"surplus": "surplus_share", "breached": "breached"}
     means: dict[str, str | Outcome] = {
         name: column for name, column in columns_by_name.items() if column in runs.columns
@@ -87,9 +89,9 @@ def liars(runs: DataFrame) -> DataFrame:
     table = summarise(runs, by, means=means, ranges={"breached": (0, inf)})
     # a change is significant only if it exceeds a millionth of the greatest mean gain
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
-    for change in changes:
+    for change in _CHANGES:
         is_sure = mark_significant_rows(
-            lambda level: summarise(runs, by, means=changes, confidence=level), change, -rounding, rounding
+            lambda level: summarise(runs, by, means=_CHANGES, confidence=level), change, -rounding, rounding
         )
         table[f"{change}_sure"] = Series(is_sure, dtype="boolean").mask(table[change].isna())
 
@@ -101,7 +103,7 @@ def liars(runs: DataFrame) -> DataFrame:
 
 
 def _add_changes(runs: DataFrame) -> DataFrame:
-    """Add the surplus, the share of caught traitors, and the changes from the control runs."""
+    """Add the surplus, the share of caught traitors, and the changes against the control runs if there are any."""
     liar_count = runs["traitors"]
     honest_count = runs["nodes"] - liar_count
     if "honest_due" in runs.columns:
@@ -114,9 +116,9 @@ def _add_changes(runs: DataFrame) -> DataFrame:
     if "caught" in runs.columns:
         runs = runs.assign(caught_share=(runs["caught"] / liar_count).where(liar_count > 0))
 
-    gains = ["honest_gain", "traitor_gain"]
-    has_controls = "control" in runs.columns  # without control runs, all changes are NaN
-    changes = subtract_control_runs(runs, gains) if has_controls else runs[gains].astype(float) * nan
+    if "control" not in runs.columns:
+        return runs.assign(**{change: nan for change in _CHANGES if change not in list_changes(runs)})
+    changes = subtract_control_runs(runs, ["honest_gain", "traitor_gain"])
     return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
 
 

@@ -59,6 +59,12 @@ def test_without_control_runs_no_change_is_called_insignificant() -> None:
     assert "sure" not in format_markdown_table(liars.digest(table))[0]
 
 
+def test_without_control_runs_the_changes_are_those_against_no_traitors() -> None:
+    star = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "placement": "first"}
+    table = liars.of(sweep("negotiation", star, traitors=[0, 1], conduct="bluff(share=0.4)"))
+    assert liars.digest(table)[["traitor_change", "honest_change"]].to_numpy().tolist() == [[48, -12]]
+
+
 def test_ways_of_detection() -> None:
     runs = [
         run(0, 0, 10),
