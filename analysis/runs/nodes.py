@@ -23,6 +23,7 @@ from ...experiments.sharing.stored_run import StoredRun
 from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.model_types import has_network
 from ...models.catalogue.dispatch import Dispatch
+from ...models.catalogue.negotiation import Negotiation
 from ...models.mesa_model.society_run import SocietyRun
 from ...models.mesa_model.society_scenario import SocietyScenario
 from ...models.networks.built import build
@@ -57,19 +58,24 @@ def build_nodes_frame(result: Result) -> pd.DataFrame:
     """Return a row for each run and node, with the last values of its party if they were recorded.
 
     With these values, `change` is each node's gain minus its gain in the run without traitors.
-    Failed runs have no rows, because their traitors were not recorded.
+    A negotiation with `roles` ends with the `role`. Failed runs have no rows, because their traitors were not
+    recorded.
     """
     frames = list(_describe_nodes_of_runs(result))
     if not frames:
         return pd.DataFrame(columns=[*_TYPES]).astype(_TYPES)
 
     nodes = pd.concat(frames, ignore_index=True)
-    if {Detail.PARTIES, Detail.TRAJECTORIES}.isdisjoint(result.manifest["identity"]["record"]):
-        return nodes
-    nodes = _join_last_values(nodes, result)
-    if "change" in nodes or "gain" not in nodes or not list_changes(result.runs):  # a reporter keeps its name
-        return nodes
-    return nodes.assign(change=_compute_changes(nodes, result))
+    roles = nodes.pop("role")
+    if not {Detail.PARTIES, Detail.TRAJECTORIES}.isdisjoint(result.manifest["identity"]["record"]):
+        nodes = _join_last_values(nodes, result)
+
+    # a reporter keeps its name
+    if "change" not in nodes and "gain" in nodes and list_changes(result.runs):
+        nodes["change"] = _compute_changes(nodes, result)
+    if "role" not in nodes and roles.notna().any():
+        nodes["role"] = roles.infer_objects()
+    return nodes
 
 
 def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
@@ -93,7 +99,7 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
 
         for run, replicate, traitors, edges in replicates.itertuples(index=False):
             with recorded_in(folder):
-                network, labels = _rebuild_network(plan, scenario, int(replicate))
+                network, labels, roles = _rebuild_network(plan, scenario, int(replicate))
             if not (has_warned or counts_final_links) and pd.notna(edges) and edges != network.m:
                 raise InputError(
                     f"run {run} had {edges} links, but its settings now give a network with {network.m}; repeat the "
@@ -109,6 +115,7 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
                     "is_traitor": is_traitor,
                     "degree": network.degrees,
                     "traitor_distance": _measure_distances(network, is_traitor),
+                    "role": pd.Series(roles or [None] * network.n, dtype=object),
                 }
             )
 
@@ -124,12 +131,14 @@ def _rebuild_plan(result: Result, run: int) -> Plan:
         ) from None
 
 
-def _rebuild_network(plan: Plan, scenario: Scenario, replicate: int) -> tuple[Network, list[str]]:
-    """Return the initial network of a run, and the names that the model gives to its nodes."""
+def _rebuild_network(
+    plan: Plan, scenario: Scenario, replicate: int
+) -> tuple[Network, list[str], Sequence[str]]:
+    """Return the initial network of a run, the names of its nodes, and their roles in a negotiation with `roles`."""
     seed = plan.build_seed(plan.seed, replicate)
     if isinstance(scenario, SocietyScenario):  # the user's constructor can be slow, or write files
         network = build(scenario.topology, seed.stream(Purpose.NETWORK)).undirected()
-        return network, list(network.node_labels)
+        return network, list(network.node_labels), ()
 
     with guard_repeat(plan.model, scenario):
         model = plan.model(scenario, rng=seed, record=())
@@ -137,7 +146,10 @@ def _rebuild_network(plan: Plan, scenario: Scenario, replicate: int) -> tuple[Ne
         raise InputError(
             f"the table 'nodes' needs a network; set self.network in {plan.model.__name__}.setup"
         )
-    return model.network, [model.label(node) for node in range(model.network.n)]
+    labels = [model.label(node) for node in range(model.network.n)]
+    if isinstance(model, Negotiation) and model.seating.roles is not None:
+        return model.network, labels, model.node_roles
+    return model.network, labels, ()
 
 
 def _mark_traitors(recorded: str, labels: Sequence[str], *, records_names: bool) -> NDArray[np.bool_]:

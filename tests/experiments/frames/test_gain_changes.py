@@ -162,8 +162,11 @@ def test_a_negotiation_with_roles_has_the_changes_of_each_role():
     assert run["honest_change_buyer"] < 0
     assert run["traitor_change_seller"] == pytest.approx(-3 * run["honest_change_buyer"])
     assert run[["honest_change_seller", "traitor_change_buyer"]].isna().all()
-    changes = result.to_pandas("nodes")["change"].tolist()
-    assert changes == pytest.approx([0] * 4 + [run["traitor_change"]] + [run["honest_change"]] * 3)
+    nodes = result.to_pandas("nodes")
+    assert nodes.iloc[:, -1].tolist() == nodes["role"].tolist() == ["seller", "buyer", "buyer", "buyer"] * 2
+    assert nodes["change"].tolist() == pytest.approx(
+        [0] * 4 + [run["traitor_change"]] + [run["honest_change"]] * 3
+    )
 
 
 def test_a_society_has_the_changes_of_each_class():
