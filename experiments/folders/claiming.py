@@ -41,7 +41,10 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
 
         change = _describe_first_change(manifest, identity, description)
         if change:
-            raise CannotContinueError(f"{folder} contains another sweep: {change}", ANOTHER_FOLDER, folder)
+            remedy = ANOTHER_FOLDER
+            if change.startswith("factors.traitors was") and not plan.design.side_by_side:
+                remedy = f"list both the old and the new levels of traitors to add runs, or {ANOTHER_FOLDER}"
+            raise CannotContinueError(f"{folder} contains another sweep: {change}", remedy, folder)
 
         manifest["files"] = files
         recorded_plan["model"] = description["model"]  # the file of the model can have moved

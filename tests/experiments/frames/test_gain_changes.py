@@ -98,6 +98,8 @@ def test_grown_merged_and_bundled_folders_have_the_same_changes(market, tmp_path
     alone = sweep("market", MARKET, traitors=[2], **SEEDED, out=tmp_path / "grown")
     assert select_changes(alone).isna().all(axis=None)
     assert compare(alone, market.select(traitors=2)).empty
+    with pytest.raises(InputError, match="list both the old and the new levels of traitors"):
+        sweep("market", MARKET, traitors=0, **SEEDED, out=tmp_path / "grown")
     grown = sweep("market", MARKET, traitors=[0, 2], **SEEDED, out=tmp_path / "grown")
 
     for part in ("1/2", "2/2"):
