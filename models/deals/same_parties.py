@@ -4,6 +4,7 @@ The lowest honest gain would be no measure of harm: it is often reached by turni
 whatever this party then does. Each candidate is therefore compared with one trial without traitors.
 """
 
+from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
@@ -13,8 +14,7 @@ from ...agents.language.server import HaltError
 from ...core.cautions import Caution, CautionKind
 from ...core.side_effects import SideEffectError
 from ..placements import Placement
-from ..placements._search import run_trial
-from ..seeds import Purpose
+from ..placements._search import draw_candidates, measure_trials
 from ..shares import SHARE, has_traitor_share
 
 if TYPE_CHECKING:
@@ -48,24 +48,17 @@ def choose_nodes_by_loss(model: "DealingModel[Any]", placement: Placement) -> Ch
 
     If the trial without traitors fails or has other parties, the model's `_measure_harm` decides, with a caution.
     """
-    rng = model.seed.stream(Purpose.PLACEMENT)
-    candidates = placement.candidates(model.network, model.scenario.traitors, rng)
+    candidates = draw_candidates(model, model.network, placement, model.scenario.traitors)
     if len(candidates) == 1:
         return Choice(np.sort(candidates[0]))
 
     baseline = _run_without_traitors(model)
-    parties = None if baseline is None else baseline._describe_parties()
-    losses: list[float] = []
-    other_harms = []
-    for nodes in candidates:
-        trial = run_trial(model, model.network, nodes)
-        other_harms.append(trial._measure_harm())
-        if baseline is not None and trial._describe_parties() == parties:
-            losses.append(_sum_honest_losses(baseline, trial))
-
+    measures = measure_trials(model, model.network, candidates, partial(_measure_trial, baseline))
+    losses = [loss for loss, _ in measures if loss is not None]
     if baseline is not None and len(losses) == len(candidates):
         return Choice(np.sort(candidates[losses.index(max(losses))]), has_gains=bool(baseline.gains().any()))
 
+    other_harms = [harm for _, harm in measures]
     text = _HAS_FAILED if baseline is None else _HAS_OTHER_PARTIES
     caution = Caution(text, CautionKind.DECISIVE_SETTING, subject="placement")
     return Choice(np.sort(candidates[other_harms.index(max(other_harms))]), (caution,))
@@ -84,6 +77,12 @@ def _run_without_traitors(model: "DealingModel[Any]") -> "DealingModel[Any] | No
         return None
 
 
-def _sum_honest_losses(baseline: "DealingModel[Any]", trial: "DealingModel[Any]") -> float:
+def _measure_trial(
+    baseline: "DealingModel[Any] | None", trial: "DealingModel[Any]"
+) -> tuple[float | None, tuple[float, ...]]:
+    """Return the honest parties' total loss, or None without a comparable baseline, and the model's own measure."""
+    harm = trial._measure_harm()
+    if baseline is None or trial._describe_parties() != baseline._describe_parties():
+        return None, harm
     with np.errstate(all="ignore"):  # the gains of a user's agents can be infinite
-        return float((baseline.gains() - trial.gains())[trial.honest].sum())
+        return float((baseline.gains() - trial.gains())[trial.honest].sum()), harm
