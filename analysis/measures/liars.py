@@ -76,7 +76,7 @@ def liars(runs: DataFrame) -> DataFrame:
         `traitor_change_sure` are true, false or missing. Treaties lack `breached` and `caught_by`, because their liars
         are caught only if they vote twice. A `Society` also lacks the benchmarks, `surplus` and `caught`.
     """
-    runs = _add_changes(described(runs))
+    runs = _add_changes(described(runs), own_changes=list_changes(runs))
     by = factors(runs, "conduct", "traitors")
     columns_by_name = {name: name for name in (*_GAINS, *_CHANGES)}
     columns_by_name |= {"surplus": "surplus_share", "breached": "breached"}
@@ -102,8 +102,11 @@ def liars(runs: DataFrame) -> DataFrame:
     return table.merge(ways.reset_index(), on=by, how="left")
 
 
-def _add_changes(runs: DataFrame) -> DataFrame:
-    """Add the surplus, the share of caught traitors, and the changes against the control runs if there are any."""
+def _add_changes(runs: DataFrame, own_changes: list[str]) -> DataFrame:
+    """Add the surplus, the share of caught traitors, and the changes against the control runs.
+
+    Without control runs, the `own_changes` that accord has given the runs stay, and the other changes are NaN.
+    """
     liar_count = runs["traitors"]
     honest_count = runs["nodes"] - liar_count
     if "honest_due" in runs.columns:
@@ -117,7 +120,7 @@ def _add_changes(runs: DataFrame) -> DataFrame:
         runs = runs.assign(caught_share=(runs["caught"] / liar_count).where(liar_count > 0))
 
     if "control" not in runs.columns:
-        return runs.assign(**{change: nan for change in _CHANGES if change not in list_changes(runs)})
+        return runs.assign(**{change: nan for change in _CHANGES if change not in own_changes})
     changes = subtract_control_runs(runs, ["honest_gain", "traitor_gain"])
     return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
 
