@@ -24,7 +24,17 @@ from ..user_code.table_differences import are_close_floats
 __all__ = ["VersionWarning", "list_differing_columns", "replay_and_compare_run", "warn_of_changed_builders"]
 
 _LOG = getLogger(__name__)
-_FLOAT = re.compile(r"(?<![^\s(\[{])(-?\d+(?:\.\d+(?:e[-+]\d+)?|e[-+]\d+))(?![^,)\]}])")
+_FLOAT = re.compile(
+    r"""
+    (?: ^ | (?<=[\s(\[{]) )    # after the start of the text, a blank, or an opening bracket
+    -?\d+
+    (?: \.\d+ (?:e[-+]\d+)?    # the rest of 1.5 or 1.5e-07
+      | e[-+]\d+               # the rest of 1e-07
+    )
+    (?= [,)\]}] | \Z )         # before a comma, a closing bracket, or the end of the text
+    """,
+    re.VERBOSE,
+)
 """A float as Python writes it, alone or as an item of a list, a tuple or a dict."""
 
 
@@ -52,59 +62,63 @@ def replay_and_compare_run(
     If the run fails again, its exception is raised with a note that says whether the run failed as recorded.
     """
     before, after = describe_differing_versions([then, now])
-
-    def compare(repeated: Mapping[str, Any], model: AgreementModel | None = None) -> bool:
-        """Compare the run with its record, and return whether it ended as recorded."""
-        row = recorded()
-        if "status" in row and status_by_ending(row):  # the model ends normally, and `ended` is compared
-            row = {**row, "status": RunStatus.OK, "error": None}
-        if model is not None and model.has_names:
-            row = {
-                **row,
-                **{
-                    column: _name_parties(row[column], repeated[column], model)
-                    for column in PARTIES
-                    if column in row
-                },
-            }
-        if before != after:
-            row, repeated = _known_to_both(row, repeated, model)
-        differing = [
-            column for column in repeated if column in row and not _same(row[column], repeated[column])
-        ]
-        if "status" in differing:  # a different status causes all other differences
-            differing = ["status"]
-        columns = f"these columns differ: {', '.join(differing)}"
-        if before != after:
-            message = f"{name} was made with {before}, replayed with {after}; "
-            message += columns if differing else "it ended as recorded"
-            warn_at_user_line(message, VersionWarning)
-        elif not row:
-            _LOG.debug("%s is not finished in the results, so there is no record to compare", name)
-        elif row.get("status") in (RunStatus.TIMEOUT, RunStatus.CRASHED):
-            _LOG.debug("%s has no recorded result to compare: %s", name, row["error"])
-        elif not differing:
-            _LOG.debug("%s ended as recorded", name)
-        elif "status" not in row:
-            _LOG.debug("%s did not end as recorded, perhaps because the file was edited; %s", name, columns)
-        else:
-            _LOG.error(
-                "%s cannot be repeated: code and versions are the same, but %s; the run may use the time, or random "
-                "numbers that do not come from its seed, or a data file that has changed; another kind of processor "
-                "can also round differently",
-                *(name, columns),
-            )
-        return not differing
-
+    version_change = "" if before == after else f"made with {before}, replayed with {after}"
     try:
         with interrupt_on_quit():
             model = run()
     except (Exception, SystemExit) as error:
-        is_repeated = compare(_describe_failure(error))
+        failure = _describe_failure(error)
+        is_repeated = _compare_with_record(name, recorded(), failure, version_change)
         error.add_note(f"{name} failed as recorded" if is_repeated else f"{name} failed")
         raise
-    compare(_row(model), model)
+
+    repeated = _row(model)
+    _compare_with_record(name, recorded(), repeated, version_change, model)
     return model
+
+
+def _compare_with_record(
+    name: str,
+    record: Mapping[str, Any],
+    repeated: Mapping[str, Any],
+    version_change: str,
+    model: AgreementModel | None = None,
+) -> bool:
+    """Report whether a repeated run has ended as recorded, and return this answer. A failed run has no `model`."""
+    record = _restate_record(record, repeated, model)
+    if version_change:
+        record, repeated = _drop_later_additions(record, repeated, model)
+
+    differing = _list_differences(record, repeated)
+    if "status" in differing:  # a different status causes all other differences
+        differing = ["status"]
+    _report_comparison(name, record, differing, version_change)
+    return not differing
+
+
+def _report_comparison(
+    name: str, record: Mapping[str, Any], differing: list[str], version_change: str
+) -> None:
+    """Warn if the code or the versions have changed, and otherwise log how the repeated run has ended."""
+    columns = f"these columns differ: {', '.join(differing)}"
+    if version_change:
+        ending = columns if differing else "it ended as recorded"
+        warn_at_user_line(f"{name} was {version_change}; {ending}", VersionWarning)
+    elif not record:
+        _LOG.debug("%s is not finished in the results, so there is no record to compare", name)
+    elif record.get("status") in (RunStatus.TIMEOUT, RunStatus.CRASHED):
+        _LOG.debug("%s has no recorded result to compare: %s", name, record["error"])
+    elif not differing:
+        _LOG.debug("%s ended as recorded", name)
+    elif "status" not in record:
+        _LOG.debug("%s did not end as recorded, perhaps because the file was edited; %s", name, columns)
+    else:
+        _LOG.error(
+            "%s cannot be repeated: code and versions are the same, but %s; the run may use the time, or random "
+            "numbers that do not come from its seed, or a data file that has changed; another kind of processor "
+            "can also round differently",
+            *(name, columns),
+        )
 
 
 def warn_of_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Builder]) -> bool:
@@ -122,8 +136,12 @@ def warn_of_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Bui
 
 def list_differing_columns(model: AgreementModel, recorded: Mapping[str, Any]) -> list[str]:
     """Return the columns in which a finished model differs from the recorded row of a run."""
-    row = _row(model)
-    return [name for name in row if name in recorded and not _same(recorded[name], row[name])]
+    return _list_differences(recorded, _row(model))
+
+
+def _list_differences(record: Mapping[str, Any], repeated: Mapping[str, Any]) -> list[str]:
+    """Return the columns that both rows have, but with different values."""
+    return [name for name in repeated if name in record and not _same(record[name], repeated[name])]
 
 
 def _row(model: AgreementModel) -> dict[str, Any]:
@@ -137,41 +155,60 @@ def _row(model: AgreementModel) -> dict[str, Any]:
     return {name: value for name, value in row.items() if name not in ignored and not is_hidden_column(name)}
 
 
-def _known_to_both(
-    row: Mapping[str, Any], repeated: Mapping[str, Any], model: AgreementModel | None
+def _restate_record(
+    record: Mapping[str, Any], repeated: Mapping[str, Any], model: AgreementModel | None
+) -> dict[str, Any]:
+    """Return a record with its status and its lists of parties in the form that a repeated run gives them."""
+    restated = dict(record)
+    if "status" in record and status_by_ending(record):  # the model ends normally, and `ended` is compared
+        restated.update(status=RunStatus.OK, error=None)
+    if model is not None and model.has_names:
+        for column in PARTIES:
+            if column in record and record[column] != repeated[column]:
+                restated[column] = _name_parties(record[column], model)
+    return restated
+
+
+def _name_parties(recorded: Any, model: AgreementModel) -> Any:
+    """Return a list of parties with their names if it has only node ids, as in earlier versions."""
+    assert has_network(model)
+    assert model.network.labels is not None
+    node_of_id = {str(node): node for node in range(len(model.network.labels))}
+
+    named_lists = []
+    # the column `witnesses` has a list for each property, as in "agreement: 3 5; soundness: 2"
+    for listed in str(recorded).split("; "):
+        property_name, colon, ids = listed.rpartition(": ")
+        words = ids.split()
+        if any(word not in node_of_id for word in words):
+            return recorded
+        names = model.format_party_names(node_of_id[word] for word in words)
+        named_lists.append(property_name + colon + names)
+    return "; ".join(named_lists)
+
+
+def _drop_later_additions(
+    record: Mapping[str, Any], repeated: Mapping[str, Any], model: AgreementModel | None
 ) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
     """Return a recorded and a repeated run without the columns and properties that a later version has added.
 
-    If that version has added runs, the old ones have None in its new columns. Missing decimals are NaN.
+    If that version has added runs to the folder, the old runs have None in its new columns. But None can also be a
+    real result, so it shows a new column only if the column otherwise always has a value.
     """
-    never_none = {name for name, value in repeated.items() if isinstance(value, float)}
-    never_none.add(CLASSES_COLUMN)
-    if model is not None and "vacuous" in row and "vacuous" in repeated:
-        new = {judged.name for judged in model.properties if row.get(judged.name) is None}
-        never_none |= new | {
-            name for name, column in model.outcomes.items() if new and column.dtype == "int64"
-        }
-        repeated = {
-            **repeated,
-            "vacuous": " ".join(name for name in repeated["vacuous"].split() if name not in new),
-        }
-    known = {name: value for name, value in row.items() if value is not None or name not in never_none}
-    return known, repeated
+    # a missing decimal is NaN, and never None
+    always_filled = {name for name, value in repeated.items() if isinstance(value, float)}
+    always_filled.add(CLASSES_COLUMN)
 
+    if model is not None and "vacuous" in record and "vacuous" in repeated:
+        new_properties = {judged.name for judged in model.properties if record.get(judged.name) is None}
+        if new_properties:  # they can come with new counts
+            counts = {name for name, column in model.outcomes.items() if column.dtype == "int64"}
+            always_filled |= new_properties | counts
+        untested = [name for name in repeated["vacuous"].split() if name not in new_properties]
+        repeated = {**repeated, "vacuous": " ".join(untested)}
 
-def _name_parties(recorded: Any, repeated: Any, model: AgreementModel) -> Any:
-    """Return a list of parties with their names. Earlier versions recorded their node ids."""
-    assert has_network(model)
-    assert model.network.labels is not None
-    nodes = {str(node): node for node in range(len(model.network.labels))}
-    # the column `witnesses` has a list for each property, as in "agreement: 3 5; soundness: 2"
-    lists = [listed.rpartition(": ") for listed in str(recorded).split("; ")]
-    if recorded == repeated or not nodes.keys() >= {word for *_, ids in lists for word in ids.split()}:
-        return recorded
-    return "; ".join(
-        name + colon + model.format_party_names(nodes[word] for word in ids.split())
-        for name, colon, ids in lists
-    )
+    new_columns = {name for name in always_filled if record.get(name) is None}
+    return {name: value for name, value in record.items() if name not in new_columns}, repeated
 
 
 def _describe_failure(error: BaseException) -> dict[str, Any]:
@@ -184,9 +221,8 @@ def _same(recorded: Any, repeated: Any) -> bool:
     Floats may differ by rounding, because the last bit of a function such as the sine depends on the system. Integers
     and words must be equal.
     """
-    missing = [value is None or value != value for value in (recorded, repeated)]
-    if any(missing):
-        return all(missing)
+    if _is_missing(recorded) or _is_missing(repeated):
+        return _is_missing(recorded) and _is_missing(repeated)
     if isinstance(recorded, list) and isinstance(repeated, list):
         return len(recorded) == len(repeated) and all(map(_same, recorded, repeated))
     if isinstance(recorded, float) and isinstance(repeated, float):
@@ -196,6 +232,10 @@ def _same(recorded: Any, repeated: Any) -> bool:
     if isinstance(recorded, str) and not is_word:
         return _are_close_texts(recorded, str(repeated))
     return is_same(recorded, repeated)
+
+
+def _is_missing(value: Any) -> bool:
+    return value is None or bool(value != value)  # only NaN differs from itself
 
 
 def _are_close_texts(recorded: str, repeated: str) -> bool:
