@@ -227,6 +227,13 @@ def test_an_attack_on_a_society_makes_a_baseline_for_each_conduct():
     assert {*answer.strategies["value"]} == {-3, -5}
 
 
+@pytest.mark.slow
+def test_robustness_gives_a_societys_baseline_the_other_conduct():
+    result = sweep(Shop, SHOP, oddity="reads conduct", traitors=[0, 1], replicates=2).select(traitors=1)
+    table = result.robustness("honest_change", conduct=["stubborn(value=9)"])
+    assert table[["before", "after"]].to_numpy().tolist() == [[-3, -5]]
+
+
 def test_a_reporter_keeps_the_name_of_a_change():
     runs = sweep(Shop, SHOP, traitors=[0, 1], reporter="honest_change").runs
     assert runs["honest_change"].tolist() == [77, 77]
