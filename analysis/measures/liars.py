@@ -121,8 +121,16 @@ def _add_changes(runs: DataFrame, own_changes: list[str]) -> DataFrame:
 
     if "control" not in runs.columns:
         return runs.assign(**{change: nan for change in _CHANGES if change not in own_changes})
+    has_own_changes = set(own_changes).issuperset(_CHANGES)
+    if has_own_changes and _lacks_traitors_in_controls(runs):
+        return runs  # the mean gains of the controls are those of other parties
     changes = subtract_control_runs(runs, ["honest_gain", "traitor_gain"])
     return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
+
+
+def _lacks_traitors_in_controls(runs: DataFrame) -> bool:
+    is_control = runs["run"].isin(runs["control"])
+    return not runs.loc[is_control, "traitors"].any()
 
 
 def _join_distinct_ways(ways: "Series[str]") -> str:

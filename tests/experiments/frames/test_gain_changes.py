@@ -7,6 +7,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import InputError, Society, attack, compare, fit, sensitivity, sweep, threshold
+from accord.analysis.measures import measures
 from accord.experiments import Result, bundle, merge
 from accord.experiments.designs.design import paired
 from accord.experiments.frames.gain_changes import find_change, list_changes, list_group_changes
@@ -112,7 +113,6 @@ def test_grown_merged_and_bundled_folders_have_the_same_changes(market, tmp_path
         assert_frame_equal(select_changes(result), select_changes(market))
 
 
-@pytest.mark.slow
 def test_several_workers_give_the_same_changes(market):
     result = sweep("market", MARKET, traitors=[0, 2], **SEEDED, workers=2)
     assert_frame_equal(select_changes(result), select_changes(market))
@@ -135,6 +135,13 @@ def test_against_a_control_without_traitors_the_changes_appear_as_themselves(mar
     expected = select_changes(market.select(traitors=2))
     assert expected["traitor_change"].notna().all()
     assert_frame_equal(changes[expected.columns], expected)
+
+
+def test_the_measure_of_liars_compares_the_same_parties_with_a_control_without_traitors(market):
+    table = measures["liars"].of(sweep("market", MARKET, traitors=2, control={"traitors": 0}, **SEEDED))
+    changes = ["honest_change", "traitor_change"]
+    expected = market.select(traitors=2).runs[changes].mean()
+    assert table.query("traitors == 2")[changes].iloc[0].tolist() == pytest.approx(expected.tolist())
 
 
 def test_a_run_is_compared_only_with_its_own_setting(market):
@@ -216,7 +223,6 @@ def test_a_society_takes_no_baseline_with_another_conduct():
     assert select_changes(sweep(Shop, design)).iloc[1].isna().all()
 
 
-@pytest.mark.slow
 def test_an_attack_on_a_society_makes_a_baseline_for_each_conduct():
     factors = SHOP | {
         "oddity": "reads conduct",
@@ -227,7 +233,6 @@ def test_an_attack_on_a_society_makes_a_baseline_for_each_conduct():
     assert {*answer.strategies["value"]} == {-3, -5}
 
 
-@pytest.mark.slow
 def test_robustness_gives_a_societys_baseline_the_other_conduct():
     result = sweep(Shop, SHOP, oddity="reads conduct", traitors=[0, 1], replicates=2).select(traitors=1)
     table = result.robustness("honest_change", conduct=["stubborn(value=9)"])
@@ -248,7 +253,6 @@ def test_other_models_have_no_changes():
     assert not list_changes(sweep("matching", traitors=[0, 1]).runs)
 
 
-@pytest.mark.slow
 def test_a_threshold_makes_the_baselines_of_a_society():
     """Each shopper pays the lie instead of 4, and thus loses more than 2.5 from a lie of 7 on."""
     factors = SHOP | {"traitors": 1, "conduct.value": [5, 6, 7, 8], "conduct": "stubborn"}
@@ -257,7 +261,6 @@ def test_a_threshold_makes_the_baselines_of_a_society():
     assert answer.table.loc[0, ["threshold_low", "threshold_high", "failed"]].tolist() == [6, 7, 0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("factor", "levels"), [("traitors", [0, 1]), ("traitor_share", [0, 0.2])])
 def test_a_threshold_makes_the_baselines_of_a_negotiation(factor, levels):
     star = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "placement": "first"}
@@ -271,7 +274,6 @@ def test_a_threshold_asks_for_the_number_of_traitors():
         threshold("market", "periods", response="honest_change > -1", factors={"periods": [1, 2]}, runs=10)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("model", "settings"), [("market", MARKET), (Shop, SHOP)])
 def test_tools_without_baselines_refuse_a_change(model, settings, tmp_path):
     reason = "cannot use honest_change, because it does not give each run a partner without traitors"
