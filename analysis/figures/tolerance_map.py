@@ -5,6 +5,7 @@ from functools import partial
 from matplotlib.axes import Axes
 from pandas import DataFrame, Series
 
+from ...core.errors import InputError
 from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import decide_properties
 from ...experiments.result import Result
@@ -39,6 +40,14 @@ _OPTIONS = FigureOptions(
 
 def _choose_options(runs: DataFrame) -> FigureOptions:
     """Return the options with which the map shows what `Result.tolerance` judges, if the model has this table."""
+    columns = set(runs.columns)
+    is_society = {"model_seed", "traitor_nodes"} <= columns
+    if is_society and not {"agreement", "validity"} <= columns:
+        raise InputError(
+            "figure tolerance-map cannot know when a run of a society succeeds; use the table "
+            'result.tolerance(criterion), with a criterion such as "abs(bias) <= 10"'
+        )
+
     options = _OPTIONS.copy()
     options["combines"] = _list_attack_fields(runs)
     model = find_model_class(runs)
