@@ -11,7 +11,13 @@ from ...experiments.frames.quantities import COMBINED
 from ...models.agreement import AgreementModel
 from ...models.verdict import Kind
 
-__all__ = ["Withstanding", "can_judge_withstanding", "judge_withstanding", "name_pooled_spots"]
+__all__ = [
+    "Withstanding",
+    "can_judge_withstanding",
+    "judge_withstanding",
+    "list_success_columns",
+    "name_pooled_spots",
+]
 
 
 class Withstanding(NamedTuple):
@@ -27,7 +33,7 @@ class Withstanding(NamedTuple):
 
 def can_judge_withstanding(model: type[AgreementModel], columns: Collection[str]) -> bool:
     """Return whether a model has standard attacks, and its runs have the columns that the judgement reads."""
-    needed = {"termination", *_list_success_columns(model), *_list_safety_properties(model)}
+    needed = {"termination", *list_success_columns(model), *_list_safety_properties(model)}
     return bool(model.Scenario.standard_attacks) and needed <= set(columns)
 
 
@@ -38,7 +44,7 @@ def judge_withstanding(model: type[AgreementModel], runs: pd.DataFrame) -> Withs
     is_safe = has_finished & ~violations.any(axis=1)
     has_succeeded = _mark_successes(model, runs[has_finished]).reindex(runs.index, fill_value=False)
 
-    is_refuted = runs[_list_success_columns(model)].isin(["violated"]).any(axis=1)
+    is_refuted = runs[list_success_columns(model)].isin(["violated"]).any(axis=1)
     may_succeed_later = is_cut(runs) & ~has_lost_quorum(runs) & ~is_refuted
     return Withstanding(
         is_tolerated=is_safe & has_succeeded,
@@ -63,10 +69,11 @@ def name_pooled_spots(model: type[AgreementModel], placements: "pd.Series[str]")
 def _mark_successes(model: type[AgreementModel], finished: pd.DataFrame) -> "pd.Series[bool]":
     if success := model.Scenario.tolerance_criterion.success:
         return COMBINED[success].of(finished).astype(bool)
-    return finished[_list_success_columns(model)].isin(["held"]).all(axis=1)
+    return finished[list_success_columns(model)].isin(["held"]).all(axis=1)
 
 
-def _list_success_columns(model: type[AgreementModel]) -> list[str]:
+def list_success_columns(model: type[AgreementModel]) -> list[str]:
+    """Return the columns that decide whether a run succeeded."""
     criterion = model.Scenario.tolerance_criterion
     if criterion.success:
         return list(COMBINED[criterion.success].needs)

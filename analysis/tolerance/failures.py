@@ -10,7 +10,7 @@ from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ..questions.response import list_names, success_of, with_steps
+from ..questions.response import list_names, mark_refuted_runs, success_of, with_steps
 from ..runs.reporters import add_reporter_means
 from ..runs.withstanding import judge_withstanding
 
@@ -18,16 +18,17 @@ __all__ = [
     "CRITERION",
     "ERROR",
     "LIMIT",
+    "NO_VALUE",
     "UNFINISHED",
     "judge_by_criterion",
     "judge_runs",
-    "select_placed_runs",
 ]
 
 CRITERION = "criterion"
 ERROR = "error"
 LIMIT = "limit"
 UNFINISHED = "unfinished"
+NO_VALUE = "has no value"  # the end of a reason why a run counts as not tried
 
 
 def judge_runs(model: type[AgreementModel], runs: pd.DataFrame) -> pd.DataFrame:
@@ -79,20 +80,16 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
 
     is_untested = is_ok(runs) & ~is_open & success.values.isna()
     verdicts.loc[is_untested, "untried"] = "they did not test the criterion"
+    if not is_ok(runs).any():  # the frame of a society then lacks the columns of the criterion
+        return verdicts
+
     # A comparison with NaN is simply false, so the columns of a condition must be checked themselves.
     # A yes/no result that a limit left open can also be NaN, but remains a failure.
+    may_have_succeeded = is_ok(runs) & ~mark_refuted_runs(runs, criterion)
     for name in runs.columns.intersection(names):
-        may_lack_value = is_untested if name == criterion else is_ok(runs)
-        verdicts.loc[may_lack_value & runs[name].isna(), "untried"] = f"`{name}` has no value"
+        may_lack_value = is_untested if name == criterion else may_have_succeeded
+        verdicts.loc[may_lack_value & runs[name].isna(), "untried"] = f"`{name}` {NO_VALUE}"
     return verdicts
-
-
-def select_placed_runs(result: Result) -> Result:
-    """Return the result whose cautions apply. A note counts the runs without room, so they need no caution."""
-    is_placed = ~lacks_placement(result.runs)
-    if is_placed.all() or not is_placed.any():
-        return result
-    return result.only(result.runs["run"][is_placed])
 
 
 def _tabulate_failures(

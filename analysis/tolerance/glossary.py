@@ -11,6 +11,7 @@ import pandas as pd
 from ...agents.conducts import conducts
 from ...core.standard_attacks import BYZANTINE, WEAK_SPOTS
 from ...models.declarations import Feature
+from ...models.mesa_model.society_run import SocietyRun
 from ...models.placements import placements
 from ...models.placements.local import Local
 from ..plain_frames import label_factor
@@ -86,9 +87,13 @@ def _define_entry(trials: Trials, factor: str, name: str) -> str:
     """Return what the traitors do under a built-in conduct or placement; empty for other names."""
     if factor == "conduct" and name in _LIES_IN_MESSAGES and Feature.MESSAGES in trials.result.features:
         return _LIES_IN_MESSAGES[name]
+    if factor == "conduct" and name == "honest" and issubclass(trials.model, SocietyRun):
+        return "act as the society's own code prescribes for traitors"
     catalogue = conducts if factor == "conduct" else placements
     if name not in catalogue:
         return ""
     summary = str(catalogue.file(name).__doc__).partition("\n")[0]
     clause = summary.partition("; ")[0].removesuffix(".")  # a second clause gives advice
+    if factor == "placement":  # the nodes suffice
+        clause = clause.removeprefix("Place the traitors on ").removeprefix("Take ")
     return clause[0].lower() + clause[1:]

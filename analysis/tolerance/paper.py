@@ -14,11 +14,11 @@ from ..reports.latex.content import Column, Table
 from ..reports.latex.floats import typeset_floats
 from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
 from ..reports.latex.proper_names import spell_levels, write_level_in_note
-from ..reports.network_sizes import counts_final_links, describe_networks, describe_size
-from ..runs.cautions import list_paper_cautions
+from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
+from ..runs.cautions import list_paper_cautions, select_placed_runs
 from ..runs.frames import select_finished_runs
+from ..runs.withstanding import list_success_columns
 from ..statistics.by_factor import MAX_LISTED_LEVELS
-from .failures import select_placed_runs
 from .glossary import define_attacks_and_placements
 from .notes import Trials, write_notes
 from .rows import Row
@@ -67,6 +67,7 @@ def write_paper_note(
         factors=list(rows[0].levels),
         row_count=len(rows),
         sentences=[
+            *([_define_success(model)] if criterion is None else []),
             *write_notes(model, result, rows, criterion, for_paper=True),
             *define_attacks_and_placements(trials),
             *_state_network_sizes(trials),
@@ -74,6 +75,19 @@ def write_paper_note(
         ],
         cautions=remove_advice(list_paper_cautions(select_placed_runs(result), list(result.runs.columns))),
     )
+
+
+def _define_success(model: type[AgreementModel]) -> str:
+    """Return a sentence on the model's own criterion."""
+    criterion = model.Scenario.tolerance_criterion
+    if criterion.meaning:
+        return f"A run succeeds if {criterion.meaning}."
+
+    *first, last = list_success_columns(model)
+    clause = f"it satisfies {', '.join(first)} and {last}" if first else f"it satisfies {last}"
+    if criterion.optional:
+        clause += f", and does not violate {' or '.join(criterion.optional)}"
+    return f"A run succeeds if {clause.replace('_', ' ')}."
 
 
 def _state_network_sizes(trials: Trials) -> list[str]:
@@ -92,7 +106,7 @@ def _state_network_sizes(trials: Trials) -> list[str]:
     distinct_sizes = set(sizes.values())
     if not any(distinct_sizes):
         return []
-    when = " at the end" if counts_final_links(trials.result) else ""
+    when = describe_time_of_count(trials.result)
     if len(distinct_sizes) == 1:
         return [f"{'The' if len(sizes) == 1 else 'Each'} network has {distinct_sizes.pop()}{when}."]
     clauses = [f"{name} has {size}{when}" for name, size in sizes.items() if size]

@@ -61,7 +61,10 @@ class GeneralsScenario(MessageScenario):
     )
     has_sender: ClassVar[bool] = True
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
-        success="succeeded", pooled=("placement", "initial")
+        success="succeeded",
+        pooled=("placement", "initial"),
+        meaning="it satisfies agreement, validity, integrity and termination, and, outside the proven bounds, at "
+        "least one party decides",
     )
     liars: ClassVar[int] = 0
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")

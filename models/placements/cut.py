@@ -1,4 +1,4 @@
-"""Take the fewest nodes that cut somebody off.
+"""Take the fewest nodes that cut somebody off, or that stall a quorum.
 
 **Rule.** The traitors take the fewest nodes that cut a victim off from all witnesses, from the sender, or otherwise
 from another node. The cut follows arcs, and can contain witnesses. Each replicate draws one of the smallest cuts that

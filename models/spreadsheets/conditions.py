@@ -65,12 +65,19 @@ _SPECIAL_TOKEN = re.compile(r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`([^`]*)`|([
 
 
 def evaluate_condition(
-    where: str, levels: "Mapping[str, pd.Series[Any]]", places: Mapping[str, NDArray[np.intp]]
+    where: str,
+    levels: "Mapping[str, pd.Series[Any]]",
+    places: Mapping[str, NDArray[np.intp]],
+    *,
+    keeps_gaps: bool = False,
 ) -> Any:
     """Return the value of an expression at some points: a Series, or a single value if it names no factor.
 
     For each factor, `levels` has the labels of its levels, and `places` has the index of its level at each point. An
     invalid expression raises an exception whose type depends on the reason.
+
+    A comparison with NaN is false, except for ``!=``. With `keeps_gaps`, its truth is missing instead, and so is that
+    of the whole condition, unless the other operands of ``and`` and ``or`` decide it.
 
     >>> levels = {"network.n": pd.Series([4, 6]), "rule": pd.Series(["linear", "w-msr"])}
     >>> places = {"network.n": np.array([0, 1, 1]), "rule": np.array([1, 1, 0])}
@@ -90,9 +97,10 @@ def evaluate_condition(
         return identifier
 
     tree = ast.parse(_SPECIAL_TOKEN.sub(as_python, where).strip(), mode="eval")
+    points = _Points(levels, places, quoted_names)
     try:
         with np.errstate(all="ignore"):
-            return _Points(levels, places, quoted_names).value(tree.body)
+            return points.decide_truth(tree.body) if keeps_gaps else points.value(tree.body)
     except OverflowError:
         raise OverflowError("a result is too large") from None
 
@@ -161,6 +169,29 @@ class _Points:
             f"values, arithmetic, functions such as abs, "
             f"and .str.{', .str.'.join(_TEXT_METHODS)} after the name of a factor"
         )
+
+    def decide_truth(self, node: ast.expr) -> Any:
+        """Return whether a part of the condition is true. It is NA where a missing value could change this."""
+        match node:
+            case ast.BoolOp(op=logic):  # in pandas, False & NA is False, and True | NA is True
+                combine = operator.and_ if isinstance(logic, ast.And) else operator.or_
+                return reduce(combine, map(self.decide_truth, node.values))
+            case ast.UnaryOp(op=ast.Not() | ast.Invert()):
+                truth = self.decide_truth(node.operand)
+                return ~truth if isinstance(truth, pd.Series) else not truth
+            case ast.Compare(ops=[_, _, *_]):  # 1 <= x <= y means 1 <= x and x <= y
+                pairs = zip(pairwise([node.left, *node.comparators]), node.ops, strict=True)
+                links = [ast.Compare(left, [operation], [right]) for (left, right), operation in pairs]
+                return reduce(operator.and_, map(self.decide_truth, links))
+
+        value = self.value(node)
+        if not isinstance(value, pd.Series):
+            return bool(value)
+        is_known = value.notna()
+        for part in ast.walk(node):
+            if isinstance(part, ast.Name) and self.names.get(part.id, part.id) in self.levels:
+                is_known &= self.value(part).notna()
+        return value[is_known].astype(bool).astype("boolean").reindex(value.index)
 
     def factor(self, node: ast.Name) -> str:
         """Return the factor with this name."""

@@ -348,8 +348,8 @@ def test_levels_are_printed_without_rounding_errors():
     ("model", "placement", "replicates", "beginnings"),
     [
         ("generals", ["random"], 10, []),
-        ("generals", ["last"], 9, ["Few"]),
-        ("price-ledger", ["random"], 1, ["Few"]),
+        ("generals", ["last"], 9, ["With"]),
+        ("price-ledger", ["random"], 1, ["With"]),
     ],
 )
 def test_advice_on_replicates(model, placement, replicates, beginnings):
