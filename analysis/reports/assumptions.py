@@ -7,7 +7,7 @@ the user set, so the values come from rebuilt scenarios, which hold all paramete
 
 from collections.abc import Hashable, Mapping
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 import pandas as pd
 
@@ -29,7 +29,9 @@ from ..runs.stored_scenarios import read_valid_scenario
 from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
 from .escaping import format_code
 
-__all__ = ["describe_assumptions", "does_f_follow_traitors"]
+__all__ = ["describe_assumptions", "does_f_follow_traitors", "state_assumptions_for_paper"]
+
+_Form = Literal["full", "brief", "paper"]
 
 _USER_CLASS_PARAMETERS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
 """The parameters whose value can be a user's class."""
@@ -59,12 +61,21 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
         return []
 
     points = _rebuild_points(model, runs)
-    choices = _list_assumed_choices(model, points, brief)
+    choices = _list_assumed_choices(model, points, "brief" if brief else "full")
     sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
     sentences += describe_dependent_defaults(
         points.scenarios, points.levels, points.unknown, model.reported_assumptions
     )
     return sentences
+
+
+def state_assumptions_for_paper(runs: pd.DataFrame) -> list[str]:
+    """Return the sentence on the unvaried choices, without plain neutral values and code that repeats a phrase."""
+    model = find_model_class(runs)
+    if model is None or runs.empty:
+        return []
+    choices = _list_assumed_choices(model, _rebuild_points(model, runs), "paper")
+    return [f"Assumptions: {', '.join(choices)}."] if choices else []
 
 
 def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> bool:
@@ -119,7 +130,7 @@ def _rebuild_scenario(model: type[AgreementModel], row: dict[Any, Any]) -> tuple
     return read_valid_scenario(model, known), unknown
 
 
-def _list_assumed_choices(model: type[AgreementModel], points: _Points, brief: bool) -> list[str]:
+def _list_assumed_choices(model: type[AgreementModel], points: _Points, form: _Form) -> list[str]:
     """Return a text for each choice that the model declares, unless it is varied or unknown."""
     varied = {factor.partition(".")[0] for factor in points.levels.columns}  # "rule.f" varies "rule"
     unknown = {name for names in points.unknown.values() for name in names}
@@ -132,11 +143,11 @@ def _list_assumed_choices(model: type[AgreementModel], points: _Points, brief: b
         if name in left_out:
             choices += _describe_thresholds(declared, name, points)
         else:
-            choices += _describe_choice(declared, name, points, brief)
+            choices += _describe_choice(declared, name, points, form)
 
     # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
     if "placement" in left_out:
-        choices += _describe_choice(declared, "placement", _select_worst_placements(points), brief)
+        choices += _describe_choice(declared, "placement", _select_worst_placements(points), form)
     return choices + _list_numbered_roles(declared, points)
 
 
@@ -175,7 +186,7 @@ def _describe_thresholds(declared: Assumptions[Any], name: str, points: _Points)
     return [format_code(texts.pop()) for texts in texts_by_defence.values() if len(texts) == 1]
 
 
-def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, brief: bool) -> list[str]:
+def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, form: _Form) -> list[str]:
     """Return a text such as "`rule=linear`" if a parameter has the same value wherever it has an effect."""
     affected = [
         scenario
@@ -190,10 +201,15 @@ def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, bri
     if len(settings) != 1 or not declared.is_worth_stating(name, affected):
         return []
 
-    text = declared.explain_choice(name, settings.pop(), affected)
-    if brief:
-        is_neutral = name in declared.neutral_values and values[0] == declared.neutral_values[name]
+    setting = settings.pop()
+    text = declared.explain_choice(name, setting, affected)
+    is_neutral = name in declared.neutral_values and values[0] == declared.neutral_values[name]
+    if form == "brief":
         return [] if is_neutral else [text]
+    if form == "paper":
+        if is_neutral and text == setting:
+            return []
+        text = text.removesuffix(f" ({setting})")  # as in "liars speak first (`head_start=True`)"
     background = declared.explain_background(name, affected)
     return [f"{text} ({background})" if background else text]
 
@@ -208,6 +224,8 @@ def _format_setting(name: str, value: object) -> str:
 
     text = without_folders(str(list(value) if isinstance(value, tuple) else value))
     if len(text) > _MAX_VALUE_LENGTH:
+        if name == "witnesses" and isinstance(value, tuple):
+            return f"{len(value):,} witnesses"
         text = f"{text[:_MAX_VALUE_LENGTH]}..."
     setting = format_code(f"{name}={text}")
     if isinstance(value, Worst) and type(value.of) is Random:  # `of` draws the candidate placements

@@ -10,10 +10,16 @@ from ...core.errors import escape_control_characters
 from ...experiments.folders.layout import Layout
 from ...experiments.result import Result
 from ..runs.setting_columns import find_model_class
-from .assumptions import describe_assumptions
+from .assumptions import describe_assumptions, state_assumptions_for_paper
 from .traitor_conducts import describe_conducts
 
-__all__ = ["describe_choices", "find_choices", "read_stored_choices", "serialise_choices"]
+__all__ = [
+    "describe_choices",
+    "find_choices",
+    "find_paper_choices",
+    "read_stored_choices",
+    "serialise_choices",
+]
 
 
 def find_choices(result: Result, *, brief: bool = False) -> list[str]:
@@ -29,17 +35,36 @@ def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
     return [" ".join(sentences)] if sentences else []
 
 
+def find_paper_choices(result: Result) -> list[str]:
+    """Return the line of a sweep without what a paper does not need: neutral values, and remarks on defaults."""
+    if find_model_class(result.runs) is not None:
+        return _describe_paper_choices(result.runs)
+    is_stored = "paper" in result.manifest.get("choices", {})  # earlier versions lack this form
+    return _read_stored_form(result, "paper" if is_stored else "brief")
+
+
+def _describe_paper_choices(runs: pd.DataFrame) -> list[str]:
+    sentences = [*describe_conducts(runs, marks_defaults=False), *state_assumptions_for_paper(runs)]
+    return [" ".join(sentences)] if sentences else []
+
+
 def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
-    """Return both forms of the line for a manifest. They describe all planned points, so the parts of a sweep agree."""
+    """Return all forms of the line for a manifest. They describe all planned points, so the parts of a sweep agree."""
     first_runs = np.arange(0, layout.total, layout.replicates, dtype=np.int64)
     runs = pa.table(layout.settings_of(first_runs)).to_pandas()
     runs = runs.assign(model=layout.model, status="ok", results_folder=str(folder.resolve()))
     full = describe_choices(runs)
-    return {"full": full, "brief": describe_choices(runs, brief=True)} if full else {}
+    if not full:
+        return {}
+    return {"full": full, "brief": describe_choices(runs, brief=True), "paper": _describe_paper_choices(runs)}
 
 
 def read_stored_choices(result: Result, *, brief: bool) -> list[str]:
     """Return the line that a folder has stored; empty for a folder of an earlier version."""
-    lines = result.manifest.get("choices", {}).get("brief" if brief else "full", ())
+    return _read_stored_form(result, "brief" if brief else "full")
+
+
+def _read_stored_form(result: Result, form: str) -> list[str]:
+    lines = result.manifest.get("choices", {}).get(form, ())
     scope = "" if result._whole is None else "In the whole sweep: "
     return [scope + escape_control_characters(str(line)) for line in lines]

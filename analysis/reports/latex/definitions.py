@@ -15,6 +15,7 @@ from ...statistics.result_titles import find_result_title
 
 __all__ = ["define_result"]
 
+# The descriptions exist only as prose. `test_paper_wording.py` fails if one is reworded so that these patterns miss it.
 _YES_OR_NO = re.compile(r"^(whether|held, violated or inconclusive:) (the run is )?")
 _REFERENCE = re.compile(r", as in the frame of steps| \(see `\w+`\)")
 _PART_OF_COLUMN = re.compile(r"`(\w+)` of (the class .*)")  # such as `honest_change_buyer`
@@ -36,15 +37,19 @@ def define_result(result: Result, name: str, title: str) -> str:
     meaning, unit = _find_meaning_and_unit(result, name)
     if not meaning:
         return ""
+    return f'"{heading(title)}": {_shorten_meaning(meaning, unit)}.'
 
+
+def _shorten_meaning(meaning: str, unit: str) -> str:
+    """Return the first clause of a column's description, as it applies to a mean over runs."""
     clause, *special_cases = re.split(r"; |\. (?=[A-Z])", _REFERENCE.sub("", meaning))
     clause = _YES_OR_NO.sub(lambda start: f"share of runs {'that are' if start[2] else 'in which'} ", clause)
     if unit in _NAMED_UNITS and unit.removesuffix("s") not in clause:
         clause += f", in {unit}"
     for case in special_cases:
-        if case.startswith("0 if"):  # unlike a missing value, it enters the mean unnoticed
+        if case.startswith("0 "):  # unlike a missing value, it enters the mean unnoticed
             clause += f" ({case})"
-    return f'"{heading(title)}": {clause}.'
+    return clause
 
 
 def _find_meaning_and_unit(result: Result, name: str) -> tuple[str, str]:

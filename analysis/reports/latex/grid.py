@@ -3,7 +3,7 @@
 Each row of the summary becomes a cell. The summary's counts of runs, such as `failed`, therefore move into the cells.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
 import pandas as pd
@@ -27,9 +27,18 @@ _WORDS_FOR_COUNTS = {
 
 
 def build_grid(
-    summary: pd.DataFrame, caption: str, *, factors: Sequence[str], across: str, results: Sequence[str]
+    summary: pd.DataFrame,
+    caption: str,
+    *,
+    factors: Sequence[str],
+    across: str,
+    results: Sequence[str],
+    stated: Collection[str] = (),
 ) -> Table:
-    """Return all rows of a labelled summary as a grid. `factors` and `results` name columns of the summary."""
+    """Return all rows of a labelled summary as a grid. `factors` and `results` name columns of the summary.
+
+    The note gives the level of each factor that has only one, unless another sentence has `stated` it.
+    """
     summary = summary.reset_index(drop=True)
     summary.attrs["is_excerpt"] = True  # so that no row is dropped
     levels = {factor: _format_levels(summary[factor], heading(factor)) for factor in factors}
@@ -53,7 +62,8 @@ def build_grid(
         texts = [text for result in results for text in by_row[result]]
         values.append(Column(level, texts, is_numeric=True, spanner=heading(across)))
 
-    notes = [f"{heading(factor)}: {levels[factor][0]}." for factor in others if factor not in row_factors]
+    fixed = [factor for factor in others if factor not in row_factors and factor not in stated]
+    notes = [f"{heading(factor)}: {levels[factor][0]}." for factor in fixed]
     notes += _explain_cells(values, counts)
     if len(results) == 1:
         return Table(keys, values, caption, notes)

@@ -26,7 +26,7 @@ _OUTSIDE_THE_PAPER = re.compile(r"complete table|CSV file|`accord\.|`--|the meas
 _CONTINUATION = re.compile(r"(It|They|This|These)\b")
 _PADDING_METHOD = (
     "A padded interval is the t interval after adding the values {}, each weighted by the squared fraction of "
-    "observations that were whole numbers."
+    "observations that were exactly {}."
 )
 # Folders store some of these sentences, so the advice is removed from the finished text.
 _ADVICE = re.compile(
@@ -56,10 +56,13 @@ def remove_advice(lines: Iterable[str]) -> list[str]:
     return [_ADVICE.sub("", line) for line in lines]
 
 
-def explain_intervals(table: Table, *, is_padded: bool, is_change: bool | None = None) -> list[str]:
+def explain_intervals(
+    table: Table, *, is_padded: bool, is_change: bool | None = None, has_versus: bool = False
+) -> list[str]:
     """Return the sentences about the intervals of a table; none if no cell has one.
 
     `is_change` says whether the cells have differences, and is None if they may have means as well as differences.
+    `has_versus` says that they are differences in differences.
     """
     if not contain_intervals([*table.keys, *table.values]):
         return []
@@ -67,7 +70,10 @@ def explain_intervals(table: Table, *, is_padded: bool, is_change: bool | None =
     if not is_padded:
         return sentences
     values = {True: "−1 and 1", False: "0 and 1", None: "0 and 1 (−1 and 1 for differences)"}[is_change]
-    return [*sentences, PADDED, _PADDING_METHOD.format(values)]
+    whole_values = {True: "−1, 0 or 1", False: "0 or 1", None: "0 or 1 (or −1 for differences)"}[is_change]
+    if has_versus:
+        whole_values = "−2, −1, 0, 1 or 2"
+    return [*sentences, PADDED, _PADDING_METHOD.format(values, whole_values)]
 
 
 def explain_missing_intervals(summary: pd.DataFrame) -> list[str]:

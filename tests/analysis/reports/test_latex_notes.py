@@ -90,6 +90,8 @@ def test_levels_have_their_proper_names(servers):
 
 def test_a_note_names_the_method_of_padded_intervals(ledger):
     assert "the t interval after adding the values 0 and 1, each weighted by the squared" in ledger.latex()
+    assert "observations that were exactly 0 or 1." in ledger.latex()
+    assert "were exactly $-$1, 0 or 1." in ledger.latex(against={"traitors": 0})
     assert "adding the values $-$1 and 1," in ledger.latex(against={"traitors": 0})
 
 
@@ -121,7 +123,9 @@ def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
         "Attacks: silent = say nothing to any party; forging = send invented messages; equivocating ="
         in latex
     )
-    assert "Placements: cut = take the fewest nodes that cut somebody off; around =" in latex
+    assert (
+        "Placements: cut = the fewest nodes that cut somebody off, or that stall a quorum; around =" in latex
+    )
     assert "Watts-Strogatz(n=8, k=4, p=0.3) has 8 nodes and 16 links" in latex
     assert "use at least" not in latex
     assert "The network has 4 nodes and 6 links." in servers.tolerance().latex()

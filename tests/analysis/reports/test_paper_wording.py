@@ -1,0 +1,70 @@
+"""The notes for papers reuse the words of reports and columns. These tests fail if a rewording breaks a note."""
+
+import re
+
+import accord
+import pytest
+from accord.analysis.reports.latex.definitions import _shorten_meaning
+from accord.analysis.reports.latex.settings import state_choices
+from accord.models.catalogue import models
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+
+
+def sweep(model, **factors):
+    return accord.sweep(model, factors, seed=1, workers=1)
+
+
+@pytest.fixture(scope="module")
+def ledger():
+    witnesses = [list(range(16))]
+    settings = {"network": "complete(n=18)", "pairs": 1, "witnesses": witnesses}
+    return sweep("price-ledger", **settings, traitors=[0, 1], conduct=["silent", "forging"])
+
+
+def test_a_long_list_of_witnesses_is_counted(ledger):
+    assert ", 16 witnesses, " in ledger.latex()
+
+
+def test_a_grid_states_the_conduct_once(ledger):
+    assert ledger.select(conduct="forging").latex("true_share", across="traitors").count("forging") == 1
+
+
+def test_the_tolerance_table_says_when_a_run_succeeds(ledger):
+    sentence = "A run succeeds if every honest server records the true price of every deal."
+    assert sentence in ledger.tolerance().latex()
+    assert sentence not in ledger.tolerance("true_share > 0.5").latex()
+    assert (
+        "A run succeeds if it satisfies agreement, validity, rationality and termination, and does not violate consent."
+    ) in sweep("treaty", traitors=1, max_steps=1).tolerance().latex()
+
+
+def test_a_note_gives_no_advice():
+    sentences = state_choices(sweep("averaging", traitors=1, placement="worst(draws=2)", max_steps=1))
+    assert sentences[-1].endswith("(the worst of 2 random draws, which can miss the hubs).")
+
+
+class Plain(accord.models.PriceLedger):
+    """A user's model, whose folder stores the sentences."""
+
+
+def test_a_reader_without_the_class_gets_the_same_note(tmp_path, monkeypatch):
+    factors = {"traitors": 1, "pairs": 1, "network": "complete(n=5)"}
+    result = accord.sweep(Plain, factors, out=tmp_path / "runs", workers=1)
+    sentences = state_choices(result)
+    monkeypatch.setattr("accord.analysis.reports.choices.find_model_class", lambda _: None)
+    assert state_choices(result) == sentences
+
+    del result.manifest["choices"]["paper"]  # as in an old folder
+    assert state_choices(result)[0] == "Traitors: `misreport(factor=1.5)` (default)."
+
+
+@pytest.mark.parametrize("name", list(models))
+def test_the_descriptions_of_columns_become_definitions(name):
+    for column in models[name].outcomes.values():
+        clause = _shorten_meaning(column.meaning, column.unit)
+        assert not re.search(r"see `|\bframe\b", clause)
+        if column.dtype == "bool":
+            assert clause.startswith("share of runs ")
+        if column.dtype == "float64" and re.search(r"(?<![\d.])0 (if|when|without)\b", column.meaning):
+            assert re.search(r"0 (if|when|without)", clause)
