@@ -54,6 +54,7 @@ __all__ = [
     "is_condition",
     "list_derived_responses",
     "list_names",
+    "mark_refuted_runs",
     "needed_record",
     "outcomes_of",
     "statistic_outcome",
@@ -386,6 +387,18 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     )
 
 
+def mark_refuted_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
+    """Mark the runs in which a condition is false, whatever its missing values may be.
+
+    >>> runs = pd.DataFrame({"synced": [False, True], "time": np.nan})
+    >>> mark_refuted_runs(runs, "synced and time <= 3").tolist()
+    [True, False]
+    """
+    if _is_named(runs, response):
+        return pd.Series(False, index=runs.index)
+    return marks(~_evaluate_condition(runs, response, keeps_gaps=True))
+
+
 def _is_named(runs: pd.DataFrame, response: str) -> bool:
     """Return whether a response is a column or a quantity, and no condition. Raise InputError if it is no share."""
     if response not in runs.columns:
@@ -416,12 +429,13 @@ def _extend_unfinished_durations(runs: pd.DataFrame, condition: str) -> Iterator
                 yield runs.assign(**{name: so_far.mask(unfinished & marks(so_far < end), end)})
 
 
-def _evaluate_condition(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
+def _evaluate_condition(runs: pd.DataFrame, response: str, *, keeps_gaps: bool = False) -> "pd.Series[Any]":
     """Return whether a condition is true in each run."""
     levels = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}
     condition = _IN_CONDITION.sub(lambda match: f"`{match[2]}`" if match[2] else match[0], response)
+    places = dict.fromkeys(levels, np.arange(len(runs)))
     try:
-        is_true = evaluate_condition(condition, levels, dict.fromkeys(levels, np.arange(len(runs))))
+        is_true = evaluate_condition(condition, levels, places, keeps_gaps=keeps_gaps)
     except Exception as error:  # the type depends on the mistake
         known = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
         properties = f"a property ({', '.join(known)}) or " if known else ""

@@ -18,6 +18,7 @@ from ..runs.cautions import list_paper_cautions
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
+from ..runs.setting_columns import find_model_class
 from ..statistics.ending_notes import RANGE_NOTE
 from ..statistics.excerpts import select_excerpt
 from ..statistics.misleading_means import describe_misleading_means
@@ -109,14 +110,19 @@ def format_latex_table(
         if "covered" in labelled.columns and has_built_in_covered_column(result.runs):
             notes.append('"Covered": share of runs within the proven bounds.')
     else:
+        # without the model's class, the sentence on the traitors is that of the whole sweep
+        states_conduct = "conduct" in factor_titles and find_model_class(result.runs) is not None
+        stated = [factor_titles["conduct"]] if states_conduct else []
         content = build_grid(
-            labelled, caption, factors=factors, across=factor_titles[across], results=results
+            labelled, caption, factors=factors, across=factor_titles[across], results=results, stated=stated
         )
         if title.strip() and not content.panels:  # no other text would name the result
             notes.append(f"Result: {heading(results[0])}.")
 
     is_change = "against" in table.attrs
-    notes += explain_intervals(content, is_padded="padding" in table.attrs, is_change=is_change)
+    notes += explain_intervals(
+        content, is_padded="padding" in table.attrs, is_change=is_change, has_versus="versus" in table.attrs
+    )
     if is_change or not describe_single_replicate(result):  # otherwise, the first sentence gives the reason
         notes += explain_missing_intervals(labelled if across else select_excerpt(labelled))
     notes += [

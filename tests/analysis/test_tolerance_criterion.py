@@ -63,7 +63,7 @@ def test_each_placement_of_a_society_has_its_row(town, criterion, front, back):
 def test_a_paper_states_the_criterion_and_the_named_placements(town):
     latex = town.tolerance("harm < 4")[["placement", "tolerated"]].latex()
     assert r"A run succeeds if \texttt{harm \textless{} 4}." in latex
-    assert r"Back (\texttt{last}) = place the traitors on the last nodes" in latex
+    assert r"Back (\texttt{last}) = the last nodes" in latex
 
 
 def test_a_failed_run_is_a_failure():
