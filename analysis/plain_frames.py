@@ -10,7 +10,7 @@ from ..experiments.folders.file_names import FRAMES
 from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
 from ..models.records import choose_unused_column_names, has_traitors
-from .runs.headlines import find_frame_headlines
+from .runs.headlines import find_stable_headlines
 from .runs.level_names import name_levels
 from .runs.nodes import build_nodes_frame, has_nodes_table
 from .runs.traitor_effects import list_effect_columns
@@ -71,7 +71,7 @@ def _list_headline_columns(result: Result) -> list[str]:
     """Return the columns with the numbers of the headline results."""
     return [
         f"{name}_held" if f"{name}_held" in result.runs else name
-        for name in find_frame_headlines(result, keeps_honest_gain=True).names
+        for name in find_stable_headlines(result).names
     ]
 
 

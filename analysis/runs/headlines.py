@@ -35,6 +35,7 @@ __all__ = [
     "find_frame_headlines",
     "find_headlines",
     "find_model_headlines",
+    "find_stable_headlines",
     "find_varying_reporter",
     "list_summary_columns",
 ]
@@ -109,41 +110,42 @@ def _has_replaced_headlines(model_class: type[AgreementModel]) -> bool:
     return model_class.headlines != getattr(owner, "headlines", model_class.headlines)
 
 
-def find_frame_headlines(
-    result: Result, against: Mapping[str, Any] | None = None, *, keeps_honest_gain: bool = False
-) -> Headlines:
-    """Return the outcomes of `find_headlines` in the order of a frame's columns.
-
-    With `keeps_honest_gain`, nothing replaces the gains, and no honest mean is inserted. A DataFrame therefore begins
-    with the same columns for any number of traitors and of classes.
-    """
-    names, note = _find_unsorted_headlines(result, keeps_honest_gain=keeps_honest_gain)
-    if keeps_honest_gain:
-        return Headlines(names, note)
+def find_frame_headlines(result: Result, against: Mapping[str, Any] | None = None) -> Headlines:
+    """Return the outcomes of `find_headlines` in the order of a frame's columns."""
+    names, note = _find_unsorted_headlines(result)
     return Headlines(_show_traitor_effects(result, names, against), note)
+
+
+def find_stable_headlines(result: Result) -> Headlines:
+    """Return the outcomes with which a DataFrame begins. They are the same for any number of traitors and of classes.
+
+    Nothing replaces the gains, and no honest mean is inserted.
+    """
+    return _find_unsorted_headlines(result, appends_class_gains=True)
 
 
 def list_summary_columns(result: Result) -> list[str]:
     """Return the results in the DataFrame of a default summary. The effects of traitors come last."""
     runs = result.runs
-    names = find_frame_headlines(result, keeps_honest_gain=True).names
+    names = find_stable_headlines(result).names
     if not has_traitors(runs):
         return list(names)
 
-    wanted = {*find_frame_headlines(result).names}
-    wanted.update(filter(None, (find_change(runs, name) for name in names)))
+    shown_to_readers = set(find_frame_headlines(result).names)
+    changes_of_gains = {find_change(runs, name) for name in names}
+    wanted = shown_to_readers | changes_of_gains
     effects = [name for name in list_effect_columns(runs) if name in wanted and runs[name].count()]
     return list(dict.fromkeys([*names, *effects]))
 
 
-def _find_unsorted_headlines(result: Result, *, keeps_honest_gain: bool = False) -> Headlines:
+def _find_unsorted_headlines(result: Result, *, appends_class_gains: bool = False) -> Headlines:
     """Return the headline outcomes in the order in which the model declares them.
 
     Without a declaration, these are the model's columns with numbers. An outcome is left out if no run has a value,
     such as the gain of traitors in a sweep without any.
 
-    In a society with several classes, the gains of the classes replace `honest_gain`. With `keeps_honest_gain`, they
-    come last instead.
+    In a society with several classes, the gains of the classes replace `honest_gain`. With `appends_class_gains`,
+    they come last instead.
     """
     declared = _list_declared_names(result)
     lacking = [name for name in declared if not _is_available(result, name)]
@@ -152,7 +154,7 @@ def _find_unsorted_headlines(result: Result, *, keeps_honest_gain: bool = False)
 
     names = usable or _choose_default_names(result)
     class_gains = [] if usable else list_leading_class_gains(result.runs)
-    if class_gains and keeps_honest_gain:
+    if class_gains and appends_class_gains:
         names = [*names, *class_gains]
     elif class_gains:
         names = [*class_gains, *(name for name in names if name != "honest_gain")]

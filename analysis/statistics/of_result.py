@@ -36,6 +36,7 @@ __all__ = [
     "has_built_in_covered_column",
     "list_column_names",
     "summarise_changes",
+    "summarise_for_frame",
     "summarise_result",
 ]
 
@@ -66,24 +67,51 @@ def summarise_result(
     columns: Sequence[str | Sequence[str]] = (),
     against: Mapping[str, Any] | None = None,
     versus: Mapping[str, Any] | None = None,
-    *,
-    keeps_honest_gain: bool = False,
 ) -> pd.DataFrame:
     """Return the summary of the results in `columns`, or of the model's main results if there are none.
 
     The table's `attrs` can have a `note` for readers, and the levels of the baselines `against` and `versus`.
-    With `keeps_honest_gain`, the default table also has the gains in whose place readers see other results.
     """
+    requested = list_column_names(columns)
+    shown = _choose_shown_results(result, requested, against)
+    return _build_summary(add_reporter_means(result, requested), shown.names, shown, against, versus)
+
+
+def summarise_for_frame(
+    result: Result,
+    columns: Sequence[str | Sequence[str]] = (),
+    against: Mapping[str, Any] | None = None,
+    versus: Mapping[str, Any] | None = None,
+) -> pd.DataFrame:
+    """Return the table of `summarise_result`, by default also with the gains that other results replace for readers."""
+    requested = list_column_names(columns)
+    shown = _choose_shown_results(result, requested, against)
+    names = requested or list_summary_columns(result)
+    return _build_summary(add_reporter_means(result, requested), names, shown, against, versus)
+
+
+def _choose_shown_results(
+    result: Result, requested: Sequence[str], against: Mapping[str, Any] | None
+) -> Headlines:
+    """Return the requested results, or else the headlines. Raise InputError if there are no runs."""
     require_rows_and_columns(result.runs, (), "a summary")
+    return Headlines(tuple(requested)) if requested else find_frame_headlines(result, against)
+
+
+def _build_summary(
+    result: Result,
+    names: Sequence[str],
+    shown: Headlines,
+    against: Mapping[str, Any] | None,
+    versus: Mapping[str, Any] | None,
+) -> pd.DataFrame:
+    """Return the summary of the results in `names`, with a note on those that are `shown` to readers."""
     if versus is not None and against is None:
         raise InputError(
             "versus compares the changes from a baseline; name one, as in against={'traitors': 0}"
         )
 
-    requested = list_column_names(columns)
-    runs = add_reporter_means(result, requested).runs  # results of single agents become means for each run
-    shown, headline_note = Headlines(tuple(requested)) if requested else find_frame_headlines(result, against)
-    names = list_summary_columns(result) if keeps_honest_gain and not requested else list(shown)
+    runs = result.runs
     outcomes = _read_outcomes(result, runs, names)
 
     # if an interval is widened ("padded") to allow for rare extreme runs, `padding.note` says so
@@ -96,8 +124,8 @@ def summarise_result(
             summary = _compare_with_two_baselines(result, outcomes, against, versus)
 
     table = summary.table
-    notes = [headline_note, *summary.notes]
-    notes += describe_misleading_means(runs, shown)
+    notes = [shown.note, *summary.notes]
+    notes += describe_misleading_means(runs, shown.names)
     notes += [describe_single_replicate(result), padding.note]
     if padding.note:
         table.attrs["padding"] = padding.note

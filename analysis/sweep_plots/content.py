@@ -13,7 +13,7 @@ from ...experiments.result import Result
 from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import has_traitors
 from ..runs.frames import require_rows_and_columns, select_finished_runs
-from ..runs.headlines import find_frame_headlines, find_headlines
+from ..runs.headlines import find_headlines, find_stable_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
@@ -121,7 +121,7 @@ def _choose_default_results(
 def _choose_default_curve(result: Result) -> str:
     """Return the first headline result that was recorded over time. The lead only describes the ends of the runs."""
     runs = result.runs
-    headlines = find_frame_headlines(result, keeps_honest_gain=True).names
+    headlines = find_stable_headlines(result).names
     declared = [order_reporter_means(runs, name)[0] for name in headlines]
     recorded = list_step_columns(result)
     for name in declared:

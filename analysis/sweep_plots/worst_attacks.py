@@ -32,12 +32,27 @@ _WORST_IF_LOW = frozenset(
         "served_share",
         "all_answered",
         "one_deal",
+        "efficiency",
+        "realised_efficiency",
+        "deal_share",
+        "total_gain",
+        "honest_gain",
     }
-    | {"efficiency", "realised_efficiency", "deal_share", "total_gain", "honest_gain"}
 )
 _WORST_IF_HIGH = frozenset(
-    {"false_share", "missing_share", "price_error", "final_error", "final_disagreement", "mean_error"}
-    | {"undecided", "any_wrong", "deceived", "stolen", "traitor_gain"}
+    {
+        "false_share",
+        "missing_share",
+        "price_error",
+        "final_error",
+        "final_disagreement",
+        "mean_error",
+        "undecided",
+        "any_wrong",
+        "deceived",
+        "stolen",
+        "traitor_gain",
+    }
 )
 
 

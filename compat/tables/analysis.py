@@ -267,6 +267,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Headlines": Keywords({"remark": "note"}),
         "Headlines.remark": Alias("note"),
         "headlines": Alias("find_headlines"),
+        "find_frame_headlines": Arguments(
+            "keeps_honest_gain", "statistics:find_frame_headlines", "find_stable_headlines"
+        ),
     },
     "analysis.runs.object_texts": {
         "legible": Alias("analysis.runs.spelling:spell_out_objects"),
@@ -420,6 +423,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "pairs_against": Alias("analysis.statistics.pairs:pair_with_baseline"),
         "pairs_of": Alias("analysis.statistics.pairs:pair_runs"),
         "summary_of": Alias("summarise_result"),
+        "summarise_result": Arguments(
+            "keeps_honest_gain", "statistics:summarise_result", "summarise_for_frame"
+        ),
     },
     "analysis.statistics.summary": {
         "summarise": Keywords({"chance": "is_known_random"}),

@@ -1,7 +1,8 @@
 """Released functions for confidence intervals, for summaries, and for the levels in a frame of runs."""
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -9,10 +10,13 @@ from pandas import DataFrame
 from scipy import stats
 
 from ...analysis.runs.frames import number_groups
+from ...analysis.runs.headlines import Headlines, find_stable_headlines
 from ...analysis.statistics.digests import select_levels
 from ...analysis.statistics.endings import GAPS
 from ...analysis.statistics.intervals import _check_confidence, share_interval
+from ...analysis.statistics.of_result import summarise_for_frame
 from ...analysis.statistics.tallies import count_gaps
+from ...experiments.result import Result
 
 
 def wilson(
@@ -46,6 +50,21 @@ def bootstrap(values: ArrayLike, confidence: float = 0.95, *, seed: int = 0) -> 
         random_state=np.random.default_rng(seed),
     ).confidence_interval
     return float(middle + scale * low), float(middle + scale * high)
+
+
+def find_frame_headlines(
+    current: Callable[..., Headlines], result: Result, *, keeps_honest_gain: bool
+) -> Headlines:
+    """Return the headlines in the order of a frame's columns, with or without the replaced gains."""
+    return find_stable_headlines(result) if keeps_honest_gain else current(result)
+
+
+def summarise_result(
+    current: Callable[..., DataFrame], *args: Any, keeps_honest_gain: bool, **kwargs: Any
+) -> DataFrame:
+    """Return the summary of a sweep, with or without the replaced gains."""
+    summarise = summarise_for_frame if keeps_honest_gain else current
+    return summarise(*args, **kwargs)
 
 
 def varying(runs: DataFrame, columns: Sequence[str], *always: str) -> list[str]:

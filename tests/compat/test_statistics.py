@@ -2,11 +2,12 @@
 
 from math import nan
 
+import accord
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.runs import frames
-from accord.analysis.statistics import intervals, summary
+from accord.analysis.runs import frames, headlines
+from accord.analysis.statistics import intervals, of_result, summary
 from accord.analysis.subjects import legislature
 from accord.core.errors import InputError
 
@@ -60,3 +61,11 @@ def test_some_quotas_are_evenly_spread() -> None:
     table = pd.DataFrame({"quota": [2, 2, 3, 4, 5, 6]})
     assert legislature.some_quotas(table, 3)["quota"].to_dict() == {0: 2, 1: 2, 2: 4, 3: 6}
     assert legislature.some_quotas(table, 5) is table
+
+
+@pytest.mark.parametrize("keeps_gain", [False, True])
+def test_a_keyword_of_version_0_10_keeps_the_honest_gain(keeps_gain: bool) -> None:
+    result = accord.sweep("negotiation", traitors=[0, 1], conduct="bluff", workers=1)
+    names = headlines.find_frame_headlines(result, keeps_honest_gain=keeps_gain).names
+    table = of_result.summarise_result(result, keeps_honest_gain=keeps_gain)
+    assert ("honest_gain" in names) == ("honest_gain" in table) == keeps_gain
