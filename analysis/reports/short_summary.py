@@ -8,13 +8,12 @@ from collections.abc import Sequence
 
 import pandas as pd
 
-from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
 from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.replicates import describe_single_replicate
-from ..runs.traitor_effects import explain_changes, list_main_changes
+from ..runs.traitor_effects import SIDE_GAINS, explain_changes, list_main_changes, list_role_changes
 from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.misleading_means import describe_misleading_means
@@ -52,11 +51,16 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
 
 
 def _list_shown_results(result: Result) -> list[str]:
-    """Return the headlines that get a column. The changes that replace gains always do, and those of roles never."""
-    main_changes = list_main_changes(result.runs)
-    role_changes = set(list_changes(result.runs)).difference(main_changes)
-    names = tuple(name for name in find_frame_headlines(result).names if name not in role_changes)
-    chosen = {*_choose_results(names), *main_changes}
+    """Return the headlines that get a column.
+
+    The changes that replace gains always do. Those of the roles do if a gain of a side would otherwise stand alone.
+    """
+    role_changes = list_role_changes(result.runs)
+    names = find_frame_headlines(result).names
+    others = tuple(name for name in names if name not in role_changes)
+    chosen = {*_choose_results(others), *list_main_changes(result.runs)}
+    if not chosen.isdisjoint(SIDE_GAINS):
+        chosen.update(role_changes)
     return [name for name in names if name in chosen]
 
 

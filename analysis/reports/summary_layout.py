@@ -2,8 +2,8 @@
 
 The cells are those of the command line, but the titles are the names that a user can type. If the table is too wide,
 only the first result and the changes of the gains keep their intervals, and then the last of the others are only named.
-Results that the user asked for keep their intervals, and continue in further blocks. So do differences, whose sign
-means little without an interval. Levels are never shortened.
+Results that the user asked for keep their intervals, and continue in further blocks. So do the changes of the honest
+roles, and differences, whose sign means little without an interval. Levels are never shortened.
 """
 
 from collections.abc import Sequence
@@ -29,8 +29,9 @@ Block = dict[str, list[str]]
 class SummaryLayout:
     """The columns of a summary's factors and results, in the printed order, and whether the user named the results.
 
-    Like the first result, the `essential` ones never give way. The `unprinted` results are only in the DataFrame.
-    `definition` is a sentence that explains some of the results.
+    Like the first result, the `essential` ones never give way. Nor do the `details`, but they take no room from the
+    others, and can continue in a further block. The `unprinted` results are only in the DataFrame. `definition` is
+    a sentence that explains some of the results.
     """
 
     factors: Sequence[str]
@@ -38,6 +39,7 @@ class SummaryLayout:
     is_requested: bool
     has_differences: bool = False
     essential: Sequence[str] = ()
+    details: Sequence[str] = ()
     unprinted: Sequence[str] = ()
     definition: str = ""
 
@@ -48,8 +50,8 @@ class SummaryLayout:
         cells = _format_results(rows, self.results)
         may_shorten = not (self.is_requested or self.has_differences)
         lead, *others = self.results
-        if may_shorten and _measure_width(settings | counts | cells) > width:
-            minor = [name for name in others if name not in self.essential]
+        if may_shorten and _measure_width(settings | counts | self._drop_details(cells)) > width:
+            minor = [name for name in others if name not in (*self.essential, *self.details)]
             cells |= _format_results(rows, minor, intervals=False)
         if not self.is_requested:
             others = [name for name in others if set(cells[name]) != {_NO_VALUE}]
@@ -74,14 +76,17 @@ class SummaryLayout:
         means = _describe_means(rows, shown)
         return blocks, [means, self.definition, *limits, *symbols, _name_hidden_results(rows, hidden)]
 
+    def _drop_details(self, cells: Block) -> Block:
+        return {name: texts for name, texts in cells.items() if name not in self.details}
+
     def _select_fitting_results(self, start: Block, cells: Block, width: float) -> list[str]:
-        """Return the essential results, and as many of the first others as fit beside them and the `start`."""
+        """Return the essential results, the details, and the first others that fit beside `start` and the essential."""
         block = start | {name: texts for name, texts in cells.items() if name in self.essential}
-        for name, texts in cells.items():
+        for name, texts in self._drop_details(cells).items():
             if _measure_width(block | {name: texts}) > width:
                 break
             block[name] = texts
-        return [name for name in cells if name in block]
+        return [name for name in cells if name in block or name in self.details]
 
     def _format_counts(self, rows: pd.DataFrame) -> Block:
         """Return the columns from `runs` to the first result, such as `cut`. Leave out those that say nothing."""

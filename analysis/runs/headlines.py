@@ -27,7 +27,12 @@ from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
 from .reporter_names import is_user_column
-from .traitor_effects import add_honest_means, list_effect_columns, replace_gains_by_changes
+from .traitor_effects import (
+    add_honest_means,
+    has_stopped_baselines_early,
+    list_effect_columns,
+    replace_gains_by_changes,
+)
 
 __all__ = [
     "Headlines",
@@ -77,8 +82,9 @@ def find_model_headlines(result: Result) -> Headlines:
 def _show_traitor_effects(
     result: Result, names: Sequence[str], against: Mapping[str, Any] | None
 ) -> tuple[str, ...]:
-    with_changes = replace_gains_by_changes(names, result.runs, result.factors, against)
-    return tuple(add_honest_means(with_changes, result.runs))
+    if not has_stopped_baselines_early(result):
+        names = replace_gains_by_changes(names, result.runs, result.factors, against)
+    return tuple(add_honest_means(names, result.runs))
 
 
 def _find_lead(result: Result, names: tuple[str, ...]) -> str | None:

@@ -11,6 +11,7 @@ Summaries, plots, reports and the browser all follow these rules.
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from itertools import takewhile
 from typing import Any
 
 import numpy as np
@@ -23,22 +24,31 @@ from ...experiments.frames.gain_changes import (
     list_traitor_factors,
 )
 from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
+from ...experiments.frames.outcomes import marks
+from ...experiments.result import Result
 from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import has_traitors
 from ...models.shares import SHARE
 from .frames import number_groups
 
 __all__ = [
+    "SIDE_GAINS",
     "add_honest_means",
+    "advise_on_missing_change",
     "explain_changes",
     "find_pooled_gain",
+    "has_stopped_baselines_early",
     "list_effect_columns",
     "list_main_changes",
+    "list_role_changes",
     "order_reporter_means",
     "replace_gains_by_changes",
 ]
 
 _GAINS = ("honest_gain", "traitor_gain")
+
+SIDE_GAINS = ("first_role_gain", "other_roles_gain", "first_party_gain", "other_parties_gain")
+"""The gains of the sides of a negotiation. They include the traitors, so they do not show who pays for a lie."""
 
 
 def list_effect_columns(runs: pd.DataFrame) -> list[str]:
@@ -50,6 +60,12 @@ def list_main_changes(runs: pd.DataFrame) -> list[str]:
     """Return the changes that can replace a gain. Those of the roles only add details."""
     changes = [find_change(runs, gain) for gain in (*_GAINS, *list_class_gains(runs))]
     return [change for change in changes if change]
+
+
+def list_role_changes(runs: pd.DataFrame) -> list[str]:
+    """Return the changes of the honest roles or classes that replace no gain, such as `honest_change_buyer`."""
+    main_changes = list_main_changes(runs)
+    return [name for name in list_group_changes(runs, "honest_change") if name not in main_changes]
 
 
 def find_pooled_gain(runs: pd.DataFrame, name: str) -> str:
@@ -66,13 +82,42 @@ def explain_changes(runs: pd.DataFrame, names: Collection[str]) -> str:
     return "A change is a party's gain minus its gain in the run without traitors."
 
 
+def advise_on_missing_change(runs: pd.DataFrame, name: str) -> str:
+    """Return a clause on how to get a change, if no run with traitors has any changes; otherwise empty."""
+    changes = list_changes(runs)
+    if name not in changes or not has_traitors(runs):
+        return ""
+    if runs.loc[marks(runs["traitor_nodes"] != ""), changes].notna().any(axis=None):
+        return ""
+    if marks(runs["traitor_nodes"] == "").any():
+        return "the runs with `traitors=0` must have the same settings, parties and links as the others"
+    return "add `traitors=0` to the sweep"
+
+
+def has_stopped_baselines_early(result: Result) -> bool:
+    """Return whether `until` gave some setting more replicates than its runs without traitors.
+
+    The changes then rest on the first few replicates only, whereas the gains have the precision that was asked for.
+    """
+    if "until" not in result.manifest or not list_changes(result.runs):
+        return False
+    runs = result._find_whole().runs  # a selection need not contain its baselines
+    traitor_factors = list_traitor_factors(result.factors)
+    shared_factors = [factor for factor in result.factors if factor not in traitor_factors]
+    keys = number_groups(runs, [*shared_factors, "seed", "replicate"])
+
+    may_be_baseline = runs["traitor_nodes"].fillna("") == ""  # a failed run does not name its traitors
+    runs_without_baseline = runs.loc[~keys.isin(keys[may_be_baseline]), "run"]
+    return bool(runs_without_baseline.isin(result.runs["run"]).any())
+
+
 def replace_gains_by_changes(
     names: Sequence[str],
     runs: pd.DataFrame,
     factors: Collection[str],
     against: Mapping[str, Any] | None = None,
 ) -> list[str]:
-    """Return some results with the changes in place of the gains, followed by those of the honest classes or roles.
+    """Return some results with the changes in place of the gains, and with those of the honest classes or roles.
 
     The gains stay if there are no traitors, or if a whole setting lacks the changes. They also stay in a comparison
     `against` anything but the runs without traitors, since the changes would hide what another factor does by itself.
@@ -86,7 +131,22 @@ def replace_gains_by_changes(
     replaced = [find_change(runs, name) or name for name in names]
     groups = list_group_changes(runs, "honest_change")
     affected_groups = [name for name in groups if runs[name].fillna(0).any()]
-    return list(dict.fromkeys([*replaced, *affected_groups]))
+    if not affected_groups:
+        return replaced
+    return _insert_group_changes(replaced, list_main_changes(runs), affected_groups)
+
+
+def _insert_group_changes(
+    names: Sequence[str], main_changes: Collection[str], groups: Sequence[str]
+) -> list[str]:
+    """Put the changes of some groups after the main changes, and all of them before the gains of the sides.
+
+    The first result keeps its place.
+    """
+    changes = [name for name in names if name in main_changes]
+    before_last_change = names[1 : names.index(changes[-1])]
+    earlier = takewhile(lambda name: name not in SIDE_GAINS, before_last_change)
+    return list(dict.fromkeys([names[0], *earlier, *changes, *groups, *names]))
 
 
 def _has_changes_at_all_settings(runs: pd.DataFrame, factors: Collection[str]) -> bool:
@@ -140,7 +200,8 @@ def _is_changed_only_by_traitors(means: "pd.Series[float]", honest_means: "pd.Se
     if not np.allclose(honest_means, value, rtol=1e-12, atol=0):
         return False
     if value == 1:  # a flag such as `intact` holds for all honest agents, which the other mean would hide
-        return False
+        is_flag = means.between(0, 1).all()
+        return not is_flag
     if value == 0:  # this shows even in a single run
         return bool(means.any())
     return not np.allclose(means, means.iloc[0], rtol=1e-12, atol=0)
