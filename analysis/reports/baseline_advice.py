@@ -12,6 +12,7 @@ from typing import Any
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ...experiments.designs.levels import level_to_label
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ..statistics.pairs import Pairs, list_varied_factors, pair_with_baseline
 from .escaping import format_code
@@ -22,11 +23,18 @@ PAIRED_EFFECTS = "For paired effects, use"
 
 
 def suggest_paired_summary(result: Result, *names: str) -> list[str]:
-    """Return a line with the call that subtracts the control runs from some results; empty without a control."""
+    """Return a line with the call that subtracts the control runs from some results; empty without a control.
+
+    The call leaves out changes of gains that have no values.
+    """
     control = _find_control(result)
     if not control:
         return []
-    arguments = [*map(_format_literal, names), _format_argument(result, control)]
+    empty_changes = [name for name in list_changes(result.runs) if not result.runs[name].count()]
+    usable_names = [name for name in names if name not in empty_changes]
+    if names and not usable_names:
+        return []
+    arguments = [*map(_format_literal, usable_names), _format_argument(result, control)]
     return [f"{PAIRED_EFFECTS} result.summary({', '.join(arguments)})"]
 
 

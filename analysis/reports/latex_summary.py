@@ -18,6 +18,7 @@ from ..runs.cautions import list_paper_cautions
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
+from ..statistics.cells import drop_empty_columns
 from ..statistics.ending_notes import RANGE_NOTE
 from ..statistics.excerpts import select_excerpt
 from ..statistics.misleading_means import describe_misleading_means
@@ -105,7 +106,9 @@ def format_latex_table(
         if across is not None or labelled[result_title].notna().any():  # a listing drops empty columns
             notes.append(define_result(result, name, result_title))
     if across is None:
-        content = build_listing(labelled, caption, equal_decimals=True)
+        content = build_listing(
+            _drop_counts_of_empty_differences(labelled, results), caption, equal_decimals=True
+        )
         if "covered" in labelled.columns and has_built_in_covered_column(result.runs):
             notes.append('"Covered": share of runs within the proven bounds.')
     else:
@@ -128,6 +131,18 @@ def format_latex_table(
     content = content._replace(notes=notes, cautions=remove_advice(list_paper_cautions(result, names)))
     default_label = "tab:differences" if table.attrs.get("against") else "tab:means"
     return typeset_floats(content, label or default_label, wide=wide)
+
+
+def _drop_counts_of_empty_differences(summary: pd.DataFrame, results: Sequence[str]) -> pd.DataFrame:
+    """Drop the count of missing pairs for each result that a listing leaves out, unless it leaves out all results.
+
+    For example, the traitors' gain has no difference to the runs without traitors.
+    """
+    kept = drop_empty_columns(summary).columns
+    empty_results = [result for result in results if result not in kept]
+    if "against" not in summary.attrs or len(empty_results) == len(results):
+        return summary
+    return summary.drop(columns=[f"{result}_missing" for result in empty_results], errors="ignore")
 
 
 def _write_caption(

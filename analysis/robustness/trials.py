@@ -11,14 +11,16 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.plan import Plan, check_integer
 from ...experiments.executors.running import check_options, run_plan_quietly
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
 from ...experiments.sharing.replaying import warn_of_changed_builders
 from ...experiments.user_code.origins import list_names_without_full_checksum
+from ...models.records import has_traitors
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.reporters import add_reporter_means
-from ..runs.traitor_effects import find_pooled_gain
+from ..runs.traitor_effects import advise_on_missing_change, find_pooled_gain
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
 from .baselines import plan_with_baselines
 from .changes import Variant
@@ -92,7 +94,8 @@ def _choose_column(result: Result, column: object) -> str:
     name = find_meant_column(result, column) if column else find_headlines(result).names[0]
     outcome = read_outcome(add_reporter_means(result, [name]).runs, name)
     if outcome.compute_range().lower.isna().all():
-        raise InputError(f"no run has a value of {name}; name another result")
+        advice = advise_on_missing_change(result.runs, name).replace("`", "") or "name another result"
+        raise InputError(f"no run has a value of {name}; {advice}")
     return name
 
 
@@ -213,7 +216,8 @@ def _judge_variant(
 
     resolution = MAX_CONVERGED_ERROR if has_converged(original.result.runs, before.outcome) else 0.0
     outcome = _join_values(before, new._replace(ends=after, is_special=is_special))
-    finding = judge_alternative(outcome, counts, changed, comparisons, resolution=resolution)
+    candidates = _order_settings(original, column, changed)
+    finding = judge_alternative(outcome, counts, candidates, comparisons, resolution=resolution)
     if _rests_on_lower_bounds(finding, variant, before, new):
         finding = finding._replace(verdict=Verdict.UNCLEAR, lacks_values=True)
         remarks.append("the means of unfinished durations are only lower bounds")
@@ -223,6 +227,16 @@ def _judge_variant(
     is_identical = has_same_values and finding.verdict == Verdict.HOLDS
     cautions = list_new_cautions(original, variant, result)
     return Trial(variant, finding, remarks, cautions, identical_runs=len(result.runs) if is_identical else 0)
+
+
+def _order_settings(original: Original, column: str, positions: Sequence[int]) -> list[int]:
+    """Return some settings in the order in which a finding prefers them if their means move equally far.
+
+    Without traitors, a change of gains is 0 by definition, so these settings come last.
+    """
+    if column not in list_changes(original.result.runs):
+        return list(positions)
+    return sorted(positions, key=lambda position: not has_traitors(original.settings[position].runs))
 
 
 def _find_unfair_comparisons(

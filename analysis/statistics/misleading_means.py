@@ -1,13 +1,20 @@
 """Notes on means that are correct, but invite a false conclusion."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 import pandas as pd
 
 from ...experiments.frames.gain_changes import find_change
+from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.outcomes import marks
 from ...models.mesa_model.class_gains import list_class_gains
+from ...models.placements.random import Random
+from ...models.records import has_traitors
 from ...models.shares import SHARE
+from ..runs.setting_columns import find_model_class
+from ..runs.stored_fields import read_field_values
+from ..runs.stored_scenarios import sample_scenarios
+from ..runs.traitor_effects import advise_on_missing_change
 from .ending_notes import describe_misleading_times
 
 __all__ = ["describe_misleading_mean", "describe_misleading_means"]
@@ -15,33 +22,57 @@ __all__ = ["describe_misleading_mean", "describe_misleading_means"]
 
 def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:
     """Return what a reader must know about the means of some results. No sentence is repeated."""
-    sentences = [describe_misleading_mean(runs, name) for name in names]
+    names = list(names)
+    sentences = [describe_misleading_times(runs, name) for name in names]
+    sentences.append(_describe_composition_effect(runs, names))
+    sentences += [_describe_missing_change(runs, name) for name in names]
     return [sentence for sentence in dict.fromkeys(sentences) if sentence]
 
 
 def describe_misleading_mean(runs: pd.DataFrame, name: str) -> str:
     """Return what a reader must know about the means of a result; usually empty."""
-    if name == "honest_gain" or name in list_class_gains(runs):
-        return _describe_composition_effect(runs)
-    return describe_misleading_times(runs, name)
+    return " ".join(describe_misleading_means(runs, [name]))
 
 
-def _describe_composition_effect(runs: pd.DataFrame) -> str:
-    """Return a sentence if further traitors change an honest gain merely by leaving the mean."""
+def _describe_missing_change(runs: pd.DataFrame, name: str) -> str:
+    advice = advise_on_missing_change(runs, name)
+    return f"To get the changes, {advice}." if advice else ""
+
+
+def _describe_composition_effect(runs: pd.DataFrame, names: Sequence[str]) -> str:
+    """Return a sentence if further traitors change an honest gain or an honest mean merely by leaving it."""
+    has_gain = any(name == "honest_gain" or name in list_class_gains(runs) for name in names)
+    honest_means = [name for name in names if name in list_honest_means(runs)]
     counts = runs.filter(["traitors", SHARE])
-    if not (counts.nunique() > 1).any() or "placement" not in runs:
+    if not (has_gain or honest_means) or not (counts.nunique() > 1).any():
         return ""
     is_baseline = marks(counts.iloc[:, 0] == 0)
-    placements = runs.loc[~is_baseline, "placement"].dropna().astype(str)
-    if placements.eq("random").all():
+    if not _has_chosen_traitors(runs[~is_baseline]):
         return ""
 
-    finding = "The placement decides who counts in the honest gain"
+    subject = f"An honest result such as `{honest_means[0]}`" if honest_means else "The honest gain"
+    finding = f"{subject} averages over different parties at each number of traitors"
     change = find_change(runs, "honest_gain")
-    if change is None:  # the model has no changes
-        return f"{finding}, which can therefore change even with `conduct=honest`."
+    if change is None or not has_gain:  # no column compares the same parties
+        return f"{finding}, so it can change even with `conduct=honest`."
     if runs.loc[~is_baseline, change].notna().any():
         return f"{finding}; `honest_change` compares the same parties with and without traitors."
     if not is_baseline.any():
         return f"{finding}; add `traitors=0` to get `honest_change`, which compares the same parties."
     return f"{finding}; `honest_change` would compare the same parties, but needs comparable runs with `traitors=0`."
+
+
+def _has_chosen_traitors(runs: pd.DataFrame) -> bool:
+    """Return whether some runs have traitors that are not known to be placed at random."""
+    if not has_traitors(runs):
+        return False
+    if "placement" in runs:
+        return not runs["placement"].dropna().astype(str).eq("random").all()
+
+    # a conduct for each node implies a placement, and a society can have its own default
+    model_class = find_model_class(runs)
+    scenarios = () if model_class is None else sample_scenarios(model_class, runs)
+    placements = [vars(scenario).get("placement") for scenario in scenarios]
+    if not placements:  # the runs use a class that this process does not know
+        placements = read_field_values(runs.head(1), "placement")
+    return any(type(placement) is not Random for placement in placements)

@@ -23,6 +23,7 @@ from ..labels import heading
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import average_honest_reporters, average_reporters, find_honest_reporters
+from ..runs.traitor_effects import advise_on_missing_change
 from ..statistics.ending_notes import describe_endings
 from ..statistics.endings import (
     MAX_CONVERGED_ERROR,
@@ -94,7 +95,8 @@ def by_setting(
     outcome = outcome or read_outcome(runs, name)
     reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
     if outcome.values.isna().all() and not any(reasons):
-        raise InputError(f"no run has a value of {name}; draw another result")
+        advice = advise_on_missing_change(runs, name).replace("`", "") or "draw another result"
+        raise InputError(f"no run has a value of {name}; {advice}")
 
     groups = number_groups(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_NAME: outcome})

@@ -1,11 +1,26 @@
 """The honest gain falls if hubs merely count as traitors, and tables say so."""
 
 import accord
+import mesa
 import pytest
 from accord.analysis.statistics.misleading_means import describe_misleading_means
+from accord.core.errors import InputError
 
-NOTE = "The placement decides who counts"
+NOTE = "averages over different parties at each number of traitors"
 STAR = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)"}
+
+
+class Town(accord.Society):
+    """The agents gain and own as much as the number of their node. By default, the richest are the traitors."""
+
+    def __init__(self, network="ring(n=5)", placement="last", **settings):
+        super().__init__(mesa.Agent, network=network, placement=placement, **settings)
+        self.datacollector = mesa.DataCollector(agent_reporters={"wealth": "gain"})
+
+    def step(self):
+        for agent in self.at:
+            agent.gain += agent.node
+        self.datacollector.collect(self)
 
 
 def test_tables_say_that_hubs_leave_the_honest_mean():
@@ -34,3 +49,33 @@ def test_a_model_without_changes_does_not_name_them():
     (sentence,) = describe_misleading_means(runs, ["honest_gain", "traitor_gain", "honest_gain"])
     assert NOTE in sentence
     assert "honest_change" not in sentence
+
+
+def test_one_sentence_covers_the_honest_means_and_the_gain():
+    result = accord.sweep(Town, traitors=[0, 1], conduct="honest", placement="last", max_steps=1)
+    table = result.summary(against={"traitors": 0})
+    assert table[["honest_change", "honest_wealth"]].to_numpy().tolist() == [[0, -0.5]]
+    assert f"such as `honest_wealth` {NOTE}" in table.attrs["note"]
+    (sentence,) = describe_misleading_means(result.runs, ["honest_gain", "honest_wealth"])
+    assert "`honest_change` compares" in sentence
+    assert not describe_misleading_means(result.runs, ["wealth"])
+
+
+def test_the_placement_need_not_be_a_factor():
+    by_default = accord.sweep(Town, traitors=[1, 2], conduct="honest", max_steps=1)
+    assert NOTE in by_default.summary().attrs["note"]
+    by_conduct = accord.sweep("negotiation", STAR, traitors=[0, 1], conduct={"0": "bluff"})
+    assert NOTE in by_conduct.summary("honest_gain").attrs["note"]
+    at_random = accord.sweep("negotiation", STAR, traitors=[0, 1], conduct="bluff")
+    assert NOTE not in at_random.summary("honest_gain").attrs["note"]
+
+
+def test_a_missing_change_is_explained():
+    result = accord.sweep("negotiation", STAR, traitors=1, conduct="bluff", control={"conduct": "honest"})
+    summary = str(result.summary("honest_change"))
+    assert "To get the changes, add `traitors=0` to the sweep." in " ".join(summary.split())
+    assert "For paired effects" not in summary
+    assert 'result.summary("deals", against=' in str(result.summary("honest_change", "deals"))
+    for show in (result.plot, result.robustness):
+        with pytest.raises(InputError, match="no run has a value of honest_change; add traitors=0"):
+            show("honest_change")
