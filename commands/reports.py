@@ -58,7 +58,8 @@ def plot(
         list[str] | None,
         typer.Option(
             metavar="FACTOR=LEVEL",
-            help="Compare all settings with this level: traitors=0. Default: the control, or the first level.",
+            help="Compare all settings with this level: traitors=0. Default: the control, or the first level; "
+            "for honest_change, traitors=0.",
         ),
     ] = None,
     out: Annotated[

@@ -13,8 +13,10 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
+from ...models.records import has_traitors
 from ..labels import number, share, span
 from ..runs.replicates import has_shared_seeds
 from ..statistics.by_factor import list_drawn_factors
@@ -63,6 +65,8 @@ class Comparison:
         The factors of a sampled design that have too many levels for a table to list.
     has_converged
         Whether the model stops within a tolerance, and the outcome is nearly 0 in all runs.
+    is_own_change
+        Whether the outcome is a change of gains and the baseline has no traitors, so that each mean equals its change.
     differs
         Whether any setting differs from its baseline, or may do so.
     """
@@ -92,10 +96,12 @@ class Comparison:
         if pairs is None:
             self.compared_factors = factors
             self.is_baseline = pd.Series(False, first_runs)
+            self.is_own_change = False
             self.differs = False
         else:
             self.compared_factors = [factor for factor in factors if factor in pairs.factors]
             self.is_baseline = pd.Series(pairs.is_baseline[first_runs], first_runs)
+            self.is_own_change = name in list_changes(runs) and not has_traitors(runs[pairs.is_baseline])
             self.differs = bool(self.settings["direction"].isin(["higher", "lower", "open"]).any())
 
     def name_settings(self, factors: Sequence[str]) -> "pd.Series[str]":

@@ -188,6 +188,7 @@ def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_inte
     - "55 (+5)": a change whose interval is missing or not shown.
     - "50": the baseline, or a setting that is neither higher nor lower.
     - "50 (48 to 52)": the interval of the mean, if the sweep has no baseline.
+    - "-5 (-7 to -3)*": a result that is itself the change from the baseline, and its interval.
     - "50 [8 runs]": a mean that leaves out runs without a value.
     """
     is_unfinished = setting["mean_unfinished"] > 0
@@ -199,11 +200,15 @@ def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_inte
         text += f" [{plural(int(setting['runs_if_incomplete']), 'run')}]"
 
     if _has_changed(setting):
-        change = comparison.format_change(setting["min_change"], setting["max_change"])
+        details = []
+        if not comparison.is_own_change:
+            details.append(comparison.format_change(setting["min_change"], setting["max_change"]))
         if shows_interval and _has_change_interval(setting):
-            interval = comparison.format_change(setting["change_low"], setting["change_high"], share_unit="")
-            change += f"; {interval}"
-        text += f" ({change})"
+            details.append(
+                comparison.format_change(setting["change_low"], setting["change_high"], share_unit="")
+            )
+        if details:
+            text += f" ({'; '.join(details)})"
     elif comparison.pairs is None and pd.notna(setting["mean_low"]) and not is_unfinished:
         low = comparison.format_number(setting["mean_low"])
         high = comparison.format_number(setting["mean_high"])
@@ -242,7 +247,8 @@ def _explain_cells(comparison: Comparison, *, shows_interval: bool) -> str:
     """Return a sentence that says what the numbers and brackets of the table are."""
     statistic = "share of runs" if comparison.is_share else "mean"
     subject = f"{comparison.title}: {statistic} at each setting"
-    change = "" if comparison.pairs is None else f"change from {comparison.name_baseline()}"
+    shows_change = comparison.pairs is not None and not comparison.is_own_change
+    change = f"change from {comparison.name_baseline()}" if shows_change else ""
     if shows_interval and _has_intervals(comparison):
         brackets = f"{change}; its 95 % interval" if change else "95 % interval"
         return f"{subject} ({brackets}). {comparison.interval_note}".strip()

@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ..runs.frames import select_finished_runs
 from ..runs.headlines import Headlines, find_headlines, find_model_headlines
@@ -16,8 +17,9 @@ from ..runs.replicates import describe_equal_replicates, describe_single_replica
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_means
 from ..statistics import by_factor
-from ..statistics.directions import choose_baseline
+from ..statistics.directions import choose_baseline, pair_with_runs_without_traitors
 from ..statistics.misleading_means import describe_misleading_means
+from ..statistics.pairs import Pairs
 from .answer import describe_comparison
 from .baseline_advice import describe_compared_factors
 from .comparison import Comparison
@@ -83,7 +85,7 @@ def build_overview(
     result = add_reporter_means(result, headlines.names)
     outcomes = list(headlines.names[:_MAX_OUTCOMES])
 
-    baseline = choose_baseline(result, against) if _needs_baseline(result, against) else None
+    baseline = _choose_pairs(result, outcomes, against) if _needs_baseline(result, against) else None
 
     # the main outcome is the first one that differs from the baseline
     comparisons = [Comparison(result, outcome, baseline) for outcome in outcomes]
@@ -129,6 +131,14 @@ def _needs_baseline(result: Result, against: Mapping[str, Any] | None) -> bool:
     if by_factor.has_sampled_design(result):
         return bool(against or result.design.control)
     return True
+
+
+def _choose_pairs(result: Result, outcomes: Sequence[str], against: Mapping[str, Any] | None) -> Pairs | None:
+    """Return the pairs to compare. Changes of gains refer to the runs without traitors, so these come first."""
+    shows_changes = not set(outcomes).isdisjoint(list_changes(result.runs))
+    if against is None and shows_changes:
+        return pair_with_runs_without_traitors(result) or choose_baseline(result)
+    return choose_baseline(result, against)
 
 
 def _choose_headlines(result: Result, against: Mapping[str, Any] | None) -> Headlines:

@@ -20,9 +20,12 @@ import numpy as np
 import pandas as pd
 from scipy.special import stdtr
 
+from ...experiments.frames.gain_changes import list_traitor_factors
 from ...experiments.frames.interval_choice import allows_padding
+from ...experiments.frames.outcomes import marks
 from ...experiments.frames.padding import Padding, describe_samples
 from ...experiments.result import Result
+from ...models.shares import SHARE
 from ..runs.frames import number_groups
 from ..runs.replicates import has_shared_seeds
 from .comparisons import compute_sign_test
@@ -30,7 +33,7 @@ from .endings import Outcome
 from .pairs import Pairs, list_varied_factors, pair_runs, pair_with_baseline
 from .summary import summarise
 
-__all__ = ["choose_baseline", "compute_directions"]
+__all__ = ["choose_baseline", "compute_directions", "pair_with_runs_without_traitors"]
 
 _ROUNDING = 1e-9  # smaller relative changes are rounding errors
 
@@ -56,6 +59,17 @@ def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) ->
         pairs = pair_runs(result, [factor], has_first_level.to_numpy(dtype=bool)).drop_unpaired()
         if len(pairs.treated):
             return pairs
+    return None
+
+
+def pair_with_runs_without_traitors(result: Result) -> Pairs | None:
+    """Return the pairs whose baseline has no traitors; None if there are no such pairs."""
+    for factor in list_traitor_factors(list_varied_factors(result)):
+        if factor in ("traitors", SHARE):
+            is_baseline = marks(result.runs[factor] == 0).to_numpy()
+            pairs = pair_runs(result, [factor], is_baseline).drop_unpaired()
+            if len(pairs.treated):
+                return pairs
     return None
 
 

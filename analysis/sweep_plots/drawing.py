@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError, quote_value
+from ...experiments.frames.gain_changes import list_changes
 from ..labels import heading, plural
 from ..runs.traitor_effects import explain_changes
 from ..styles.fitting import add_cautions
@@ -25,6 +26,7 @@ from .worst_attacks import WorstEnd
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+    from matplotlib.lines import Line2D
     from seaborn import FacetGrid
 
 __all__ = ["draw_picture"]
@@ -165,10 +167,16 @@ def _fill_panel(
         key = _draw_estimates(ax, estimates, rows, look, is_sample=picture.roles.is_sample)
         _scale_axes(ax, estimates, look.along)
     if picture.baseline:
-        key[f"Baseline: {picture.baseline}"] = ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
+        key[f"Baseline: {picture.baseline}"] = _draw_zero_line(ax)
+    elif y in list_changes(picture.result.runs):
+        _draw_zero_line(ax)
     else:
         _widen_narrow_range(ax)
     return key | marks.explain_rings(ax)
+
+
+def _draw_zero_line(ax: "Axes") -> "Line2D":
+    return ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
 
 
 def _widen_narrow_range(ax: "Axes") -> None:

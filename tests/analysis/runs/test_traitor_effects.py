@@ -14,6 +14,9 @@ STAR = {
     "conduct": "bluff(share=0.4)",
 }
 LIES = {"placement": "first", "conduct": "stubborn(value=55)", "max_steps": 2}
+PEOPLE = pd.DataFrame({"name": list("abcdef"), "role": ["seller", "buyer"] * 3})
+ROLES = STAR | {"network": "ring(n=6)", "parties": PEOPLE, "roles": "attribute(name=role)"}
+ROLE_CHANGES = ("honest_change_buyer", "honest_change_seller")
 NO_TRAITORS = {"traitors": 0}
 
 
@@ -25,7 +28,7 @@ class Toll(accord.Society):
     def __init__(self, pays=True, reporter="", network="complete(n=6)", **settings):
         super().__init__(mesa.Agent, network=network, **settings)
         self.pays = pays
-        for name, value in {"toll": 50.0, "loot": 0, "purse": 100, "clean": True}.items():
+        for name, value in {"toll": 50.0, "loot": 0, "purse": 100, "clean": True, "multiplier": 1}.items():
             self.agents.set(name, value)
         self.datacollector = mesa.DataCollector(agent_reporters={reporter: reporter} if reporter else {})
 
@@ -42,6 +45,7 @@ class Toll(accord.Society):
             keeper.loot += 3
             keeper.purse += 3
             keeper.clean = False
+            keeper.multiplier *= 2
         self.datacollector.collect(self)
 
 
@@ -53,6 +57,11 @@ def star():
 @pytest.fixture(scope="module")
 def tolls():
     return accord.sweep(Toll, LIES, traitors=[0, 1], replicates=2)
+
+
+@pytest.fixture(scope="module")
+def roles():
+    return accord.sweep("negotiation", ROLES, traitors=[0, 2], replicates=2, workers=1)
 
 
 def read_titles(summary):
@@ -91,10 +100,56 @@ def test_the_gains_lead_if_a_whole_setting_lacks_the_changes():
     assert find_headlines(result).names == ("honest_gain", "traitor_gain")
 
 
+def test_the_gains_lead_if_until_stops_the_runs_without_traitors_early():
+    settings = {"traitors": [0, 4], "conduct": "breach", "replicates": 5, "most": 10, "seed": 1}
+    result = accord.sweep("market", until={"honest_gain": 0.3}, workers=1, **settings)
+    assert result.runs.groupby("traitors").size().tolist() == [5, 10]
+    for shown in (result, result.select(traitors=4)):
+        assert "honest_gain" in find_headlines(shown).names
+
+
+def test_the_changes_of_the_roles_come_before_the_gains_of_the_sides(roles):
+    names = find_headlines(roles).names
+    start = names.index("honest_change")
+    assert names[start : start + 4] == ("honest_change", "traitor_change", *ROLE_CHANGES)
+    assert start + 4 <= min(8, names.index("first_role_gain"))
+    assert set(ROLE_CHANGES) <= set(str(roles.summary()).partition("Not shown")[0].split())
+
+
+def test_the_changes_of_the_roles_follow_a_leading_gain_of_a_side():
+    result = accord.sweep("negotiation", ROLES, traitors=[0, 1], capacity=1)
+    assert find_headlines(result).names[:5] == (
+        "first_role_gain",
+        "honest_change",
+        "traitor_change",
+        *ROLE_CHANGES,
+    )
+    assert "Honest change seller" in build_short_summary(result)[0].columns
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_a_report_states_each_change_once_and_against_no_traitors(tmp_path):
+    report = accord.sweep(Toll, LIES, traitors=[1, 0]).report(tmp_path).read_text()
+    assert "Honest change with `traitors = 1`, compared with `traitors = 0`: lower (-10)" in report
+    assert "Honest change: mean at each setting." in report
+    assert "| 1 | -10 |" in report
+
+
+def test_a_listing_does_not_count_the_gaps_of_a_column_that_it_leaves_out(tolls):
+    assert "missing" not in tolls.latex("honest_gain", "traitor_gain", against=NO_TRAITORS)
+
+
+def test_robustness_shows_a_setting_with_traitors_if_nothing_moves():
+    result = accord.sweep(Toll, LIES, traitors=[0, 1])
+    table = result.robustness("honest_change", reporter=["toll"], replicates=3)
+    assert table[["before", "after"]].to_numpy().tolist() == [[-10, -10]]
+
+
 def test_the_plot_of_a_society_has_the_change(tolls):
     ax = tolls.plot().ax
     assert ax.get_ylabel() == "Honest change"
     assert ax.lines[0].get_ydata().tolist() == [0, -10]
+    assert list(ax.lines[-1].get_ydata()) == [0, 0]
     assert tolls.plot("traitor_change", against=NO_TRAITORS).ax.lines[0].get_ydata().tolist() == [50]
 
 
@@ -109,6 +164,7 @@ def test_robustness_repeats_the_runs_without_traitors_that_a_selection_lacks(tol
         ("toll", ("honest_toll", "toll")),
         ("clean", ("honest_clean", "clean")),
         ("loot", ("loot", "honest_loot")),
+        ("multiplier", ("multiplier", "honest_multiplier")),
         ("purse", ("purse", "honest_purse")),
     ],
 )
