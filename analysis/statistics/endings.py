@@ -31,7 +31,7 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import is_of_accord
 from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share, mark_bounded_runs
 from ...experiments.frames.column_owners import is_column_of_accord
-from ...experiments.frames.gain_changes import list_changes
+from ...experiments.frames.gain_changes import list_changes, mark_unchanged_runs
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
     decide_properties,
@@ -272,7 +272,7 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
 
     gaps = {"missing": values.isna() & is_ok(runs)}
     if name in list_changes(runs):
-        return Outcome(values, gaps=gaps, unchanged=marks(runs["traitor_nodes"] == "") & is_ok(runs))
+        return Outcome(values, gaps=gaps, unchanged=mark_unchanged_runs(runs))
     if _is_yes_or_no(runs, name, values):
         return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 
