@@ -107,6 +107,7 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
                 )
 
             is_traitor = _mark_traitors(traitors, labels, records_names=records_names)
+            role_cells: list[str | None] = [*roles] if roles else [None] * network.n
             yield pd.DataFrame(
                 {
                     "run": run,
@@ -115,7 +116,7 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
                     "is_traitor": is_traitor,
                     "degree": network.degrees,
                     "traitor_distance": _measure_distances(network, is_traitor),
-                    "role": pd.Series(roles or [None] * network.n, dtype=object),
+                    "role": pd.Series(role_cells, dtype=object),
                 }
             )
 
