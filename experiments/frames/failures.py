@@ -52,7 +52,7 @@ def describe_first_error(runs: "pd.DataFrame") -> str:
 
 def lacks_placement(runs: "pd.DataFrame") -> "pd.Series[bool]":
     """Return for each run whether it failed before its first step, because `local` found no room for the traitors."""
-    errors = runs["error"].astype("string")
+    errors = runs.reindex(columns=["error"])["error"].astype("string")  # a plain frame can lack this column
     return errors.str.startswith(f"{NoRoomError.__name__}: ", na=False).astype(bool)
 
 
