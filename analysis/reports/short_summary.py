@@ -13,7 +13,12 @@ from ...models.records import find_price_column
 from ..labels import headings
 from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.replicates import describe_single_replicate
-from ..runs.traitor_effects import SIDE_GAINS, explain_changes, list_main_changes, list_role_changes
+from ..runs.traitor_effects import (
+    explain_changes,
+    list_main_changes,
+    list_needed_role_changes,
+    list_role_changes,
+)
 from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.misleading_means import describe_misleading_means
@@ -59,8 +64,7 @@ def _list_shown_results(result: Result) -> list[str]:
     names = find_frame_headlines(result).names
     others = tuple(name for name in names if name not in role_changes)
     chosen = {*_choose_results(others), *list_main_changes(result.runs)}
-    if not chosen.isdisjoint(SIDE_GAINS):
-        chosen.update(role_changes)
+    chosen.update(list_needed_role_changes(result.runs, chosen))
     return [name for name in names if name in chosen]
 
 

@@ -2,8 +2,8 @@
 
 The cells are those of the command line, but the titles are the names that a user can type. If the table is too wide,
 only the first result and the changes of the gains keep their intervals, and then the last of the others are only named.
-Results that the user asked for keep their intervals, and continue in further blocks. So do the changes of the honest
-roles, and differences, whose sign means little without an interval. Levels are never shortened.
+Results that the user asked for keep their intervals, and continue in further blocks. So do differences, whose sign
+means little without an interval, and the changes of the roles beside a gain of a side. Levels are never shortened.
 """
 
 from collections.abc import Sequence

@@ -32,7 +32,6 @@ from ...models.shares import SHARE
 from .frames import number_groups
 
 __all__ = [
-    "SIDE_GAINS",
     "add_honest_means",
     "advise_on_missing_change",
     "explain_changes",
@@ -40,6 +39,7 @@ __all__ = [
     "has_stopped_baselines_early",
     "list_effect_columns",
     "list_main_changes",
+    "list_needed_role_changes",
     "list_role_changes",
     "order_reporter_means",
     "replace_gains_by_changes",
@@ -47,7 +47,7 @@ __all__ = [
 
 _GAINS = ("honest_gain", "traitor_gain")
 
-SIDE_GAINS = ("first_role_gain", "other_roles_gain", "first_party_gain", "other_parties_gain")
+_SIDE_GAINS = ("first_role_gain", "other_roles_gain", "first_party_gain", "other_parties_gain")
 """The gains of the sides of a negotiation. They include the traitors, so they do not show who pays for a lie."""
 
 
@@ -66,6 +66,11 @@ def list_role_changes(runs: pd.DataFrame) -> list[str]:
     """Return the changes of the honest roles or classes that replace no gain, such as `honest_change_buyer`."""
     main_changes = list_main_changes(runs)
     return [name for name in list_group_changes(runs, "honest_change") if name not in main_changes]
+
+
+def list_needed_role_changes(runs: pd.DataFrame, shown: Collection[str]) -> list[str]:
+    """Return the changes of the roles if a gain of a side is among the shown results, and would mislead alone."""
+    return [] if set(shown).isdisjoint(_SIDE_GAINS) else list_role_changes(runs)
 
 
 def find_pooled_gain(runs: pd.DataFrame, name: str) -> str:
@@ -145,7 +150,7 @@ def _insert_group_changes(
     """
     changes = [name for name in names if name in main_changes]
     before_last_change = names[1 : names.index(changes[-1])]
-    earlier = takewhile(lambda name: name not in SIDE_GAINS, before_last_change)
+    earlier = takewhile(lambda name: name not in _SIDE_GAINS, before_last_change)
     return list(dict.fromkeys([names[0], *earlier, *changes, *groups, *names]))
 
 

@@ -24,7 +24,9 @@ def test_a_row_for_each_setting_with_the_headlines(result: Any) -> None:
         "failed",
         *(f"efficiency{end}" for end in ("", "_low", "_high")),
     ]
-    assert [*table.columns[7::3]] == ["honest_gain", "price", "traitor_gain", "traitor_gain_missing"]
+    assert [*table.columns[7:17:3]] == ["honest_gain", "price", "traitor_gain", "traitor_gain_missing"]
+    assert table.columns[17] == "honest_change"
+    assert all(name.startswith(("honest_change", "traitor_change")) for name in table.columns[17:])
     for row, (_, runs) in zip(
         table.to_dict("records"), result.runs.groupby(["traitors", "conduct"]), strict=True
     ):
