@@ -115,7 +115,7 @@ class Terms:
         The exchange rule.
     conduct, traitors
         Behaviour and nodes of the traitors.
-    meetings
+    pairs
         Determines which parties can meet.
     units : (goods, n)
         Initial holdings, from which the traitors compute their claims.

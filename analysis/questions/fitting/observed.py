@@ -334,7 +334,8 @@ def cells_of(
     columns = _drop_ignored_columns(table.columns, [name for name in ignore if name.lower() not in dropped])
 
     # `table.tested` has the columns that the condition `where` names. One such as lab or wave only chooses the rows.
-    for name in {*columns} & ({*table.tested} - {*known}):
+    tested_unknown = [name for name in columns if name in table.tested and name not in known]
+    for name in reversed(tested_unknown):  # of several columns of time, the first one stays
         is_measured = (is_open or PERIOD.fullmatch(name)) and len({*table.entries(name)}) > 1
         time_columns = [column for column in columns if _is_time(column)]
         # The only column of time stays, because the rows of one period are no result of the whole run.

@@ -131,3 +131,10 @@ def test_experiments_have_a_row_for_each_period(tmp_path: Path, text: str) -> No
         found = read_observed(data, Market)
         assert found.frame.to_dict("index") == {"A": {"price@1": 2.5, "price@2": 2}}
         assert any(note.endswith("has the steps") for note in found.notes)
+
+
+@pytest.mark.parametrize(("first", "second"), [("Period", "round_number"), ("round_number", "Period")])
+def test_of_two_columns_of_time_in_a_condition_the_first_is_the_step(first: str, second: str) -> None:
+    table = pd.DataFrame({first: [1, 1], second: [2, 2], "range": [1.0, 2.0]})
+    observed = read_observed(table, Averaging, where=f"{second} == 2 and {first} == 1")
+    assert observed.statistics == ("range@1",)
