@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from accord import InputError, Negotiator, sweep
 from accord.experiments import Result
+from accord.experiments.frames.gain_changes import list_changes
 from accord.experiments.maintenance.corrections import CORRECTIONS
 from accord.models import Negotiation
 
@@ -84,7 +85,9 @@ def test_a_corrected_folder_opens_but_does_not_grow(name, caplog):
 def test_other_folders_keep_their_rows_and_grow(name):
     old, new = Result.open(name).runs, sweep_faults(name).runs
     added = {"smith": ["late_surplus", "market_units"], "complete": ["quorum_lost"]}.get(name, [])
-    assert old.drop(columns="seconds").equals(new.drop(columns=["seconds", *added]))
+    assert old[list_changes(old)].isna().all(axis=None)  # these versions stored no gains of single parties
+    old = old.drop(columns=["seconds", *list_changes(old)])
+    assert old.equals(new.drop(columns=["seconds", *added, *list_changes(new)]))
     assert sweep_faults(name, 3, name).runs["replicate"].max() == 2
 
 
