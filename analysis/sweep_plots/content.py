@@ -193,7 +193,8 @@ def _has_final_value(result: Result, y: str) -> bool:
 def _require_steps(result: Result, names: Sequence[str]) -> None:
     """Raise InputError unless all these results were recorded over time."""
     recorded = list_step_columns(result)
-    only_final = [name for name in names if _has_final_value(result, name) and name not in recorded]
+    unrecorded = [name for name in names if name not in recorded]
+    only_final = [name for name in unrecorded if _has_final_value(result, name)]
     if not only_final:
         return
     y = only_final[0]

@@ -69,7 +69,8 @@ def select_possible_changes(model: type[AgreementModel], names: Iterable[str]) -
     """
     if not (issubclass(model, DealingModel) and model._compares_gains):
         return []
-    return [name for name in names if name.startswith(tuple(CHANGES)) and name not in model.outcomes]
+    undeclared = [name for name in names if name not in model.outcomes]
+    return [name for name in undeclared if name.startswith(tuple(CHANGES))]
 
 
 def refuse_changes(names: Collection[str], changes: Iterable[str], tool: str) -> None:
