@@ -141,7 +141,9 @@ def _estimate_means(
         estimates = over_time(result, name, places, pairs)
     else:
         change = pairs.subtract_partners(read_outcome(result.runs, name))
-        estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
+        estimates = by_setting(
+            result.runs.iloc[pairs.treated], name, places, change, compared_runs=result.runs
+        )
     title = find_result_title(name, result.runs)
     is_change = name in list_changes(result.runs) and not has_traitors(result.runs[pairs.is_baseline])
     # a difference of lower bounds is no lower bound

@@ -85,12 +85,18 @@ class Estimates(NamedTuple):
 
 
 def by_setting(
-    runs: pd.DataFrame, name: str, factors: Sequence[str], outcome: Outcome | None = None
+    runs: pd.DataFrame,
+    name: str,
+    factors: Sequence[str],
+    outcome: Outcome | None = None,
+    *,
+    compared_runs: pd.DataFrame | None = None,
 ) -> Estimates:
     """Return the mean or share of a result for each combination of the levels of some factors.
 
-    An `outcome`, such as paired differences, replaces the values of the runs. Raises InputError if the runs have no
-    such result, if it has texts, or if no run has a value.
+    An `outcome`, such as paired differences, replaces the values of the runs. `compared_runs` then also has the
+    baseline, which the note must take into account. Raises InputError if the runs have no such result, if it has
+    texts, or if no run has a value.
     """
     outcome = outcome or read_outcome(runs, name)
     reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
@@ -115,7 +121,8 @@ def by_setting(
     if outcome.is_share and (quantity is None or quantity.is_share):  # a fraction can be 0 or 1 in all runs
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
-    note = f"{describe_endings(table, _NAME)} {describe_misleading_mean(runs, name)}".strip()
+    caution = describe_misleading_mean(runs if compared_runs is None else compared_runs, name)
+    note = f"{describe_endings(table, _NAME)} {caution}".strip()
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span = (0, MAX_CONVERGED_ERROR)
