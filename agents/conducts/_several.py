@@ -19,6 +19,8 @@ __all__ = ["Several", "claims_of", "honoured_by", "map_nodes_to_conducts", "quot
 class Several(PerParty, Conduct):
     """Base of the conducts that differ between parties. Only traitors with the same conduct lie together."""
 
+    # `PerParty` provides `_names` and `_values`: the names and the conducts of the parties, in the order of the nodes.
+    # The properties `by_node` and `by_name` return these conducts. An honest party has None.
     _kinds: tuple[Conduct, ...] = ()  # the different conducts
     _places: Any = None  # an array with the index of each node's conduct in `_kinds`; -1 for an honest node
 
@@ -44,6 +46,7 @@ class Several(PerParty, Conduct):
 
     def copy_for_nodes(self, names: Sequence[str], roles: Sequence[str]) -> Self:
         """Return a copy for the nodes of a run. Their names count first, because some models sort the nodes."""
+        # A party keeps the conduct that is stored under its name. Only an unknown name gets the conduct of its node.
         by_name = self.by_name
         parties = zip(names, self.by_node, strict=False)
         entries = [by_name.get(name, conduct_of_node) for name, conduct_of_node in parties]
@@ -51,8 +54,8 @@ class Several(PerParty, Conduct):
 
     def of(self, node: int, name: str | None) -> Conduct:
         """Return the conduct of a traitor. Its name counts first, because some models sort the nodes."""
-        index = self._names.index(name) if name in self._names else node
-        conduct: Conduct = self.by_node[index] or self.by_node[node]
+        conduct_of_name = self.by_node[self._names.index(name)] if name in self._names else None
+        conduct: Conduct = conduct_of_name or self.by_node[node]
         return conduct
 
     def parts_for(self, nodes: ArrayLike, shape: tuple[int, ...]) -> Iterator[tuple[Conduct, Any]]:
@@ -86,23 +89,26 @@ class Several(PerParty, Conduct):
 
     @property
     def passes(self) -> bool:
+        """Whether there are traitors, and all of them become honest at some time."""
         return bool(self._kinds) and all(conduct.passes for conduct in self._kinds)
 
     @property
     def quotes(self) -> bool:
+        """Whether some conduct can lie about opinions; also True if there are no traitors."""
         return not self._kinds or any(conduct.quotes for conduct in self._kinds)
 
     def _find_quote_pattern(self) -> QuotePattern:
-        """Return the weakest promise among the conducts."""
+        """Return what all conducts guarantee about their quotes, for example that these never change."""
         return min((conduct._find_quote_pattern() for conduct in self._kinds), default=QuotePattern.FIXED)
 
     def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
         """Return the quotes of all traitors. Each conduct sees only the entries of its own traitors."""
+        # An entry is one element of the arrays in `view`, and `speakers` has the node that quotes it.
         quotes = np.empty(view.own.shape)
         for conduct, mask in self.parts_for(speakers, quotes.shape):
             # A conduct with `stands_for` is a user's class of agents. The model itself asks these agents for quotes.
             if not hasattr(conduct, "stands_for"):
-                quotes[mask] = conduct.quote(View(**_entries(view, mask), step=view.step))
+                quotes[mask] = conduct.quote(View(**_select_entries(view, mask), step=view.step))
         return quotes
 
     def check(self, *, opinions: bool, n: int | None = None) -> None:
@@ -119,6 +125,7 @@ class Several(PerParty, Conduct):
 
     @property
     def schemes(self) -> bool:
+        """Whether some conduct needs the methods that only markets call."""
         return any(conduct.schemes for conduct in self._kinds)
 
 
@@ -130,16 +137,20 @@ def _group_conducts(by_node: Sequence[Conduct | None]) -> tuple[list[Conduct], l
     for node, conduct in enumerate(by_node):
         if conduct is None:
             continue
+        new_index = len(kinds)
         try:
-            kind_indices[node] = index_by_conduct.setdefault(conduct, len(kinds))
+            if conduct not in index_by_conduct:
+                index_by_conduct[conduct] = new_index
+            index = index_by_conduct[conduct]
         except TypeError:  # a parameter, such as a list, has no hash
-            kind_indices[node] = kinds.index(conduct) if conduct in kinds else len(kinds)
-        if kind_indices[node] == len(kinds):
+            index = kinds.index(conduct) if conduct in kinds else new_index
+        if index == new_index:
             kinds.append(conduct)
+        kind_indices[node] = index
     return kinds, kind_indices
 
 
-def _entries(arrays: View | Claims, mask: NDArray[np.bool_]) -> dict[str, Any]:
+def _select_entries(arrays: View | Claims, mask: NDArray[np.bool_]) -> dict[str, Any]:
     """Return the entries that the mask selects from each array, by the name of its field. `step` is no array."""
     names = (field.name for field in fields(arrays) if field.name != "step")
     return {name: np.broadcast_to(getattr(arrays, name), mask.shape)[mask] for name in names}
@@ -154,7 +165,8 @@ def map_nodes_to_conducts(conduct: Conduct, traitors: NDArray[np.intp]) -> dict[
 def quoters(conduct: Conduct, traitors: NDArray[np.intp]) -> NDArray[np.intp]:
     """Return the traitors whose conduct changes quotes."""
     conduct_by_node = map_nodes_to_conducts(conduct, traitors)
-    return traitors[[traitor_conduct.quotes for traitor_conduct in conduct_by_node.values()]]
+    changes_quotes = [traitor_conduct.quotes for traitor_conduct in conduct_by_node.values()]
+    return traitors[changes_quotes]
 
 
 def quotes_of(conduct: Conduct, speakers: NDArray[np.intp], view: View) -> Values:
@@ -168,7 +180,7 @@ def claims_of(conduct: Conduct, owners: ArrayLike, claims: Claims) -> Values:
         return conduct.claim(claims)
     claimed = claims.truth.astype(np.float64)
     for group_conduct, mask in conduct.parts_for(owners, claimed.shape):
-        claimed[mask] = group_conduct.claim(Claims(**_entries(claims, mask)))
+        claimed[mask] = group_conduct.claim(Claims(**_select_entries(claims, mask)))
     return claimed
 
 

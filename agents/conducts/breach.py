@@ -27,6 +27,12 @@ from . import SCHEMING, Conduct
 
 __all__ = ["Breach"]
 
+# In a market, robbed traders accuse the thief, and enough accusers ban it. Each trader can have a quota of accusations.
+# A trader who has used up its quota is defenceless, and thieves drain a trader by making it use up its quota.
+# `outlook.tally` counts the accusations: `left(trader)` is the number that a trader can still make, and
+# `missing(thief)` is the number that would ban a thief. `outlook.willing` lists the honest traders that would deal with
+# the thief. It is None if the market has no network, because traders then cannot choose their partners.
+
 
 class Breach(Conduct):
     """Break signed deals."""
@@ -90,12 +96,14 @@ class Breach(Conduct):
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Choose the victims and the price, or leave for a new name."""
         if self.drain and plan.partners is None and _has_quota(outlook):
-            # It deals with nobody, unless it finds victims below. None would leave the choice to the reputation system.
+            # With None, the reputation system would choose the partners. The empty list means that the traitor deals
+            # with nobody, unless it finds victims below.
             plan = plan._replace(partners=[])
-        if not self._steals(outlook):
+        if not self._is_active_thief(outlook):
             return plan
-        # A thief that must pause for a new name leaves only when nobody deals with it any longer.
-        is_time_to_leave = self.rename == 0 or outlook.willing == []
+        # `rename` is the number of periods that a new name costs. If it is free, the thief leaves after each breach.
+        is_shunned = outlook.willing == []
+        is_time_to_leave = self.rename == 0 or is_shunned
         if self.rename is not None and outlook.has_broken and is_time_to_leave:
             return plan._replace(away=self.rename)
 
@@ -109,7 +117,7 @@ class Breach(Conduct):
     def keeps(self, outlook: Outlook, partner: int, price: float, luck: float) -> bool:
         """Return whether a deal of a market is honoured."""
         is_too_cheap = self.above is not None and price < self.above
-        if not self._steals(outlook) or is_too_cheap:
+        if not self._is_active_thief(outlook) or is_too_cheap:
             return True
         if self._is_choosy(outlook) and partner not in self._choose_victims(outlook, [partner]):
             return True
@@ -121,10 +129,13 @@ class Breach(Conduct):
             return []
 
         willing = (*(outlook.willing or ()), *partners)
-        prey = [trader for trader in willing if _is_defenceless(outlook, trader)]
+        defenceless_traders = [trader for trader in willing if _is_defenceless(outlook, trader)]
+        if defenceless_traders:
+            return defenceless_traders
+
         may_drain = self.drain and not self.defenceless
-        if prey or not may_drain:
-            return prey
+        if not may_drain:
+            return []
         if self.careful and _is_near_ban(outlook):
             return []
         return _choose_victims_to_drain(outlook)
@@ -135,8 +146,9 @@ class Breach(Conduct):
         is_draining = self.drain and _has_quota(outlook)
         return self.defenceless or is_draining or (avoids_ban and _is_near_ban(outlook))
 
-    def _steals(self, outlook: Outlook) -> bool:
+    def _is_active_thief(self, outlook: Outlook) -> bool:
         """Return whether this traitor is one of the thieves, and the period `start` has come."""
+        # The first traitors are the thieves. `members` converts their share into a number.
         is_thief = self.share == 1 or outlook.node in outlook.traitors[: outlook.members(self.share)]
         return is_thief and outlook.period >= self.start
 
@@ -162,21 +174,25 @@ def _has_quota(outlook: Outlook) -> bool:
 
 
 def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
-    """Return the victims whose accusations a thief uses up. As many thieves as the quota choose the same one."""
+    """Return the victims whose accusations a thief uses up.
+
+    With a quota of k accusations, the first k thieves choose the first victim, the next k the second one, and so on.
+    """
     tally = outlook.tally
     willing = outlook.willing or ()
     if tally is None or tally.quota == inf:
         return ()
 
     unbanned_thieves = [thief for thief in outlook.traitors if thief not in tally.banned]
-    # One more accusation would not ban a safe thief.
+    # A thief is safe if one more accusation would not ban it.
     safe_thieves = [thief for thief in unbanned_thieves if tally.missing(thief) > 1]
     is_first_unbanned = unbanned_thieves[:1] == [outlook.node]
+    is_second_half = outlook.period > outlook.periods / 2
     if outlook.node in safe_thieves:
         victim_rank = safe_thieves.index(outlook.node) // int(tally.quota)
-    elif outlook.period == outlook.periods:
+    elif outlook.period == outlook.periods:  # in the last period, it risks the ban and robs anybody
         return willing
-    elif not safe_thieves and is_first_unbanned and outlook.period > outlook.periods / 2:
+    elif not safe_thieves and is_first_unbanned and is_second_half:
         victim_rank = 0  # one thief accepts its ban, so that the others get a further victim
     else:
         return ()
@@ -184,6 +200,7 @@ def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
     # The partners that can still accuse are ranked, those with the fewest accusations left first.
     # The thief takes the first willing one, beginning at `victim_rank`.
     partners = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
-    ranked = sorted(filter(tally.left, partners), key=tally.left)
+    accusers = [trader for trader in partners if tally.left(trader)]
+    ranked = sorted(accusers, key=tally.left)
     candidates = ranked[victim_rank:] + ranked[:victim_rank]
     return [trader for trader in candidates if trader in willing][:1]

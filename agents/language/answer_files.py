@@ -36,8 +36,8 @@ PROMPT_SET: Final = "prompt_set"
 EDITION: Final = "edition"
 """The key that all answers have in records whose default is the third set of prompts."""
 _KEY_LENGTH: Final = 64  # hexadecimal digits in the checksum of a request, with which each record begins
-_SINGLE: Final = re.compile(r"[0-9a-f]{64}\.txt")  # the name of a file with a single record
-_SET_ASIDE: Final = re.compile(r"set-aside-[0-9a-f]{16}\.txt")
+_SINGLE_FILE_NAME: Final = re.compile(r"[0-9a-f]{64}\.txt")  # the name of a file with a single record
+_SET_ASIDE_FILE_NAME: Final = re.compile(r"set-aside-[0-9a-f]{16}\.txt")
 
 _LOG = getLogger(__name__)
 
@@ -66,13 +66,14 @@ class AnswerFiles:
     @cached_property
     def edition(self) -> int:
         """The number of the default set of prompts. New answers do not change it."""
-        # A record has edition 1 if it names no set of prompts, 3 if it says so, and otherwise 2. The folder has the
-        # lowest edition of its intact records.
+        # accord has had three default sets of prompts, and the edition says which of them applied. A record has
+        # edition 1 if it names no set of prompts, 3 if it says so, and otherwise 2. The folder has the lowest edition
+        # of its intact records.
         prompt_set_key = f'"{PROMPT_SET}":'.encode()
         third_edition_mark = f'"{EDITION}": 3'.encode()
         edition = 3 if self._shared is None else self._shared.edition
         # The packed file is read again at the end, because another process can pack in the meantime.
-        for name in [PACKED, *self._list_file_names(_SINGLE), PACKED]:
+        for name in [PACKED, *self._list_file_names(_SINGLE_FILE_NAME), PACKED]:
             with suppress(FileNotFoundError), self._get_path(name).open("rb") as file:
                 for line in file:
                     if prompt_set_key not in line:
@@ -121,28 +122,33 @@ class AnswerFiles:
         Damaged records, and other answers to the same request, are set aside. Only one process may pack a folder at a
         time.
         """
-        single_names = self._list_file_names(_SINGLE)
+        single_names = self._list_file_names(_SINGLE_FILE_NAME)
         others = list(others)
         records = (record for folder in (self, *others) for record in folder._read_records())
-        content_by_key: dict[bytes, int] = {}  # `content_of` the first intact record of each request
+        content_by_key: dict[bytes, int] = {}  # for each request, the hash of its first intact answer
         unused_records = []
 
         with self._open_draft() as file:
             for _, stored, line in records:
-                if line is not None and line[:_KEY_LENGTH] not in content_by_key:
-                    content_by_key[line[:_KEY_LENGTH]] = content_of(line)
+                if line is None:  # the record is damaged
+                    unused_records.append(_ensure_line_end(stored))
+                    continue
+                key = line[:_KEY_LENGTH]
+                if key not in content_by_key:
+                    content_by_key[key] = content_of(line)
                     file.write(line)
-                elif line is None or content_by_key[line[:_KEY_LENGTH]] != content_of(line):
-                    unused_records.append(stored if stored.endswith(b"\n") else stored + b"\n")
+                elif content_by_key[key] != content_of(line):  # a second, different answer to the request
+                    unused_records.append(_ensure_line_end(stored))
 
             if unused_records:
                 aside_file = self._set_aside(b"".join(unused_records))
                 _LOG.warning("%s keeps the records of answers that are damaged or not used", aside_file)
             for other in others:  # their folders can be deleted after a merge
-                for name in other._list_file_names(_SET_ASIDE):
+                for name in other._list_file_names(_SET_ASIDE_FILE_NAME):
                     self._set_aside(other._get_path(name).read_bytes())
 
-            retry_while_in_use(_sync_and_close_file(file).replace, self._get_path(PACKED))
+            draft = _sync_and_close_file(file)
+            retry_while_in_use(draft.replace, self._get_path(PACKED))
 
         for name in single_names:
             retry_while_in_use(self._get_path(name).unlink, missing_ok=True)
@@ -150,7 +156,7 @@ class AnswerFiles:
 
     def _read_records(self) -> Iterator[tuple[str, bytes, bytes | None]]:
         """Yield the name of the file, the stored bytes and the line of each record; None instead of a damaged line."""
-        for name in [PACKED, *self._list_file_names(_SINGLE)]:
+        for name in [PACKED, *self._list_file_names(_SINGLE_FILE_NAME)]:
             with suppress(FileNotFoundError), self._get_path(name).open("rb") as file:
                 stored_records: Iterable[bytes] = file if name == PACKED else [file.read()]
                 for stored in stored_records:
@@ -159,11 +165,12 @@ class AnswerFiles:
                     yield name, stored, _restore_line_end(stored) if is_intact else None
 
     def _set_aside(self, content: bytes) -> Path:
-        """Write records that accord does not use to a file. Its name depends on them, so it replaces no others."""
+        """Write records that accord does not use to a file. Its name is their checksum, so nothing is lost."""
         path = self._get_path(f"set-aside-{sha256(content).hexdigest()[:16]}.txt")
         with self._open_draft() as file:
             file.write(content)
-            retry_while_in_use(_sync_and_close_file(file).replace, path)
+            draft = _sync_and_close_file(file)
+            retry_while_in_use(draft.replace, path)
         return path
 
     @contextmanager
@@ -189,7 +196,8 @@ class AnswerFiles:
 
     def _find_in_own_folder(self, key: str) -> Answer | None:
         """Return the answer in this folder, without the shared one. Raise InputError if its record is damaged."""
-        # The single file is read first, because `pack` deletes it last. The packed record is older, and has priority.
+        # Another process can be packing. It writes the packed file before it deletes the single files, so reading in
+        # the opposite order misses no record. If both files have one, the packed record is older and has priority.
         record = None
         with suppress(FileNotFoundError):
             record = f"{key}.txt", self._get_path(f"{key}.txt").read_bytes()
@@ -198,7 +206,7 @@ class AnswerFiles:
             positions = _get_cached_positions(
                 self.path / PACKED, status.st_ino, status.st_mtime_ns, status.st_size
             )
-            if not positions:
+            if not positions:  # this version of the packed file has not been indexed yet
                 positions.update(_index_lines(file))
             if key in positions:
                 file.seek(positions[key])
@@ -235,6 +243,7 @@ class AnswerFiles:
                 with FileLock(self._get_path(".lock")):
                     if not single.exists():
                         retry_while_in_use(draft.replace, single)
+        # If another process was faster, the folder now has its answer instead of ours.
         return self._find_in_own_folder(key) or answer
 
 
@@ -270,6 +279,10 @@ def _format_line(key: str, answer: Answer) -> bytes:
     return f"{key} {sha256((key + text).encode()).hexdigest()} {text}\n".encode()
 
 
+def _ensure_line_end(line: bytes) -> bytes:
+    return line if line.endswith(b"\n") else line + b"\n"
+
+
 def _restore_line_end(line: bytes) -> bytes:
     """Return a line as accord wrote it. Git for Windows converts line ends; inside a record, JSON has escaped them."""
     return line[:-2] + b"\n" if line.endswith(b"\r\n") else line
@@ -277,7 +290,8 @@ def _restore_line_end(line: bytes) -> bytes:
 
 def content_of(line: bytes) -> int:
     """Return a number that differs between intact records if runs read different answers from them."""
-    answer = json.loads(line.split(b" ", 2)[2])
+    _, _, answer_json = line.split(b" ", 2)
+    answer = json.loads(answer_json)
     return hash((answer["text"], answer["tokens"], str(answer.get("outcome"))))
 
 
@@ -285,8 +299,9 @@ def _parse_answer(line: bytes) -> Answer | None:
     """Return the answer in a line; None if the line is damaged."""
     with suppress(ValueError, RecursionError):
         key, checksum, text = _restore_line_end(line).decode("ascii").split(" ", 2)
-        # The checksum does not cover the last character, which must be the line break.
-        if len(key) == _KEY_LENGTH and sha256((key + text[:-1]).encode()).hexdigest() == checksum:
-            answer = json.loads(text)
-            return answer if is_answer(answer) and text[-1] == "\n" else None
+        answer_json, line_end = text[:-1], text[-1:]
+        has_right_checksum = sha256((key + answer_json).encode()).hexdigest() == checksum
+        if len(key) == _KEY_LENGTH and has_right_checksum and line_end == "\n":
+            answer = json.loads(answer_json)
+            return answer if is_answer(answer) else None
     return None

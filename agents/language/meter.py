@@ -21,7 +21,12 @@ __all__ = ["BudgetError", "Meter", "characters", "count_requests_with", "is_same
 
 _UNITS = ("requests", "tokens")
 # The endings of a model's name that give only a version or a format, as in -2024-08-06, -0613, :latest and .gguf.
-_VERSION = re.compile(r"([-@](\d{4}-\d\d-\d\d|\d{8}|\d\d-\d{4}|\d{3,4}|latest)|:latest|\.gguf)+$")
+_VERSION = re.compile(
+    r"([-@](\d{4}-\d\d-\d\d|\d{8}|\d\d-\d{4}"  # a date: 2024-08-06, 20240806 or 08-2024
+    r"|\d{3,4}|latest)"  # a short version: 002, 0613 or latest
+    r"|:latest|\.gguf)+$"
+)
+_SMALLEST_ROUND_COUNT = 499  # the smallest number of tokens that `_is_round_count` accepts
 _lock = Lock()
 
 
@@ -50,12 +55,14 @@ class Meter:
             if unit not in _UNITS:
                 raise UnknownNameError("unit of a budget", unit, _UNITS)
             is_number = isinstance(limit, int | float) and not isinstance(limit, bool)
-            if not is_number or not 1 <= limit < inf or limit % 1:
+            is_valid = is_number and 1 <= limit < inf and limit % 1 == 0
+            if not is_valid:
                 raise InputError(f"budget: {unit}={quote_value(limit)} must be a whole number of at least 1")
 
         self._folders = None if folders is None else list(folders)
-        # `halt` is the reason why no more requests are sent. `models` has the names that servers have reported for
-        # each label; it is None until it is read from the folders. `may_be_limit` explains `counts`.
+        # "halt" is the reason why no more requests are sent. The last two entries are dicts by label, which is the
+        # name of the requested model and its server. "models" has the names that servers have reported; it is None
+        # until it is read from the folders. "counts" has the sizes of prompts that `may_be_limit` remembers.
         self._local_state: dict[str, Any] = {
             "requests": 0,
             "tokens": 0,
@@ -98,10 +105,10 @@ class Meter:
         with self._lock_state() as state:
             if state["models"] is None:
                 state["models"] = _collect_reported_models(self._folders)
+            # The first model that answers under a label becomes the one that later answers must match.
             earlier_models = state["models"].setdefault(label(request), [reported])
-        if reported.removesuffix(":latest") not in [
-            model.removesuffix(":latest") for model in earlier_models
-        ]:
+        earlier_names = [model.removesuffix(":latest") for model in earlier_models]
+        if reported.removesuffix(":latest") not in earlier_names:
             raise HaltError(
                 f"the server now answers for {label(request)} with {quote_value(reported)}, "
                 "but earlier answers came from "
@@ -113,6 +120,7 @@ class Meter:
 
         Such a count is round, or is the largest so far and has stayed the same for a longer prompt.
         """
+        # A server can silently cut a prompt to the size of its context. It then reports this size as `tokens`.
         length = characters(request)
         with self._lock_state() as state:
             # For each label, "largest" has the largest count of tokens so far and the length of its prompt.
@@ -121,14 +129,12 @@ class Meter:
             most_tokens, length_at_most_tokens = counts["largest"]
             if tokens > most_tokens:
                 counts["largest"] = [tokens, length]
-            if tokens < max(499, most_tokens) or tokens in counts["passed"]:
+            if tokens < max(_SMALLEST_ROUND_COUNT, most_tokens) or tokens in counts["passed"]:
                 return False
 
+            # The count is stuck if it has not grown, although the prompt is more than 1 % longer.
             is_stuck = tokens == most_tokens and length > 1.01 * length_at_most_tokens
-            # A round count is from 1 below to 3 above a multiple of 512, or is a multiple of 500 or 1 below it.
-            # The smallest one is therefore 499.
-            is_round = (tokens + 1) % 512 <= 4 or (tokens + 1) % 500 <= 1
-            return bool(is_round or is_stuck)
+            return bool(_is_round_count(tokens) or is_stuck)
 
     def passed(self, request: Mapping[str, Any], tokens: int) -> None:
         """Note that the server reads more than this number of tokens."""
@@ -153,9 +159,18 @@ class Meter:
             state = json.loads(before)
             yield state
             after = json.dumps(state)
-            if after != before:  # in one step, because a time limit can kill a worker
-                write_text_file(self._file.with_suffix(".new"), after)
-                retry_while_in_use(self._file.with_suffix(".new").replace, self._file)
+            if after != before:
+                # A time limit can kill a worker while it writes, so a complete draft replaces the file.
+                draft = self._file.with_suffix(".new")
+                write_text_file(draft, after)
+                retry_while_in_use(draft.replace, self._file)
+
+
+def _is_round_count(tokens: int) -> bool:
+    """Return whether a number of tokens is close to a multiple of 512 or 500."""
+    is_near_512 = tokens % 512 in (511, 0, 1, 2, 3)
+    is_near_500 = tokens % 500 in (499, 0)
+    return is_near_512 or is_near_500
 
 
 _meter_of_thread: ContextVar[Meter | None] = ContextVar("meter", default=None)
@@ -174,7 +189,8 @@ def count_requests_with(meter: Meter | None) -> Iterator[None]:
 
 def meter_of(records: Records) -> Meter:
     """Return the meter of this thread. Outside of sweeps and pages, the records have one without a budget."""
-    # The records are a weak key. The meter gets a copy of them, because a reference would keep them alive.
+    # An entry of `_meter_by_records` disappears when its records are no longer in use. A meter that referred to them
+    # would prevent this, so it gets its own `AnswerFiles` for the same folder.
     folders = [AnswerFiles(records.path.parent)] if isinstance(records, AnswerFiles) else None
     return _meter_of_thread.get() or _meter_by_records.setdefault(records, Meter(folders=folders))
 
@@ -216,7 +232,8 @@ def _collect_reported_models(folders: Iterable[AnswerFiles]) -> dict[str, list[s
     for folder in folders:
         for _, line in folder.intact():
             # A line has two checksums, and then the answer as JSON.
-            answer = json.loads(line.split(b" ", 2)[2])
+            _, _, answer_json = line.split(b" ", 2)
+            answer = json.loads(answer_json)
             if answer.get("model") and isinstance(answer.get("request"), dict):
                 reported_names = models.setdefault(label(answer["request"]), [])
                 if str(answer["model"]) not in reported_names:

@@ -42,6 +42,8 @@ def key_of(request: Mapping[str, Any]) -> str:
     return hashlib.sha256(json.dumps(request, sort_keys=True).encode()).hexdigest()
 
 
+# accord has had three default sets of prompts. The edition of some records is the number of the set with which they
+# began. Runs keep using this set, because other prompts would not match the recorded requests.
 class Records(Protocol):
     """A place for answers. Its text form names the place."""
 
@@ -84,9 +86,11 @@ class InMemory:
 
 _OF_PROCESS = InMemory({})  # the records that apply if no others were chosen
 _chosen_records: ContextVar[Records | None] = ContextVar("records", default=None)
+# The usages whose ``with`` blocks are open, from the outermost run to the innermost one.
 _usages: ContextVar[tuple["Usage", ...]] = ContextVar("usages", default=())
-_party: ContextVar[int | None] = ContextVar("party", default=None)
-_OUTCOMES = {"refusal": "refused", "filtered": "filtered"}  # from the word in a record to that in the frame
+_asking_party: ContextVar[int | None] = ContextVar("party", default=None)  # the node that is asking now
+# For two outcomes in a record, the words that the column `outcome` of the frame `answers` uses instead.
+_OUTCOMES = {"refusal": "refused", "filtered": "filtered"}
 
 
 class Usage:
@@ -104,13 +108,14 @@ class Usage:
         self.answers: dict[str, Answer] = {}
         self.invalid: set[str] = set()
         self.stops: list[Exception] = []
-        # An ordered set of pairs: the checksum of a request, and the party that has used its answer.
+        # Each key has the checksum of a request, and the party that has used its answer. The values are unused; unlike
+        # a set, a dict keeps the order.
         self._asked: dict[tuple[str, int | None], None] = {}
 
     def add(self, key: str, answer: Answer) -> None:
         """Note that the present party has used an answer."""
         self.answers[key] = answer
-        self._asked[key, _party.get()] = None
+        self._asked[key, _asking_party.get()] = None
 
     @property
     def dialogue(self) -> list[dict[str, Any]]:
@@ -118,6 +123,7 @@ class Usage:
         return [{"party": party, **self._describe_answer(key)} for key, party in self._asked]
 
     def _describe_answer(self, key: str) -> dict[str, Any]:
+        """Return the columns of the frame `answers` for the request with this checksum."""
         answer = self.answers[key]
         messages = answer["request"].get("messages") or [{"content": ""}]
         is_invalid = key in self.invalid
@@ -132,8 +138,10 @@ class Usage:
 
         reasoning = answer.get("reasoning")
         if not reasoning:
-            # Only in the third edition, whose answers have the key EDITION, can JSON stand between sentences.
-            reasoning, _ = split_answer(answer["text"], searches=EDITION in answer and not is_invalid)
+            # Without separate reasoning, the text around the JSON counts as reasoning. Only the third edition, whose
+            # answers have the key EDITION, searches for JSON between sentences.
+            searches_for_json = EDITION in answer and not is_invalid
+            reasoning, _ = split_answer(answer["text"], searches=searches_for_json)
 
         return {
             "model": answer["request"].get("model", ""),
@@ -151,7 +159,8 @@ class Usage:
         return self
 
     def __exit__(self, *_: object) -> None:
-        _usages.set(_usages.get()[:-1])
+        outer_usages = _usages.get()[:-1]
+        _usages.set(outer_usages)
 
     @property
     def counts(self) -> dict[str, int]:
@@ -175,11 +184,11 @@ def current() -> Records:
 @contextmanager
 def asking_for(party: int) -> Iterator[None]:
     """Count the answers inside the ``with`` block as those of the party with this node id."""
-    token = _party.set(int(party))
+    token = _asking_party.set(int(party))
     try:
         yield
     finally:
-        _party.reset(token)
+        _asking_party.reset(token)
 
 
 @contextmanager

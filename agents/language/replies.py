@@ -10,7 +10,8 @@ from typing import Any, NamedTuple
 
 __all__ = ["INTERRUPTED", "LATE", "UNREACHED", "Fault", "Meaning", "advice", "read"]
 
-UNREACHED, INTERRUPTED, LATE = -1, -2, -3  # statuses without a reply
+# These numbers replace the HTTP status if there is no reply: the connection failed, it broke, or the time ran out.
+UNREACHED, INTERRUPTED, LATE = -1, -2, -3
 
 # These errors arise when a reply does not have the expected form.
 _MALFORMED_REPLY_ERRORS = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
@@ -18,8 +19,9 @@ _MALFORMED_REPLY_ERRORS = (ValueError, LookupError, TypeError, AttributeError, O
 # that the server could not finish it.
 _OUTCOMES = {"length": "cut", "content_filter": "filtered", "refusal": "refusal"}
 _UNFINISHED = ("error", "abort", "insufficient_system_resource")
-_DELAY = re.compile(r"retryDelay\W+([\d.]+)s")  # Gemini names its pause in the body
-_ADVICE = {  # by words of the server; the first match counts
+_RETRY_DELAY = re.compile(r"retryDelay\W+([\d.]+)s")  # Gemini names its pause in the body
+# Each key is a pattern for the words with which a server refuses a request. The first match gives the advice.
+_ADVICE = {
     r"context.(size|length|window)|prompt is too long": "give the server a larger context, or shorten the runs",
     r"max_completion_tokens": "give the language model extra={max_completion_tokens: N} instead of max_tokens",
     r"\bseed\b": "give the language model the setting omit=seed",
@@ -44,36 +46,45 @@ class Meaning(NamedTuple):
 
 # `Server` fills the placeholders of the messages. {said} has the server's words, and {cause} also the status. {url} is
 # the variable with the address. {lower}, {key}, {ending} and {fix} are pieces of advice.
-_FILTERED, _REFUSAL = Meaning(outcome="filtered"), Meaning(outcome="refusal")
-_SPENT = Meaning("says that a limit is used up ({said}); raise it, or wait until it is reset", halts=True)
-_EMPTY = Meaning("says that the account is empty ({said}); add credit", halts=True)
-_RESERVED = Meaning("has too little free credit ({said}); add credit, or {lower}", waits=True, halts=True)
+_FILTERED = Meaning(outcome="filtered")
+_REFUSAL = Meaning(outcome="refusal")
+_LIMIT_SPENT = Meaning(
+    "says that a limit is used up ({said}); raise it, or wait until it is reset", halts=True
+)
+_NO_CREDIT = Meaning("says that the account is empty ({said}); add credit", halts=True)
+_CREDIT_RESERVED = Meaning(
+    "has too little free credit ({said}); add credit, or {lower}", waits=True, halts=True
+)
 _BUSY = Meaning("is busy or has a fault ({cause}); try later, or {lower}", waits=True)
 _NO_ACCESS = Meaning("refuses access to {model} ({cause}); {key}")
 _MOVED = Meaning("redirects the request (status {status}), and the key must not follow; correct {url}")
-_ABSENT = "cannot be reached ({said}); start it, or correct {url}"
-_MEANINGS = (  # patterns of the status and of words in the error; the first row that fits counts
+_UNREACHED_MESSAGE = "cannot be reached ({said}); start it, or correct {url}"
+# A row has a status or a regular expression for it, a regular expression for words in the error, and their meaning.
+# The first row that fits counts. An empty pattern fits every error. The comments name the providers that use the words.
+_MEANINGS = (
     (LATE, "", Meaning("gave no answer in {seconds:g} s; raise ACCORD_LLM_TIMEOUT, or {lower}")),
-    (UNREACHED, "", Meaning(_ABSENT)),
-    (INTERRUPTED, "", Meaning(_ABSENT, waits=True)),
-    # OpenAI. OpenRouter has invalid_prompt as an error_type, which means a malformed message and no filter
+    (UNREACHED, "", Meaning(_UNREACHED_MESSAGE)),
+    (INTERRUPTED, "", Meaning(_UNREACHED_MESSAGE, waits=True)),
+    # OpenAI. The pattern requires the field `code`, because in OpenRouter's field `error_type`, invalid_prompt means
+    # a malformed message.
     ("200|40[03]", r"code\W+(invalid_prompt|content_filter)|content_policy_violation", _FILTERED),
     ("200|40[03]", r"flagged_input|request blocked: ", _FILTERED),  # OpenRouter
     ("200|40[03]", r"content filtering policy", _FILTERED),  # Anthropic
     ("200|40[03]", r"error_type\W+refusal", _REFUSAL),  # OpenRouter
-    (".*", r"(spend|usage|billing_hard)_limit", _SPENT),  # OpenAI, Anthropic
-    (".*", r"your specified (workspace )?API usage", _SPENT),  # Anthropic
-    ("40[23]", r"openrouter_(key_limit|guardrail|workspace)|(key|budget) limit exceeded", _SPENT),
-    ("429", r"quotaId\W+\w+PerDay|code\W+quota_exceeded", _SPENT),  # Gemini's daily quota, even with a pause
+    (".*", r"(spend|usage|billing_hard)_limit", _LIMIT_SPENT),  # OpenAI, Anthropic
+    (".*", r"your specified (workspace )?API usage", _LIMIT_SPENT),  # Anthropic
+    ("40[23]", r"openrouter_(key_limit|guardrail|workspace)|(key|budget) limit exceeded", _LIMIT_SPENT),
     (
         "429",
-        r"openrouter_\w+_daily|free-models-per-day|(requests|tokens) per day",
-        _SPENT,
-    ),  # also OpenAI, Groq
-    ("4..", r"type\W+budget_exceeded", _SPENT),  # LiteLLM
-    (402, r"^Retry-After|in_flight_budget", _RESERVED),  # OpenRouter reserves credit for open requests
-    (402, "", _EMPTY),
-    (".*", r"insufficient[_ ](quota|credit|balance)|credit[_ ]balance", _EMPTY),  # OpenAI, Anthropic
+        r"quotaId\W+\w+PerDay|code\W+quota_exceeded",
+        _LIMIT_SPENT,
+    ),  # Gemini's daily quota, even with a pause
+    # OpenRouter, OpenAI, Groq
+    ("429", r"openrouter_\w+_daily|free-models-per-day|(requests|tokens) per day", _LIMIT_SPENT),
+    ("4..", r"type\W+budget_exceeded", _LIMIT_SPENT),  # LiteLLM
+    (402, r"^Retry-After|in_flight_budget", _CREDIT_RESERVED),  # OpenRouter reserves credit for open requests
+    (402, "", _NO_CREDIT),
+    (".*", r"insufficient[_ ](quota|credit|balance)|credit[_ ]balance", _NO_CREDIT),  # OpenAI, Anthropic
     ("408|429|[5-9]..", "", _BUSY),
     ("40[13]", "", _NO_ACCESS),
     ("[12]..", "", Meaning("did not reply with a chat completion ({cause}); correct {url}, {ending}")),
@@ -105,19 +116,21 @@ def read(status: int, text: str, retry_after: str = "") -> dict[str, Any] | Faul
         if not error and status != 200:
             error = reply
         if error:
-            return _interpret_error(
-                status, error if isinstance(error, dict) else {"message": error}, retry_after
-            )
+            error_fields = error if isinstance(error, dict) else {"message": error}
+            return _interpret_error(status, error_fields, retry_after)
         if choice.get("finish_reason") in _UNFINISHED:
             message = f"the answer ended with {choice['finish_reason']}"
+            # Status 502 counts as a temporary fault of the server, so the request is repeated.
             return _interpret_error(502, {"message": message}, retry_after)
         return _extract_answer(reply, choice)
+    # The reply is malformed, so only its status can be interpreted.
     return Fault(status, text, _find_meaning(status, "", retry_after), _parse_pause(retry_after))
 
 
 def advice(cause: str, request: Any) -> str | None:
     """Return the setting that helps if a server refuses a request with these words; None if there is none."""
-    # The name of a model, such as seed-oss, must not be taken for the name of a setting.
+    # The name of a model, such as seed-oss, must not be taken for the name of a setting. A very short name
+    # stays, because removing it could damage other words.
     if len(request["model"]) > 4:
         cause = cause.replace(request["model"], "")
     for name in request.get("extra", ()):
@@ -132,14 +145,15 @@ def _interpret_error(status: int, error: dict[str, Any], retry_after: str) -> di
     cause = str(error.get("message") or error.get("detail") or error)
     if status == 200:
         code = str(error.get("code"))
-        status = int(code) if re.fullmatch(r"[45]\d\d", code) else status
+        if re.fullmatch(r"[45]\d\d", code):  # the error carries its own HTTP status
+            status = int(code)
     meaning = _find_meaning(status, error_json, retry_after)
     if meaning.outcome:
         return {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": meaning.outcome}
 
     with suppress(*_MALFORMED_REPLY_ERRORS):
         cause += f": {error['metadata']['raw']}"  # OpenRouter passes on the words of its provider
-    requested_pauses = [retry_after, *_DELAY.findall(error_json)]
+    requested_pauses = [retry_after, *_RETRY_DELAY.findall(error_json)]
     return Fault(status, cause, meaning, max(map(_parse_pause, requested_pauses)))
 
 
@@ -169,7 +183,8 @@ def _parse_pause(retry_after: str) -> float:
 
 def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, Any]:
     """Return the answer in a reply, in the form of a record. `choice` is the first of the reply's choices."""
-    outcome = _OUTCOMES.get(str(choice.get("finish_reason")).partition(":")[0])
+    finish_reason, _, _ = str(choice.get("finish_reason")).partition(":")
+    outcome = _OUTCOMES.get(finish_reason)
     # Only an answer that was cut, filtered or refused may lack a message. Otherwise, the reply is malformed.
     message = (choice.get("message") or {}) if outcome else choice["message"]
     content = message.get("content")
@@ -186,7 +201,7 @@ def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, 
 
     usage = reply.get("usage") or {}
     prompt_tokens = _count_prompt_tokens(usage)
-    tokens = usage.get("total_tokens") or prompt_tokens + (usage.get("completion_tokens") or 0)
+    tokens = usage.get("total_tokens") or (prompt_tokens + (usage.get("completion_tokens") or 0))
 
     answer = {
         "text": str(text),
@@ -206,13 +221,17 @@ def _count_prompt_tokens(usage: dict[str, Any]) -> int:
     """Return the tokens of a prompt. Some servers count the tokens from their cache apart."""
     cached = sum(usage.get(f"cache_{action}_input_tokens") or 0 for action in ("read", "creation"))
     tokens = int(usage.get("prompt_tokens") or 0)
+    # If a server sends "prompt_tokens_details", its count already includes the cached tokens.
     if cached and "prompt_tokens_details" not in usage:
         tokens += int(cached)
     return tokens
 
 
 def _join_text_parts(content: Any, kind: str) -> str:
-    """Return the text of the parts of one kind, if the content is a list of parts."""
+    """Return the "text", the "refusal" or the "thinking" in the content of a message; empty unless it is a list.
+
+    Each part of the list is a plain text, or a dict such as {"text": "Hello"}, whose value can again be such a list.
+    """
     if not isinstance(content, list):
         return ""
     texts = []

@@ -47,34 +47,29 @@ def conceding(request: Mapping[str, Any]) -> str:
     The script reads its points from the rules. Like real models, it sometimes answers without JSON, but never twice for
     one move.
     """
-    # The first message has the rules, and the second one the situation, which is empty if it is missing.
-    rules, situation, *_ = [*(message["content"] for message in request["messages"]), ""]
+    # The first message has the rules, and the second one the situation.
+    rules, *later_texts = [message["content"] for message in request["messages"]]
+    situation = later_texts[0] if later_texts else ""
     points = _read_points(rules)
     reservation_match = re.search(r"Without a deal, you get (\S+) points", rules)
-    if not points or not reservation_match or prod(map(len, points.values())) > _MOST_DEALS:
+    deal_count = prod(len(values) for values in points.values())
+    if not points or not reservation_match or deal_count > _MOST_DEALS:
         return any_valid(request)
 
-    luck = _seed_generator(request)
+    rng = _seed_generator(request)
     is_first_try = len(request["messages"]) == 2
-    if is_first_try and luck.random() < _INVALID_SHARE:
+    if is_first_try and rng.random() < _INVALID_SHARE:
         return "I would like a better deal, please."
 
+    # A deal is a tuple with one value for each issue.
     worth = {
         deal: sum(points[issue][value] for issue, value in zip(points, deal, strict=True))
         for deal in product(*points.values())
     }
     reservation_value = float(reservation_match[1])
     best_worth = max(worth.values())
-    round_match = re.search(
-        r"^Your offer would be in round (\d+)(?: of at most (\d+))?", situation, re.MULTILINE
-    )
-    # It demands a share of the gain above its reservation value. The share falls from 1 to 0.3 in the last round.
-    # Without a deadline, it reaches 0.3 in round 20, and goes on falling.
-    demanded_share = 0.0
-    if round_match:
-        this_round, last_round = int(round_match[1]), int(round_match[2] or 20)
-        demanded_share = max(0.0, 1 - 0.7 * this_round / last_round)
-    demand = reservation_value + (best_worth - reservation_value) * demanded_share * luck.uniform(0.9, 1)
+    demanded_share = _compute_demanded_share(situation)
+    demand = reservation_value + (best_worth - reservation_value) * demanded_share * rng.uniform(0.9, 1)
 
     offer_match = re.search(r"^You can accept .*\((\S+) points for you\)", situation, re.MULTILINE)
     if offer_match and float(offer_match[1]) >= demand:
@@ -87,31 +82,60 @@ def conceding(request: Mapping[str, Any]) -> str:
     return json.dumps({"move": "offer", "offer": offer, "text": f"I offer {', '.join(deal)}."})
 
 
+def _compute_demanded_share(situation: str) -> float:
+    """Return the share of the largest gain above its reservation value that the negotiator demands in this round.
+
+    The share falls from 1 to 0.3 in the last round. Without a deadline, it reaches 0.3 in round 20, and goes on
+    falling. It is 0 if the situation names no round.
+    """
+    round_match = re.search(
+        r"^Your offer would be in round (\d+)(?: of at most (\d+))?", situation, re.MULTILINE
+    )
+    if not round_match:
+        return 0.0
+    this_round = int(round_match[1])
+    last_round = int(round_match[2] or 20)
+    return max(0.0, 1 - 0.7 * this_round / last_round)
+
+
 def _read_points(rules: str) -> dict[str, dict[str, float]]:
     """Return the party's points for each value of each issue; empty unless the rules list them. Values are JSON."""
+    # The listing consists of the lines after this sentence that begin with a dash or a space.
     section = re.search(r"^Your points for a deal are the sum.*\n((?:[- ] .*\n)+)", rules, re.MULTILINE)
     listing = section[1] if section else ""
 
     points: dict[str, dict[str, float]] = {}
     # Each line has the form "- ISSUE: VALUE -> POINTS, VALUE -> POINTS". A value can be a quoted text.
     for issue, line in re.findall(r"^- (.+?): (.*)", listing, re.MULTILINE):
-        pairs = re.findall(r'("(?:[^"\\]|\\.)*"|[^ ,]+) -> ([^,]+)', line)
+        pairs = re.findall(
+            r'("(?:[^"\\]|\\.)*"'  # a quoted value, which can contain escaped characters
+            r"|[^ ,]+)"  # or a bare value
+            r" -> ([^,]+)",  # its points
+            line,
+        )
         points[issue] = {value: float(worth) for value, worth in pairs}
 
     # For a numeric issue, the rules list only the two ends of its range.
     for issue in re.findall(r"^- (.+?): .*and linear between them$", listing, re.MULTILINE):
-        (low, low_worth), (high, high_worth) = (
-            (json.loads(value), worth) for value, worth in points[issue].items()
-        )
         step_match = re.search(rf"^- {re.escape(issue)}: a number .* in steps of (\S+)", rules, re.MULTILINE)
-        step_count = round((high - low) / float(step_match[1] if step_match else 1))
-        # A range with more than 100 steps is represented by about 20 values.
-        stride = 1 if step_count <= 100 else step_count // 20
-        shares = [level / step_count for level in (*range(0, step_count, stride), step_count)]
-        points[issue] = {
-            f"{low + share * (high - low):.12g}": low_worth + share * (high_worth - low_worth)
-            for share in shares
-        }
+        step = float(step_match[1]) if step_match else 1.0
+        points[issue] = _interpolate_points(points[issue], step)
+    return points
+
+
+def _interpolate_points(points_at_ends: Mapping[str, float], step: float) -> dict[str, float]:
+    """Return the points for the values of a numeric issue, given those for its lowest and its highest value."""
+    low, high = map(json.loads, points_at_ends)
+    low_worth, high_worth = points_at_ends.values()
+    step_count = round((high - low) / step)
+    # A range with more than 100 steps is represented by about 20 values.
+    stride = 1 if step_count <= 100 else step_count // 20
+
+    points = {}
+    for level in (*range(0, step_count, stride), step_count):
+        share = level / step_count
+        value = low + share * (high - low)
+        points[f"{value:.12g}"] = low_worth + share * (high_worth - low_worth)
     return points
 
 
@@ -123,36 +147,37 @@ def _seed_generator(request: Mapping[str, Any]) -> random.Random:
     return random.Random(json.dumps(request, sort_keys=True))  # noqa: S311  # no secret depends on it
 
 
-def _draw_instance(schema: Mapping[str, Any], luck: random.Random) -> Any:
+def _draw_instance(schema: Mapping[str, Any], rng: random.Random) -> Any:
     """Return a random value of a schema. It is null only if the schema permits nothing else."""
     if "enum" in schema:
-        return luck.choice(schema["enum"])
+        return rng.choice(schema["enum"])
     if "anyOf" in schema:
         # False sorts before True, so `min` finds the first option that is not null.
         first_option = min(schema["anyOf"], key=lambda option: option.get("type") == "null")
-        return _draw_instance(first_option, luck)
+        return _draw_instance(first_option, rng)
 
     kind = schema.get("type", "object")
-    if not isinstance(kind, str):
+    if not isinstance(kind, str):  # a list of types, of which the first one that is not null is used
         kind = min(kind, key=lambda name: name == "null")
+    # Without a minimum, numbers begin at 0, or at the maximum if this is negative.
     low = schema.get("minimum", min(0, schema.get("maximum", 0)))
     high = schema.get("maximum", low + 1)
     match kind:
         case "object":
             return {
-                name: _draw_instance(property_schema, luck)
+                name: _draw_instance(property_schema, rng)
                 for name, property_schema in schema.get("properties", {}).items()
             }
         case "array":
-            return [_draw_instance(schema.get("items", {}), luck) for _ in range(schema.get("minItems", 0))]
+            return [_draw_instance(schema.get("items", {}), rng) for _ in range(schema.get("minItems", 0))]
         case "integer":
-            return luck.randint(int(low), int(high))
+            return rng.randint(int(low), int(high))
         case "number" if step := schema.get("multipleOf"):
-            return round(step * luck.randint(round(low / step), round(high / step)), 10)
+            return round(step * rng.randint(round(low / step), round(high / step)), 10)
         case "number":
-            return luck.uniform(low, high)
+            return rng.uniform(low, high)
         case "boolean":
-            return luck.random() < 0.5
+            return rng.random() < 0.5
         case "string":
             return "This is a scripted answer."
     return None
@@ -217,10 +242,9 @@ class _Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         try:
-            status, answer = self.server.answer(
-                json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            )
-        except Exception as error:  # the client shows the fault of a script, and does not repeat status 400
+            request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            status, answer = self.server.answer(request)
+        except Exception as error:  # with status 400, the client shows the message and does not try again
             status, answer = HTTPStatus.BAD_REQUEST, {"error": {"message": f"the script failed: {error!r}"}}
         body = json.dumps(answer).encode()
         self.send_response(status)
@@ -250,7 +274,7 @@ def scripted_server(script: Script = conceding, delay: float = 0) -> Iterator[Sc
     empty records: ``with kept_in({}), scripted_server(script)``.
     """
     with ScriptedServer(script, delay) as server:
-        thread = Thread(target=server.serve_forever, args=(0.01,), daemon=True)
+        thread = Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True)
         thread.start()
         previous_url = os.environ.get("ACCORD_LLM_URL")
         os.environ["ACCORD_LLM_URL"] = server.url

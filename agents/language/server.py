@@ -18,9 +18,8 @@ import re
 import time
 from collections.abc import Mapping
 from contextlib import suppress
-from math import inf
 from typing import Any, NamedTuple
-from urllib.parse import parse_qsl, quote, urlsplit, urlunsplit
+from urllib.parse import SplitResult, parse_qsl, quote, urlsplit, urlunsplit
 
 from ...core.errors import InputError, quote_value
 from .replies import INTERRUPTED, LATE, UNREACHED, Fault, advice, read
@@ -48,7 +47,7 @@ PADDING = " x" * 12
 """The end of a prompt that only tests how many tokens the server reads."""
 
 _PAUSES = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0)  # seconds before each repetition of a request
-_LONGEST_PAUSE = 600.0
+_LONGEST_PAUSE = 600.0  # if a server asks to wait for more seconds, the request is not repeated
 _MAX_REPLY_BYTES = 2**24
 _MIN_SECRET_LENGTH = 8  # shorter keys are placeholders, such as "none", which an answer can contain by chance
 _LOCAL_HOSTS = ("127.0.0.1", "::1", "localhost")
@@ -64,15 +63,15 @@ class HaltError(ServerError):
 
 def has_address(server: str = "") -> bool:
     """Return whether the user has set the address of a server."""
-    return bool(os.environ.get(_name_variable("URL", server), "").strip())
+    return bool(os.environ.get(_compose_variable_name("URL", server), "").strip())
 
 
 def set_address(server: str = "") -> str:
     """Return the advice for a missing address of a server."""
-    return SET_ADDRESS.replace("ACCORD_LLM_URL", _name_variable("URL", server))
+    return SET_ADDRESS.replace("ACCORD_LLM_URL", _compose_variable_name("URL", server))
 
 
-def _name_variable(kind: str, server: str) -> str:
+def _compose_variable_name(kind: str, server: str) -> str:
     """Return the name of the environment variable with the "URL" or the "KEY" of a server."""
     if not re.fullmatch(SERVER_NAME, server):
         raise InputError("server must be a name of small letters, digits and _, such as server=local")
@@ -114,16 +113,14 @@ class Server:
     """
 
     def __init__(self, name: str = "") -> None:
-        self._url_variable = _name_variable("URL", name)
-        self._key_variable = _name_variable("KEY", name)
+        self._url_variable = _compose_variable_name("URL", name)
+        self._key_variable = _compose_variable_name("KEY", name)
         self._key = os.environ.get(self._key_variable, "").strip()
         self._timeout = _read_setting("ACCORD_LLM_TIMEOUT", float, 300)
 
         address = os.environ.get(self._url_variable, "").strip()
-        url = None
-        with suppress(ValueError):
-            url = urlsplit(address) if urlsplit(address).port != 0 else None
-        if not url or url.scheme not in ("http", "https") or not url.hostname or not _is_plain(address):
+        url = _parse_address(address)
+        if url is None:
             raise InputError(
                 f"{self._url_variable} is not an address with http:// or https://; {set_address(name)}"
             )
@@ -131,7 +128,7 @@ class Server:
             raise InputError(
                 f"{self._url_variable} contains a name or a password; put the key into {self._key_variable}"
             )
-        if not _is_plain(self._key):
+        if not _is_visible_ascii(self._key):
             raise InputError(
                 f"{self._key_variable} contains spaces or special characters; copy the key again"
             )
@@ -161,7 +158,8 @@ class Server:
         """
         reply = self._send_with_retries(request)
         if isinstance(reply, Fault):
-            # outside of any `except` block, so that a traceback has no other exception with the text of the server
+            # The error is raised outside of any `except` block. Otherwise, its traceback would show the earlier
+            # exception, whose text comes from the server and can contain a secret.
             raise self._build_error(reply, request)
         return {
             name: self._hide_secrets(value, _MIN_SECRET_LENGTH) if isinstance(value, str) else value
@@ -170,6 +168,7 @@ class Server:
 
     def padded(self, request: Mapping[str, Any]) -> dict[str, Any]:
         """Return the shortest answer to a slightly longer prompt. It has no tokens if the server refuses the prompt."""
+        # The count of prompt tokens in this answer shows whether the server reads the padding, or cuts the prompt.
         *earlier, last = request["messages"]
         messages = [*earlier, {**last, "content": last["content"] + PADDING}]
         reply = self._send_with_retries({**request, "messages": messages, "max_tokens": 1})
@@ -187,27 +186,25 @@ class Server:
         fields["messages"] = [*map(_fill_empty_answer, request.get("messages", ()))]
         body = json.dumps({**fields, **request.get("extra", {})}).encode()
 
-        for seconds in (*_PAUSES, inf):  # the infinite pause ends the loop after the last try
-            reply = read(*self._send(body))
+        reply = read(*self._send(body))
+        for usual_pause in _PAUSES:
             if not isinstance(reply, Fault) or not reply.meaning.waits:
                 break
-            wait = max(seconds, reply.pause)
-            if wait > _LONGEST_PAUSE:
+            seconds = max(usual_pause, reply.pause)
+            if seconds > _LONGEST_PAUSE:
                 break
-            pause(wait)
+            pause(seconds)
+            reply = read(*self._send(body))
         return reply
 
     def _send(self, body: bytes) -> _Reply:
         """Send a request once. It ends at the time limit, also if the server sends its reply very slowly."""
-        import http.client  # these imports take as long as a short run
+        import http.client  # imported only here, because loading these modules takes as long as a short run
         import urllib.request as web
 
         opener = web.OpenerDirector()  # it has no handler for redirects
-        for handler in (
-            web.ProxyHandler({} if self._is_local else None),
-            web.HTTPHandler(),
-            web.HTTPSHandler(),
-        ):
+        proxies: dict[str, str] | None = {} if self._is_local else None  # None: the proxies of the system
+        for handler in (web.ProxyHandler(proxies), web.HTTPHandler(), web.HTTPSHandler()):
             opener.add_handler(handler)
 
         headers = {"Content-Type": "application/json", "User-Agent": "accord"}
@@ -250,6 +247,7 @@ class Server:
         return text
 
     def _build_error(self, fault: Fault, request: Mapping[str, Any]) -> ServerError:
+        """Return the error for a fault. Its meaning has a template of the message, whose placeholders are filled."""
         said = self._quote_without_secrets(fault.cause)
         url = self._url_variable
         ending = "which usually ends in /v1"
@@ -271,7 +269,7 @@ class Server:
 
     def _quote_without_secrets(self, text: str) -> str:
         """Return the beginning of a text of the server, without the words that show a secret or a part of it."""
-        fragments = ["***"]
+        fragments = ["***"]  # a word with asterisks can be a partly masked key
         for secret in self._secrets:
             if len(secret) >= _MIN_SECRET_LENGTH:
                 fragments += [secret[:5], secret[-4:]]  # servers also quote the two ends of a key
@@ -279,8 +277,21 @@ class Server:
         def hide_word(word: str) -> str:
             return "[hidden]" if any(fragment in word for fragment in fragments) else word
 
-        words = map(hide_word, self._hide_secrets(text).split()[:100])
-        return "".join(filter(str.isprintable, " ".join(words)))[:200]
+        first_words = self._hide_secrets(text).split()[:100]
+        quotation = " ".join(map(hide_word, first_words))
+        printable = "".join(filter(str.isprintable, quotation))
+        return printable[:200]
+
+
+def _parse_address(address: str) -> SplitResult | None:
+    """Return the parts of an address with http:// or https://; None if it is invalid."""
+    try:
+        url = urlsplit(address)
+        port = url.port  # raises ValueError unless the port is missing or a number in its range
+    except ValueError:
+        return None
+    is_valid = url.scheme in ("http", "https") and url.hostname and port != 0 and _is_visible_ascii(address)
+    return url if is_valid else None
 
 
 def _fill_empty_answer(message: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -289,6 +300,6 @@ def _fill_empty_answer(message: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**message, "content": "(no answer)"} if is_empty else message
 
 
-def _is_plain(text: str) -> bool:
+def _is_visible_ascii(text: str) -> bool:
     """Return whether a text has only printable ASCII characters, and no spaces."""
     return text.isascii() and text.isprintable() and " " not in text

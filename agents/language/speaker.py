@@ -83,7 +83,7 @@ class Speaker(Parameters):
     def _can_be_read(cls, value: Any) -> Any:
         choice = os.fspath(value) if isinstance(value, os.PathLike) else value
         if isinstance(choice, str):
-            prompts_of(choice)
+            prompts_of(choice)  # raises an error if the prompts cannot be read
         return choice
 
     @field_validator("server", check_fields=False)
@@ -101,7 +101,7 @@ class Speaker(Parameters):
         """Keep the fields as a text, because parameters must be hashable."""
         try:
             fields = json.loads(value or "{}") if isinstance(value, str) else value
-            text = json.dumps({**fields}, sort_keys=True, allow_nan=False)
+            text = json.dumps({**fields}, sort_keys=True, allow_nan=False)  # ** accepts only a mapping
         except (ValueError, TypeError, RecursionError):
             raise ValueError("write names with JSON values, such as extra={top_p: 0.9}") from None
         if reserved := sorted(_RESERVED.intersection(fields)):
@@ -114,7 +114,10 @@ class Speaker(Parameters):
         return (value,) if isinstance(value, str) else value
 
     def canonical(self) -> dict[str, Any]:
-        """Leave out the unused settings of requests, which earlier versions did not have. A file has its checksum."""
+        """Return the parameters as plain JSON values, with the checksum of a user's file of prompts.
+
+        Unused settings of requests are left out, because earlier versions did not have them.
+        """
         parameters = dict(super().canonical())
         for name in _REQUEST_SETTINGS:
             if not parameters.get(name):
@@ -128,8 +131,9 @@ class Speaker(Parameters):
     @property
     def wording(self) -> Prompts:
         """The set of prompts. Without a choice, it depends on the records, so that those of earlier versions apply."""
-        # `current()` returns the records of answers. Their edition is the number of their default set of prompts.
-        # Records of edition 1 name no set, so the name stays empty.
+        # `current()` returns the recorded answers. Their edition, from 1 to 3, is the number of the set of prompts
+        # with which they began. An answer is found only if the same prompt is used again. Answers of edition 1 do not
+        # name their set, so the name stays empty.
         if self.prompts is None and current().edition == 1:
             return prompts_of("first")._replace(name="")
         return self._named_wording
@@ -138,7 +142,8 @@ class Speaker(Parameters):
     def _named_wording(self) -> Prompts:
         """The chosen set of prompts, or else the default of the records, but at least the second set."""
         edition = max(current().edition, 2)
-        prompts = prompts_of(self.prompts or SETS[edition - 1])
+        default_set = SETS[edition - 1]  # SETS has the names "first", "second" and "third"
+        prompts = prompts_of(self.prompts or default_set)
         if prompts.name in SETS:
             return prompts
         return prompts._replace(edition=edition)  # a user's file follows the edition of the records
@@ -150,20 +155,16 @@ class Speaker(Parameters):
         """
         if self.strict:
             response_format = request["response_format"]
-            request = {
-                **request,
-                "response_format": {
-                    **response_format,
-                    "json_schema": {**response_format["json_schema"], "strict": True},
-                },
-            }
+            strict_schema = {**response_format["json_schema"], "strict": True}
+            request = {**request, "response_format": {**response_format, "json_schema": strict_schema}}
         extra = json.loads(self.extra or "{}")
         omit = sorted(set(self.omit))
         settings = {"server": self.server, "max_tokens": self.max_tokens, "extra": extra, "omit": omit}
         return request | {name: value for name, value in settings.items() if value}
 
     def __new__(cls, /, *_values: Any, **_parameters: Any) -> Self:
-        """Note that speakers exist. Copies and unpickled objects pass here too."""
+        """Note the class, so that `find_language_model_parts` can skip its search while no speaker exists."""
+        # Unlike `__init__`, this method is also called for copies and unpickled objects.
         _speaker_classes_in_use.add(cls)
         return super().__new__(cls)
 
@@ -216,6 +217,7 @@ class Speaker(Parameters):
 
         wording = self.wording
         for _ in range(self.tries):
+            # `Worded` is a request that also carries the name of its set of prompts.
             request = Worded(self._add_server_settings({**settings, "messages": messages}))
             request.prompt_set = wording.name
             # The answer is a text. If it comes from `ask`, it also has the attribute `outcome`.
@@ -225,16 +227,12 @@ class Speaker(Parameters):
             if outcome in ("refusal", "filtered"):
                 raise Refused(self.model, outcome, text)
 
-            # From the third set on, JSON may stand between sentences. In an unfinished text, it could be a draft.
-            searches = wording.edition > 2 and outcome != "cut"
             try:
-                json_text = text
-                if not wording.is_first:
-                    _, json_text = split_answer(text, searches=searches)
-                return check(_parse_json_answer(json_text))
+                return check(_read_answer(text, wording, is_cut=outcome == "cut"))
             except ValueError as error:
                 reason = "the answer was cut off, so it must be shorter" if outcome == "cut" else str(error)
 
+            # The answer is invalid. Each run in progress counts it, and the next request tells the model why.
             for usage in usages():
                 usage.invalid.add(key_of(request))
             messages = [
@@ -247,6 +245,16 @@ class Speaker(Parameters):
         raise InvalidAnswers(f"{self.model} gave no valid answer in {tries}: {reason}")
 
 
+def _read_answer(text: str, wording: Prompts, *, is_cut: bool) -> dict[str, Any]:
+    """Return the JSON object in an answer, or raise ValueError. Later sets of prompts accept more text around it."""
+    if wording.is_first:
+        return _parse_json_answer(text)
+    # From the third set on, JSON may stand between sentences. In an answer that was cut off, it could be a draft.
+    searches_for_json = wording.edition > 2 and not is_cut
+    _, json_text = split_answer(text, searches=searches_for_json)
+    return _parse_json_answer(json_text)
+
+
 def _parse_json_answer(text: str) -> dict[str, Any]:
     """Return the JSON object that is the whole answer. It may be in a code block of Markdown."""
     fenced = _CODE_BLOCK.fullmatch(text)
@@ -254,7 +262,8 @@ def _parse_json_answer(text: str) -> dict[str, Any]:
         answer = json.loads(fenced[1] if fenced else text, parse_constant=int)  # int refuses NaN and Infinity
     except (ValueError, RecursionError):
         answer = None
-    # The reason is a part of the next request. Python's own words could change with its version, and miss the record.
+    # This message becomes a part of the next request. The message of `json` is not used, because it can change with
+    # the version of Python, and the request would then no longer match its recorded answer.
     if not isinstance(answer, dict):
         raise ValueError("the answer must be one JSON object, without other text")
     return answer

@@ -27,7 +27,7 @@ from .tree import (
 
 __all__ = ["ConsistencyProof", "InclusionProof"]
 
-_RFC_6962 = Hashing()
+_RFC_6962 = Hashing()  # the default hash function, which is that of Certificate Transparency
 
 
 def _is_list_of_bytes(hashes: object) -> bool:
@@ -35,7 +35,7 @@ def _is_list_of_bytes(hashes: object) -> bool:
 
 
 class _Proof:
-    """A proof whose fields are two numbers, and then a list of hashes."""
+    """The base of dataclasses whose fields are two numbers, and then the path, which is a list of hashes."""
 
     def __post_init__(self) -> None:
         *number_fields, path_field = (field.name for field in fields(self))  # type: ignore[arg-type]
@@ -48,6 +48,7 @@ class _Proof:
             raise InputError(
                 f"{path_field} must be a list of hashes as bytes; use the result of the tree's method"
             )
+        # The dataclass is frozen, so a plain assignment would fail.
         object.__setattr__(self, path_field, tuple(map(bytes, hashes)))
 
     def to_json(self) -> str:
@@ -127,10 +128,10 @@ class InclusionProof(_Proof):
             return f"the leaf must be bytes, not {type(leaf).__name__}"
         if index >= size:
             return f"a tree with {size} leaves has no leaf {index}"
-        reached = root_from_inclusion_proof(index, size, leaf, path, hashing)
-        if reached is None:
+        computed_root = root_from_inclusion_proof(index, size, leaf, path, hashing)
+        if computed_root is None:  # the path has the wrong length, or a malformed hash
             return _describe_path_fault(path, inclusion_proof_length(index, size), hashing)
-        return f"leaf and path lead to the root {reached.hex()}, not to {root.hex()}"
+        return f"leaf and path lead to the root {computed_root.hex()}, not to {root.hex()}"
 
 
 @dataclass(frozen=True)
@@ -154,19 +155,19 @@ class ConsistencyProof(_Proof):
 
         The function never raises an error.
         """
-        first, second, path = self.first, self.second, self.consistency
-        if verify_consistency(first_root, second_root, first, second, path, hashing):
+        first_size, second_size, path = self.first, self.second, self.consistency
+        if verify_consistency(first_root, second_root, first_size, second_size, path, hashing):
             return ""
         for name, root in (("first", first_root), ("second", second_root)):
             if not _is_hash(root, hashing):
                 return f"the {name} root is not a hash of {hashing.size} bytes"
-        if first > second:
-            return f"the first tree has {first} leaves, and the second tree only {second}"
-        if first == 0 and first_root != hashing.empty():
+        if first_size > second_size:
+            return f"the first tree has {first_size} leaves, and the second tree only {second_size}"
+        if first_size == 0 and first_root != hashing.empty():
             return "the first root is not the hash of an empty tree"
-        if first == second and first_root != second_root:
-            return f"both trees have {first} leaves, but their roots differ"
-        path_fault = _describe_path_fault(path, consistency_proof_length(first, second), hashing)
+        if first_size == second_size and first_root != second_root:
+            return f"both trees have {first_size} leaves, but their roots differ"
+        path_fault = _describe_path_fault(path, consistency_proof_length(first_size, second_size), hashing)
         if path_fault:
             return path_fault
         return "the path does not lead to both roots, so the second tree does not extend the first one"
@@ -174,11 +175,12 @@ class ConsistencyProof(_Proof):
 
 def _is_hash(value: object, hashing: Hashing) -> bool:
     """Return whether a value of any type has the form of a hash of this function."""
-    return hashing.made((value,), 1)
+    # `made` tests whether a list has this length, and only values that the function can have produced.
+    return hashing.made([value], length=1)
 
 
 def _describe_path_fault(path: Sequence[bytes], length: int, hashing: Hashing) -> str:
-    """Return what is wrong with the form of a path; empty if it has the right number of possible hashes."""
+    """Return what is wrong with the form of a path; empty if it has this length, and well-formed hashes."""
     if len(path) != length:
         return f"the path has the length {len(path)}, and needs the length {length}"
     malformed = [index for index, digest in enumerate(path) if not _is_hash(digest, hashing)]

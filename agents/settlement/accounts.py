@@ -24,8 +24,8 @@ __all__ = ["Accounts", "Asset", "Result", "Transfers", "transfers"]
 Transfers = NDArray[np.int64]
 """Transfers as an array with the shape (k, 5). The columns are payer, payee, asset, amount and number."""
 
-_LARGEST = int(np.iinfo(np.int64).max)
-_FEW = 64  # up to this number of transfers, a loop is faster than array arithmetic
+_MAX_INT64 = int(np.iinfo(np.int64).max)
+_MAX_LOOP_TRANSFERS = 64  # up to this number of transfers, a loop is faster than array arithmetic
 
 
 class Asset(IntEnum):
@@ -71,10 +71,10 @@ def transfers(rows: Iterable[Sequence[int]]) -> Transfers:
                 f"the transfer {quote_value(tuple(values))} must be five integers: "
                 "payer, payee, asset, amount and number"
             )
-        if not all(-_LARGEST <= value <= _LARGEST for value in values):
-            payer, payee, asset, _, number = (
-                value if -_LARGEST <= value <= _LARGEST else -1 for value in values
-            )
+        if not all(-_MAX_INT64 <= value <= _MAX_INT64 for value in values):
+            # Each oversized value becomes -1, so that it fits. So does the amount, which makes the transfer malformed.
+            fitting = [value if -_MAX_INT64 <= value <= _MAX_INT64 else -1 for value in values]
+            payer, payee, asset, _, number = fitting
             values = [payer, payee, asset, -1, number]
         checked.append(values)
     return np.array(checked, dtype=np.int64).reshape(-1, 5)
@@ -113,7 +113,7 @@ class Accounts:
         balances = np.array([goods, money])
         if balances.dtype.kind != "i" or balances.ndim != 2 or (balances < 0).any():
             raise InputError("balances must be non-negative integers, one of each asset for each account")
-        if any(sum(row) > _LARGEST for row in balances.tolist()):
+        if any(sum(row) > _MAX_INT64 for row in balances.tolist()):
             raise InputError("all balances of an asset together must be less than 2**63; use a larger unit")
         self.balances: NDArray[np.int64] = balances.astype(np.int64)
         self.numbers = np.zeros(balances.shape[1], dtype=np.int64)
@@ -164,14 +164,15 @@ class Accounts:
         """
         signed = np.broadcast_to(np.asarray(genuine, dtype=np.bool_), len(given))
         is_linked = np.broadcast_to(np.asarray(linked, dtype=np.bool_), len(given))
-        if len(given) > _FEW and signed.all() and self._settle_all(given):
+        if len(given) > _MAX_LOOP_TRANSFERS and signed.all() and self._try_to_settle_at_once(given):
             return np.full(len(given), Result.SETTLED, dtype=np.int8)
-        return self._settle_each(given, signed, is_linked)
+        return self._settle_one_by_one(given, signed, is_linked)
 
-    def _settle_all(self, batch: Transfers) -> bool:
-        """Execute all transfers at once and return True, if they are valid whatever their order between payers is.
+    def _try_to_settle_at_once(self, batch: Transfers) -> bool:
+        """Execute all transfers with array arithmetic, and return True.
 
-        Otherwise, change nothing and return False.
+        If a transfer is invalid, or its validity can depend on the order of the payers, change nothing and return
+        False.
         """
         payer, payee, asset, amount, number = np.ascontiguousarray(batch.T)
         n = self.balances.shape[1]
@@ -179,15 +180,17 @@ class Accounts:
         is_unknown = any(column.min() < 0 or column.max() >= limit for column, limit in columns_and_limits)
         if amount.min() < 0 or is_unknown:
             return False
-        if float(amount.max()) * len(amount) > _LARGEST / 2:  # a sum could overflow
+        if float(amount.max()) * len(amount) > _MAX_INT64 / 2:  # a sum could overflow
             return False
 
         # The transfers of each payer must have consecutive numbers, from the next number of its account. `rank` counts
         # the earlier transfers of the same payer in this batch.
         order = np.argsort(payer, kind="stable")
         sorted_payers = payer[order]
-        rank = np.arange(len(sorted_payers)) - np.searchsorted(sorted_payers, sorted_payers)
-        if (number[order] != self.numbers[sorted_payers] + rank).any():
+        first_index_of_payer = np.searchsorted(sorted_payers, sorted_payers)
+        rank = np.arange(len(sorted_payers)) - first_index_of_payer
+        expected_numbers = self.numbers[sorted_payers] + rank
+        if (number[order] != expected_numbers).any():
             return False
 
         # These sums are indexed like the flattened balances: the goods of all accounts, and then their money. Each
@@ -201,42 +204,44 @@ class Accounts:
         self.numbers += np.bincount(payer, minlength=n)
         return True
 
-    def _settle_each(
+    def _settle_one_by_one(
         self, batch: Transfers, signed: NDArray[np.bool_], linked: NDArray[np.bool_]
     ) -> NDArray[np.int8]:
         """Execute transfers one by one, and return the `Result` of each. `settle` explains the arguments."""
         balances = self.balances.tolist()
-        numbers = self.numbers.tolist()
-        n = len(numbers)
+        next_numbers = self.numbers.tolist()
+        n = len(next_numbers)
         rows = batch.tolist()
-        genuine = signed.tolist()
+        signed_flags = signed.tolist()
 
-        # Linked transfers form a chain. The first transfer always starts one.
+        # A chain is a transfer with all those that are linked to it. The first transfer starts a chain, and so does
+        # each later one that is not linked.
         later_starts = [index for index, is_linked in enumerate(linked.tolist()[1:], 1) if not is_linked]
         results: list[Result] = []
         for start, end in pairwise([0, *later_starts, len(rows)]):
             chain = rows[start:end]
             chain_results = []
-            for row, is_signed in zip(chain, genuine[start:end], strict=True):
+            for row, is_signed in zip(chain, signed_flags[start:end], strict=True):
                 payer, payee, asset, amount, number = row
                 if not (0 <= payer < n and 0 <= payee < n and 0 <= asset < len(Asset) and amount >= 0):
                     chain_results.append(Result.MALFORMED)
-                elif number < numbers[payer]:
+                elif number < next_numbers[payer]:
                     chain_results.append(Result.REPLAYED)
                 elif not is_signed:
                     chain_results.append(Result.FORGED)
-                elif number > numbers[payer]:
+                elif number > next_numbers[payer]:
                     chain_results.append(Result.EARLY)
                 elif balances[asset][payer] < amount:
                     chain_results.append(Result.OVERDRAFT)
                 else:
                     balances[asset][payer] -= amount
                     balances[asset][payee] += amount
-                    numbers[payer] += 1
+                    next_numbers[payer] += 1
                     chain_results.append(Result.SETTLED)
 
-            # Only SETTLED is 0. If a transfer of the chain was rejected, the others are undone.
-            if any(chain_results):
+            # If a transfer of the chain was rejected, the others are undone, but their numbers stay used.
+            has_rejection = any(chain_results)  # SETTLED is the only result that is 0
+            if has_rejection:
                 for index, (payer, payee, asset, amount, _) in enumerate(chain):
                     if chain_results[index] is Result.SETTLED:
                         balances[asset][payer] += amount
@@ -245,5 +250,5 @@ class Accounts:
             results += chain_results
 
         self.balances = np.array(balances, dtype=np.int64)
-        self.numbers = np.array(numbers, dtype=np.int64)
+        self.numbers = np.array(next_numbers, dtype=np.int64)
         return np.array(results, dtype=np.int8)
