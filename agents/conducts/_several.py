@@ -108,7 +108,7 @@ class Several(PerParty, Conduct):
         for conduct, mask in self.parts_for(speakers, quotes.shape):
             # A conduct with `stands_for` is a user's class of agents. The model itself asks these agents for quotes.
             if not hasattr(conduct, "stands_for"):
-                quotes[mask] = conduct.quote(View(**_select_entries(view, mask), step=view.step))
+                quotes[mask] = conduct.quote(View(**_entries(view, mask), step=view.step))
         return quotes
 
     def check(self, *, opinions: bool, n: int | None = None) -> None:
@@ -150,7 +150,7 @@ def _group_conducts(by_node: Sequence[Conduct | None]) -> tuple[list[Conduct], l
     return kinds, kind_indices
 
 
-def _select_entries(arrays: View | Claims, mask: NDArray[np.bool_]) -> dict[str, Any]:
+def _entries(arrays: View | Claims, mask: NDArray[np.bool_]) -> dict[str, Any]:
     """Return the entries that the mask selects from each array, by the name of its field. `step` is no array."""
     names = (field.name for field in fields(arrays) if field.name != "step")
     return {name: np.broadcast_to(getattr(arrays, name), mask.shape)[mask] for name in names}
@@ -180,7 +180,7 @@ def claims_of(conduct: Conduct, owners: ArrayLike, claims: Claims) -> Values:
         return conduct.claim(claims)
     claimed = claims.truth.astype(np.float64)
     for group_conduct, mask in conduct.parts_for(owners, claimed.shape):
-        claimed[mask] = group_conduct.claim(Claims(**_select_entries(claims, mask)))
+        claimed[mask] = group_conduct.claim(Claims(**_entries(claims, mask)))
     return claimed
 
 

@@ -26,7 +26,8 @@ __all__ = ["ControlPanel"]
 # The controls of these fields come first, unless a scene chooses others. The remaining ones are under "More".
 _FIRST_FIELDS = ("traitors", "conduct", "network", "escrow", "reputation")
 _UNSET = "not set"
-# For a run that a change has opened, a text with the further settings that this change needed.
+# A change by the user can need other settings to change too. For each run that a change has opened, this has a text
+# with those settings, such as "network.n=4".
 _NEEDED_SETTINGS: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()
 
 
@@ -42,8 +43,8 @@ def ControlPanel(
     """Show the settings. A change opens a new run if all changed settings are valid. Otherwise, an error appears.
 
     Settings that differ from those of the `other` run are highlighted. A closed panel shows only the seed. The
-    parameters of the user's classes come first, and then the `telling` controls of a scene. `Opening` explains
-    `get_latest`.
+    parameters of the user's classes come first, and then the controls whose paths a scene lists in `telling`. `show`
+    opens a new run. `get_latest` returns the run that the user has asked for last, which may not be shown yet.
     """
     # `edits` has the typed texts that have not given a valid scenario yet, by the path of their control.
     # `path_and_error` has the path of the control that shows the error, and the message.
@@ -54,8 +55,8 @@ def ControlPanel(
     offered = _list_offered_controls(playback) if is_open else []
     other_controls = [] if other is None else controls(other.scenario)
     other_values = {control.path: control.value for control in other_controls}
-    first = _choose_first_controls(playback, offered, telling)
-    more = [control for control in offered if control not in first]
+    first_controls = _choose_first_controls(playback, offered, telling)
+    more_controls = [control for control in offered if control not in first_controls]
 
     def edit(path: str, text: str) -> None:
         # A change applies to the run that the user has asked for last, even if the page does not show it yet.
@@ -78,19 +79,20 @@ def ControlPanel(
             notes = (f"{name}={_format_value(text) or 'none'}" for name, text in needed.items())
             _NEEDED_SETTINGS[new_run] = " and ".join(notes)
             show(new_run)
-            discard()  # no new run opens if the user has restored the present value
+            # A new run resets the edits. But if the user has restored the present value, no new run opens.
+            discard()
 
     def discard() -> None:
         set_edits({})
         set_error(("", ""))
 
     def differs_from_other_run(control: Control) -> bool:
-        return other_values.get(control.path, control.value) != control.value
+        return control.path in other_values and other_values[control.path] != control.value
 
     def show_controls(group: Sequence[Control]) -> None:
         for control in group:
-            before = other_values[control.path] if differs_from_other_run(control) else ""
-            Typed(control, edits, path_and_error, edit, before).key(control.path)
+            other_value = other_values[control.path] if differs_from_other_run(control) else ""
+            Typed(control, edits, path_and_error, edit, other_value).key(control.path)
 
     with solara.Div():
         if edits and is_open:
@@ -101,11 +103,12 @@ def ControlPanel(
         elif is_open and _NEEDED_SETTINGS.get(playback):
             note = f"Your change needs {_NEEDED_SETTINGS[playback]}, so the page has set this too."
             rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
-        show_controls(first or more)
+        show_controls(first_controls or more_controls)
         with solara.Row(classes=["accord-seed"], gap="4px", style="align-items: center").key("seed row"):
-            seed = Control("seed", "whole", str(address.seed), "seed of all random numbers (at least 0)")
-            other_value = str(other.address.seed) if other else seed.value
-            Typed(seed, edits, path_and_error, edit, "" if other_value == seed.value else other_value)
+            seed = str(address.seed)
+            seed_control = Control("seed", "whole", seed, "seed of all random numbers (at least 0)")
+            other_seed = str(other.address.seed) if other else seed
+            Typed(seed_control, edits, path_and_error, edit, "" if other_seed == seed else other_seed)
             solara.Button(
                 "New",
                 on_click=lambda: edit("seed", str(randbelow(10**6))),
@@ -113,23 +116,27 @@ def ControlPanel(
                 small=True,
                 attributes={"title": "Run again with other random numbers"},
             )
-        if first and more:
+        if first_controls and more_controls:
             # "More" is open if it contains the error, or a setting that differs from its default. Most settings of a
             # scene differ from their defaults, so there only a difference from the other run counts.
-            edited_fields = {_get_field(control) for control in more if differs_from_other_run(control)}
-            changed_fields = edited_fields if telling else playback.canonical.settings
+            differing_fields = {
+                _get_field(control) for control in more_controls if differs_from_other_run(control)
+            }
+            is_scene = bool(telling)
+            changed_fields = differing_fields if is_scene else playback.canonical.settings
             is_more_open = any(
-                _get_field(control) in changed_fields or control.path == error_path for control in more
+                _get_field(control) in changed_fields or control.path == error_path
+                for control in more_controls
             )
             with rv.Html(
                 tag="details", class_="accord-more", attributes={"open": True} if is_more_open else {}
             ).key("more settings"):
                 solara.HTML(tag="summary", unsafe_innerHTML="More")
-                show_controls(more)
+                show_controls(more_controls)
 
 
 def _list_offered_controls(playback: Playback) -> list[Control]:
-    """Return the controls of a run. Those of a domain can contain the rivals' preferences, which can be secret."""
+    """Return the controls of a run. In a game, omit those of the domain, which can reveal the rivals' preferences."""
     offered = controls(playback.scenario)
     if playback.is_secret:
         return [control for control in offered if control.owner != "domain"]
@@ -139,14 +146,14 @@ def _list_offered_controls(playback: Playback) -> list[Control]:
 def _choose_first_controls(
     playback: Playback, offered: Sequence[Control], telling: Sequence[str]
 ) -> list[Control]:
-    """Return the controls above "More": those of the user's classes, and then the telling or the usual ones."""
+    """Return the controls above "More": those of the user's classes, and then the scene's or the usual ones."""
     first: list[Control] = []
     for path in telling:
         first += [control for control in offered if control.path == path]
     if not first:
         first = _select_controls(offered, _FIRST_FIELDS)
 
-    of_user = _select_controls(offered, _list_own_fields(playback))
+    of_user = _select_controls(offered, _list_user_fields(playback))
     return of_user + [control for control in first if control not in of_user]
 
 
@@ -158,19 +165,20 @@ def _select_controls(offered: Sequence[Control], fields: Sequence[str]) -> list[
     return selected
 
 
-def _list_own_fields(playback: Playback) -> list[str]:
+def _list_user_fields(playback: Playback) -> list[str]:
     """Return the fields that contain a class of the user, and then those that the user's model declares."""
     scenario = playback.scenario
     fields = type(scenario).model_fields
+    # The inherited fields are those that accord provides, so the user has declared all others.
     if issubclass(playback.kind, MesaModel):
         inherited = {*SETTINGS, "traitor_share", "channel", "model_seed", "max_steps"}
     else:
         bases = filter(is_of_accord, type(scenario).__mro__)
         inherited = {field for base in bases for field in getattr(base, "model_fields", ())}
 
-    with_own_class = [field for field in fields if has_own_code(vars(scenario)[field])]
+    with_user_class = [field for field in fields if has_own_code(vars(scenario)[field])]
     declared = [field for field in fields if field not in inherited]
-    return with_own_class + [field for field in declared if field not in with_own_class]
+    return with_user_class + [field for field in declared if field not in with_user_class]
 
 
 def _get_field(control: Control) -> str:
@@ -184,13 +192,16 @@ def _format_value(text: str) -> str:
     >>> _format_value("None"), _format_value("turn(by=6.283185307179586, until=None)")
     ('', 'turn(by=6.28319, until=none)')
     """
+    if text == "None":
+        return ""
     # The pattern finds numbers with at least ten decimals that are no part of a name or a path.
     short = re.sub(r"(?<![\w./])\d+\.\d{10,}(?![\w.])", lambda match: f"{float(match[0]):.6g}", text)
-    return "" if text == "None" else re.sub(r"(?<==)None\b", "none", short)
+    return re.sub(r"=None\b", "=none", short)
 
 
 def _find_control_in_error(message: str, offered: Sequence[Control]) -> str:
     """Return the control that an error message names first, such as "traitors=9"; empty if there is none."""
+    # The pattern finds "PATH=" at the start of the message, or after a colon.
     match = re.search(r"(?:^|: )([\w.]+)=", message)
     paths = {control.path for control in offered}
     return match[1] if match and match[1] in paths else ""
@@ -205,6 +216,7 @@ def Typed(
     before: str = "",
 ) -> None:
     """Show one control. `before` is its value in the other run, if that is different."""
+    # `wrong` has the path of the control that shows the panel's error, and the message.
     value = _format_value(edits.get(control.path, control.value))
     error_path, message = wrong
     errors = [message] if error_path == control.path else []

@@ -31,11 +31,21 @@ __all__ = ["Control", "changed", "controls", "find_implied_edits", "with_needs"]
 
 _MAX_SLIDER_RANGE = 200  # longest range of a slider; on longer ones, a value would be hard to reach
 _MAX_TRIES = 30  # largest number of scenarios that a change tries
-# A setting in the advice of an error message, such as n >= 4, rule='median' or network=ring(n=9). The groups are the
-# name; the value in single quotes, in double quotes or bare; and the parentheses after a bare value.
+# A setting in the advice of an error message, such as n >= 4, rule='median' or network=ring(n=9).
 _ADVISED_SETTING = re.compile(
-    r"""(?<![\w.(])(\w+)(?:=| >= )(?:'([^']+)'|"([^"]+)"|(\w[\w.-]*\w|\w)(\([^()]*\))?)"""
+    r"(?<![\w.(])(\w+)"  # the name, unless it follows a dot or an opening parenthesis
+    r"(?:=| >= )"
+    r"(?:'([^']+)'"  # the value in single quotes,
+    r'|"([^"]+)"'  # or in double quotes,
+    r"|(\w[\w.-]*\w|\w)(\([^()]*\))?)"  # or bare, perhaps with arguments in parentheses
 )
+_KIND_BY_ANNOTATION = {
+    bool: "switch",
+    int: "whole",
+    float: "number",
+    int | float: "number",
+    float | None: "number",
+}
 
 
 @dataclass(frozen=True)
@@ -128,16 +138,19 @@ def find_implied_edits(scenario: Scenario, edits: Mapping[str, str]) -> dict[str
 
 
 def _apply_edits(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
+    """Return a new scenario with the typed texts, which are given by the paths of their controls."""
     fields = type(scenario).model_fields
     unknown = next((path for path in edits if path.partition(".")[0] not in fields), None)
     if unknown is not None:
         raise UnknownNameError(f"{get_name_for_errors(type(scenario))} parameter", unknown, fields)
 
+    # The arguments begin as those that create the present scenario.
     arguments = scenario.as_given_for(edits)
     for path, text in edits.items():
         field, _, parameter = path.partition(".")
         value = arguments.get(field, getattr(scenario, field))
-        if parameter and field not in edits and isinstance(value, Parameters):
+        keeps_part = field not in edits
+        if parameter and keeps_part and isinstance(value, Parameters):
             arguments[field] = value.but(**{parameter: text_to_value(text)})
         elif path in fields and _is_choice(fields[path], text):
             arguments[path] = text  # the word "none" can be a choice, and then does not mean None
@@ -159,29 +172,38 @@ def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, 
     errors = []
     for needed in islice(tries, _MAX_TRIES):  # the list grows, so that this is a breadth-first search
         try:
-            others = needed | find_implied_edits(scenario, {**needed, **edits})
-            return _apply_edits(scenario, {**others, **edits}), others
+            other_settings = needed | find_implied_edits(scenario, {**needed, **edits})
+            return _apply_edits(scenario, {**other_settings, **edits}), other_settings
         except InputError as error:
             errors.append(error)
 
         for path, text in _suggest_fixes(scenario, str(errors[-1]), edits):
-            overlaps_edit = any(
-                path == edit or edit in path.split(".") or path in edit.split(".") for edit in edits
-            )
-            if not overlaps_edit and {**needed, path: text} not in tries:
-                tries.append({**needed, path: text})
-    raise errors[0]
+            next_try = {**needed, path: text}
+            overlaps_edit = any(_do_paths_overlap(path, edited_path) for edited_path in edits)
+            if not overlaps_edit and next_try not in tries:
+                tries.append(next_try)
+    raise errors[0]  # the error of the edits themselves, without further settings
+
+
+def _do_paths_overlap(first: str, second: str) -> bool:
+    """Return whether two paths are equal, or one is a component of the other, as "network" is of "network.n"."""
+    return first == second or second in first.split(".") or first in second.split(".")
 
 
 def _suggest_fixes(scenario: Scenario, message: str, edits: Mapping[str, str]) -> Iterator[tuple[str, str]]:
-    """Yield the settings that a refusal advises, as in "...; use n >= 4". Then yield values for the parts in it."""
+    """Yield settings that may avoid an error, each as a path and a text.
+
+    First come those that the message advises, as in "...; use n >= 4". Then come other values for the parts that it
+    mentions.
+    """
     fields = type(scenario).model_fields
     _, _, advice = message.partition("; ")
     for name, *value_groups in _ADVISED_SETTING.findall(advice):
         # A name that is no field is a parameter: n belongs to the network, and any other to the part edited last.
-        owner = "network" if name == "n" else [*edits][-1].partition(".")[0]
+        owner_path = "network" if name == "n" else list(edits)[-1]
+        owner, _, _ = owner_path.partition(".")
         path = name if name in fields else f"{owner}.{name}"
-        yield path, "".join(value_groups)
+        yield path, "".join(value_groups)  # the groups that did not match are empty
 
     for field in fields:
         # For each part that the message mentions, try the word in "use WORD, ...", and then the default.
@@ -198,7 +220,8 @@ def _build_controls(owner: Parameters, prefix: str) -> Iterator[Control]:
         kind, choices = _choose_control_kind(info)
         if isinstance(owner, Scenario):
             choices = owner.choices(field) or choices
-            if info.annotation == bool | None and value is not None:  # the scenario has chosen a value
+            is_optional_flag = info.annotation == (bool | None)
+            if is_optional_flag and value is not None:
                 kind = "switch"
         if isinstance(value, PerParty):  # a list of choices or a field for numbers cannot show it
             kind, choices = "text", ()
@@ -220,7 +243,8 @@ def _build_controls(owner: Parameters, prefix: str) -> Iterator[Control]:
 
 
 def _find_slider_ends(owner: Parameters, field: str, info: FieldInfo) -> tuple[float, float] | None:
-    """Return the ends of a slider for a number, or None. If the nodes are known, at least two of them are honest."""
+    """Return the ends of a slider for a number, or None if it has no slider."""
+    # pydantic calls the lower bounds "ge" and "gt", and the upper bounds "le" and "lt".
     limits: dict[str, Any] = {}
     for constraint in info.metadata:
         limits |= {name: getattr(constraint, name) for name in BOUNDS if hasattr(constraint, name)}
@@ -230,7 +254,7 @@ def _find_slider_ends(owner: Parameters, field: str, info: FieldInfo) -> tuple[f
     size = getattr(getattr(owner, "network", None), "size", None)
     if field == "traitors" and size:
         nodes, _ = size
-        most = nodes - 2
+        most = nodes - 2  # at least two nodes stay honest
     if least is None or most is None or not 0 < most - least <= _MAX_SLIDER_RANGE:
         return None
     return float(least), float(most)
@@ -242,13 +266,13 @@ def _choose_control_kind(info: FieldInfo) -> tuple[str, tuple[str, ...]]:
         return "part", list_entry_names(info)
     annotation: Any = info.annotation
     # A choice is a Literal, or a union of Literals and perhaps None. `form` joins its words with " | ".
-    members = {annotation} if get_origin(annotation) is Literal else {*get_args(annotation)} - {NoneType}
+    if get_origin(annotation) is Literal:
+        members = [annotation]
+    else:
+        members = [member for member in get_args(annotation) if member is not NoneType]
     if members and all(get_origin(member) is Literal for member in members):
         return "choice", tuple(form(annotation).split(" | "))
-    return _KINDS.get(annotation, "text"), ()
-
-
-_KINDS = {bool: "switch", int: "whole", float: "number", int | float: "number", float | None: "number"}
+    return _KIND_BY_ANNOTATION.get(annotation, "text"), ()
 
 
 def _write_help(info: FieldInfo) -> str:

@@ -30,6 +30,7 @@ __all__ = [
     "upto",
 ]
 
+# The dicts in this file are options for ECharts, the library that draws the charts in the browser.
 _MAX_POINTS = 500  # largest number of points in a curve; more points would look the same
 _MAX_DOTS = 60  # largest number of points in a curve that shows a dot at each point
 _DIGITS = 6  # significant digits of the values
@@ -79,7 +80,7 @@ TOOLTIP: dict[str, Any] = {
 }
 """The style of tooltips. ECharts escapes their text."""
 WIDE_TOOLTIP = {
-    "formatter": "{b}",
+    "formatter": "{b}",  # ECharts replaces {b} by the name of the data item
     "confine": True,
     "extraCssText": "white-space: pre-wrap; max-width: 420px",
 }
@@ -150,19 +151,24 @@ def span(values: Sequence[float], *, whole: bool = False) -> dict[str, Any]:
     """
     finite = [float(value) for value in values if isfinite(value)]
     low, high = min(finite, default=0.0), max(finite, default=0.0)
-    # The axis contains zero, unless the values are far from zero and differ from each other.
+    # The axis is extended to zero if the values are near zero compared with their size, or are nearly constant.
     gap_to_zero = max(low, -high)  # positive only if all values are on one side of zero
-    is_near_zero = gap_to_zero < max(high, -low) / 2
+    largest_magnitude = max(high, -low)
+    is_near_zero = gap_to_zero < largest_magnitude / 2
     is_nearly_constant = high - low < 1e-6 * gap_to_zero
     if gap_to_zero > 0 and (is_near_zero or is_nearly_constant):
         low, high = min(low, 0.0), max(high, 0.0)
 
     # Five ticks cover the range of the values, which is rounded up first.
-    extent = max(high - low, 5.0 if whole else 0.0) or abs(high) or 1.0
+    extent = high - low
+    if whole:
+        extent = max(extent, 5.0)  # ticks are then at least 1 apart
+    if extent == 0:
+        extent = abs(high) or 1.0
     tick = _round_up_size(extent) / 5
     # The ends of the axis are counted in ticks. The 1e-9 keeps a rounding error from adding a tick.
     first_tick, last_tick = floor(low / tick + 1e-9), ceil(high / tick - 1e-9)
-    if low >= 0 and first_tick == 0:
+    if low >= 0 and first_tick == 0:  # an axis that begins at zero shows the whole rounded range
         last_tick = 5
     last_tick = max(last_tick, first_tick + 1)
     return {
@@ -175,6 +181,7 @@ def span(values: Sequence[float], *, whole: bool = False) -> dict[str, Any]:
 
 def _round_up_size(size: float) -> float:
     """Return the smallest of 1, 2 or 5 times a power of ten that is at least this size."""
+    # The terms with 1e-9 keep a rounding error from choosing the wrong power or factor.
     power = 10.0 ** floor(log10(size) + 1e-9)
     return next(factor * power for factor in (1, 2, 5, 10) if factor * power >= size * (1 - 1e-9))
 
@@ -199,10 +206,12 @@ def curve(
     tooltips show the `name`. A `dashed` line is for a theoretical prediction or a bound, and cannot be clicked.
     """
     indices = values if isinstance(values, Mapping) else thinned(len(values), most)
-    shown = [(first + index, rounded(values[index])) for index in indices]
-    data: list[Any] = [
-        [step, value] if dashed else {"value": [step, value], "step": step} for step, value in shown
-    ]
+    points = [(first + index, rounded(values[index])) for index in indices]
+    data: list[Any]
+    if dashed:
+        data = [[step, value] for step, value in points]
+    else:  # a click on a point goes to its "step"
+        data = [{"value": [step, value], "step": step} for step, value in points]
     line = {"type": "line", "name": name, "color": colour, "data": data}
     if dashed:
         return {**line, "symbol": "none", "silent": True, "lineStyle": {"width": 1.5, "type": "dashed"}}
@@ -253,14 +262,15 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
         lines = (*panel.series, *_build_log_anchor(panel.vertical))
         series += [{**line, "xAxisIndex": index, "yAxisIndex": index} for line in lines]
 
+    # Only the lowest panel of each column names the horizontal axis.
+    first_of_lowest = len(panels) - columns
     horizontal = [
         {
             "type": "value",
             "gridIndex": index,
             "min": 0,
             "max": upto(last),
-            # Only the lowest panel of each column names the axis.
-            **named_axis("" if index + columns < len(panels) else along, gap=22),
+            **named_axis(along if index >= first_of_lowest else "", gap=22),
             "minInterval": 1,
             "axisPointer": {"label": {"formatter": f"{along} {{value}}", "precision": 0}},
         }
@@ -289,6 +299,7 @@ def _place_panels(count: int, columns: int, height: int) -> list[dict[str, Any]]
     grids = []
     for index in range(count):
         row, column = divmod(index, columns)
+        # A margin is in percent of the width if it is a text, and otherwise in pixels.
         grid = {
             "left": f"{column * column_percent + _COLUMN_GAP:g}%" if column else _LEFT_MARGIN,
             "right": f"{100 - (column + 1) * column_percent:g}%" if column < columns - 1 else 16,

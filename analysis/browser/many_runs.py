@@ -26,9 +26,9 @@ from .traitor_settings import explain_idle_comparison
 
 __all__ = ["ManyRuns"]
 
-_PAUSE = 0.3  # seconds between two pictures of the map
-_NONE = "nothing"  # the choice for the rows if only one setting varies
-_INTERVALS = (
+_REDRAW_SECONDS = 0.3  # seconds between two pictures of the map
+_NO_ROWS = "nothing"  # the choice for the rows if only one setting varies
+_INTERVALS_NOTE = (
     "Bars are 95 % confidence intervals. Those of a share can be padded to allow for a rare collapse."
 )
 
@@ -37,36 +37,39 @@ _INTERVALS = (
 def ManyRuns(
     playback: Playback, sweep: SmallSweep | None, set_sweep: Callable[[SmallSweep | None], None]
 ) -> None:
-    """Let the user vary one or two settings, and show a share or a mean of the runs. The first is a headline result.
+    """Let the user vary one or two settings, and show a share or a mean of the runs.
 
-    The chart of the `sweep` is shown only beside a run that it fits. The form stays as the user has left it.
+    The chart begins with the most important result. It is shown only while the open run belongs to the `sweep`, or
+    differs from its runs only in the varied settings. The form stays as the user has left it.
     """
-    # The levels of a setting are a text. The form proposes them until the user types others. The proposals are by the
-    # path of the setting, and by whether the levels are only the names of parts, without parameters.
+    # The levels of a setting are a text, such as "0..4". The form proposes levels until the user types others.
+    # A key of `proposed` is the pair (path, only_names). `only_names` is true for `network` if `network.n` varies too,
+    # because the levels of `network` must then be names without parameters.
     proposed = solara.use_memo(lambda: _recall_levels(sweep, playback), [sweep, playback])
-    if not solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback]):
+    fits_open_run = solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback])
+    if not fits_open_run:
         sweep = None
     offered = {control.path: control for control in controls(playback.scenario)}
     offered.pop("max_steps", None)
 
     # `columns` and `rows` are the paths of the varied settings.
     default_columns = solara.use_memo(
-        lambda: _choose_default_columns(offered, playback.scenario), [[*offered]]
+        lambda: _choose_default_columns(offered, playback.scenario), [list(offered)]
     )
     columns, set_columns = solara.use_state(default_columns)
-    rows, set_rows = solara.use_state(_NONE)
+    rows, set_rows = solara.use_state(_NO_ROWS)
     # A chosen setting can disappear, because another mechanism or network has other parameters.
     columns = columns if columns in offered else default_columns
-    rows = rows if rows in offered and rows != columns else _NONE
+    rows = rows if rows in offered and rows != columns else _NO_ROWS
 
-    typed_levels, set_typed_levels = solara.use_state({})
+    typed_levels, set_typed_levels = solara.use_state({})  # by the path of their setting
     runs_text, set_runs_text = solara.use_state("10")
     shown_result, set_shown_result = solara.use_state("")  # empty until the user chooses one
     input_error, set_input_error = use_state_of(playback, "")
     run_error, set_run_error = use_state_of(sweep, "")
-    finished, set_finished = use_state_of(sweep, 0)
+    finished, set_finished = use_state_of(sweep, 0)  # the number of finished runs
     has_started, set_has_started = solara.use_state(False)
-    cell, set_cell = solara.use_state(None)
+    cell, set_cell = solara.use_state(None)  # the indices of the clicked cell's levels
 
     def get_levels(path: str) -> str:
         only_names = varies_parameter_of(path, (columns, rows))
@@ -75,11 +78,15 @@ def ManyRuns(
             proposed[path, only_names] = suggest_levels(control, playback.scenario, only_names=only_names)
         return str(typed_levels.get(path, proposed[path, only_names]))
 
-    def edit_levels(path: str, text: str) -> None:
-        set_typed_levels({**typed_levels, path: text})
+    def show_levels_field(path: str) -> None:
+        def edit_levels(text: str) -> None:
+            set_typed_levels({**typed_levels, path: text})
+
+        if path != _NO_ROWS:
+            _TextField(f"levels of {path}", get_levels(path), edit_levels)
 
     def start() -> None:
-        varied = {path: get_levels(path) for path in (columns, rows) if path != _NONE}
+        varied = {path: get_levels(path) for path in (columns, rows) if path != _NO_ROWS}
         set_has_started(True)
         set_input_error("")
         set_cell(None)
@@ -92,16 +99,17 @@ def ManyRuns(
             set_input_error(message_of(error))
 
     def compute_runs(cancelled: Event) -> None:
+        if not sweep:
+            return
         last_update = monotonic()
         try:
-            if sweep:
-                for count in sweep.compute():
-                    if cancelled.is_set():
-                        return
-                    if monotonic() - last_update > _PAUSE:
-                        set_finished(count)
-                        last_update = monotonic()
-                set_finished(sweep.total)
+            for count in sweep.compute():
+                if cancelled.is_set():
+                    return
+                if monotonic() - last_update > _REDRAW_SECONDS:
+                    set_finished(count)
+                    last_update = monotonic()
+            set_finished(sweep.total)
         except Exception as error:  # a bug in the model
             set_run_error(message_of(error))
 
@@ -111,25 +119,22 @@ def ManyRuns(
     if not (offered and results_of(playback.kind)):
         return
 
-    # If the user has typed conducts, they can name their own traitors, so the comparison is not refused.
+    # A comparison of conducts or placements needs traitors, and `refusal` says so if there are none. Conducts that the
+    # user has typed can name their own traitors, so they are not refused.
     refusal = "" if "conduct" in typed_levels else explain_idle_comparison(playback.scenario, (columns, rows))
     open_attribute = {"open": True} if has_started or sweep else {}
     with rv.Html(tag="details", class_="accord-many accord-view", attributes=open_attribute):
         solara.HTML(tag="summary", unsafe_innerHTML="Compare many runs")
         with solara.Div(classes=["accord-choices"]):
-            for axis, path, choose in (("columns", columns, set_columns), ("rows", rows, set_rows)):
-                other_axis_path = columns if axis == "rows" else rows
-                others = [setting for setting in offered if setting != other_axis_path]
-                if axis == "rows":
-                    others.insert(0, _NONE)
-                Choice(axis, path, others, choose)
-                if path != _NONE:
-                    _Text(
-                        f"levels of {path}",
-                        get_levels(path),
-                        lambda text, path=path: edit_levels(path, text),
-                    )
-            _Text("runs for each cell", runs_text, set_runs_text)
+            column_choices = [path for path in offered if path != rows]
+            Choice("columns", columns, column_choices, set_columns)
+            show_levels_field(columns)
+
+            row_choices = [path for path in offered if path != columns]
+            Choice("rows", rows, [_NO_ROWS, *row_choices], set_rows)
+            show_levels_field(rows)
+
+            _TextField("runs for each cell", runs_text, set_runs_text)
             solara.Button(
                 "Run", icon_name="mdi-play", on_click=start, color="primary", disabled=bool(refusal)
             )
@@ -141,13 +146,13 @@ def ManyRuns(
             solara.Warning(f"{sentence}.", dense=True)
         if sweep is not None:
             shown_result = shown_result if shown_result in results else results[0]
-            _Map(sweep, results, shown_result, set_shown_result, finished, set_cell).key("map")
+            _SweepChart(sweep, results, shown_result, set_shown_result, finished, set_cell).key("map")
             if cell is not None:
-                _Runs(sweep, cell, shown_result)
+                _CellRuns(sweep, cell, shown_result)
 
 
 def _recall_levels(sweep: SmallSweep | None, playback: Playback) -> dict[tuple[str, bool], str]:
-    """Return the levels that the form keeps from the last comparison, by setting and by whether they are only names."""
+    """Return the levels that the form keeps from the last comparison, by the pair (path, only_names)."""
     levels = sweep.select_fitting_levels(playback) if sweep else {}
     return {(path, varies_parameter_of(path, levels)): text for path, text in levels.items()}
 
@@ -162,12 +167,12 @@ def _choose_default_columns(offered: Mapping[str, Control], scenario: Scenario) 
 
 
 @solara.component
-def _Text(label: str, value: str, on_value: Callable[[str], None]) -> None:
+def _TextField(label: str, value: str, on_value: Callable[[str], None]) -> None:
     use_input(rv.TextField(label=label, dense=True, hide_details=True), value, on_value)
 
 
 @solara.component
-def _Map(
+def _SweepChart(
     sweep: SmallSweep,
     results: list[str],
     shown_result: str,
@@ -188,9 +193,11 @@ def _Map(
     solara.HTML(tag="h3", unsafe_innerHTML=escape(title))
     if endings:
         solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
-    # The first varied setting has the columns. `rows` has the list of levels of the second one, if there is one.
-    _, *rows = sweep.levels.values()
-    height = 128 + 34 * len(rows[0]) if rows else 300  # pixels; a map needs 34 for each row
+    is_heat_map = len(sweep.levels) > 1
+    height = 300  # pixels
+    if is_heat_map:
+        _, row_levels = sweep.levels.values()
+        height = 128 + 34 * len(row_levels)  # the margins, and 34 pixels for each row
     Drawing(
         option=option,
         name=title,
@@ -198,13 +205,17 @@ def _Map(
         event_go=lambda cell: choose_cell(tuple(cell)),
         run=sweep.command,
     )
-    hint = "Click a cell to list its runs." if rows else f"{_INTERVALS} Click a point to list its runs."
+    hint = (
+        "Click a cell to list its runs."
+        if is_heat_map
+        else f"{_INTERVALS_NOTE} Click a point to list its runs."
+    )
     solara.HTML(tag="p", unsafe_innerHTML=f"{hint} This command computes the same runs:")
     solara.HTML(tag="code", unsafe_innerHTML=escape(sweep.command))
 
 
 @solara.component
-def _Runs(sweep: SmallSweep, cell: tuple[int, ...], shown_result: str) -> None:
+def _CellRuns(sweep: SmallSweep, cell: tuple[int, ...], shown_result: str) -> None:
     """List the runs of a cell. A click opens a run."""
     solara.HTML(tag="h3", unsafe_innerHTML=escape(f"Runs with {sweep.where(cell)}"))
     with rv.Html(tag="ul", class_="accord-links"):

@@ -36,7 +36,10 @@ from .site import SITE
 
 __all__ = ["Playback", "Together"]
 
-_OPENING = 10.0  # longest computing time for the first step that is shown, in seconds
+_OPENING = (
+    10.0  # seconds that a run may compute to reach the step at which it opens, or the next turn of a game
+)
+_UNTIL_END = maxsize  # a step that no run reaches, so `go` stops only at the end or at a person's turn
 
 
 class Playback:
@@ -90,7 +93,8 @@ class Playback:
     """
 
     turn: Turn | None
-    _script: Script
+    _script: Script  # supplies the person's moves from the address, and counts those that were made
+    _has_failed_step: bool  # whether a step has stopped halfway with an error
 
     def __init__(
         self,
@@ -104,18 +108,19 @@ class Playback:
         self.kind = kind
         self.address = address
         self.code_version = SITE.code.version
-        # Every repetition of the run enters the same call, so that going back gives the same network.
+        # Caches keep the results of the user's code only within one call of accord. Every repetition of the run enters
+        # the same call, so that going back gives the same network.
         self._call_id = identify_call()
         with enter_call(self._call_id):
             self.scenario = address.scenario(kind) if scenario is None else scenario
-        # Inside this block, no other tab uses the global random generators.
+        # While this lock is held, no other browser tab uses the global random generators.
         self._generator_lock = reserve_generators(kind, self.scenario)
         self.is_secret = has_person(self.scenario)
         if address.moves and not self.is_secret:
             raise InputError(
                 "the address has moves, but no party is a person; remove them, or set tactic=person"
             )
-        # The block of this function supplies the answers of language models.
+        # Inside ``with self._use_records():``, the run gets the answers of language models that the site allows.
         self._use_records = SITE.allowance.records(self.scenario, address)
 
         self.lock = RLock()
@@ -128,9 +133,9 @@ class Playback:
         if self.is_secret:
             self._check_moves()
         if address.step is None and has_person(self.scenario):
-            self.go(maxsize, _OPENING)  # a game opens at the visitor's turn
+            self.go(_UNTIL_END, within=_OPENING)  # a game opens at the visitor's turn
         else:
-            self.go(address.step or 0, _OPENING)
+            self.go(address.step or 0, within=_OPENING)
 
     @property
     def step(self) -> int:
@@ -187,23 +192,23 @@ class Playback:
         InputError
             If the next step is above a limit of the browser.
         """
-        end = monotonic() + within
+        deadline = monotonic() + within
         with self.lock:
             is_past_step = step < self.step or (step == self.step and self.is_between)
             if is_past_step or self._has_failed_step:
                 self._restart()
             while self.running and self.model.clock < step:
-                self._require_room()
+                self._check_step_limits()
                 with self._supply_answers():
                     self.model.step()
                 self.is_between = False
                 self.trail.note(self.model)
-                if monotonic() >= end:
+                if monotonic() >= deadline:
                     break
             self.seen = max(self.seen, self.step)
             if not self.model.running:
                 self.last = self.step
-            self.is_secret = self.is_secret and self.model.running
+                self.is_secret = False
             return self.step >= step or not self.running
 
     def play(self, move: Reply) -> None:
@@ -217,10 +222,10 @@ class Playback:
         with self.lock:
             if self.turn is None:
                 raise InputError("it is not your turn; go to the end of the run")
-            self.turn.answer(move)
+            self.turn.answer(move)  # raises InputError if the move is not possible
             self.address = self.address.after(str(move))
             self._restart()
-            self.go(maxsize, _OPENING)
+            self.go(_UNTIL_END, within=_OPENING)
 
     def deliver(self) -> bool:
         """Deliver the next message of the next step, so that a short run can be watched message by message.
@@ -235,9 +240,11 @@ class Playback:
         model = self.model
         if not isinstance(model, MessageModel) or not self.running:
             return False
+        # A replicated store sends too many messages to show them one by one.
         if Feature.STORE in features(model) or self._has_failed_step:
             return False
-        if not model.can_skip_steps:  # its own step may change the messages before they arrive
+        # Such a model has its own `step`, which may change the messages before they arrive.
+        if not model.can_skip_steps:
             return False
         with self.lock, self._supply_answers():
             was_delivered: bool = model.simulation.deliver(self.step + 1)
@@ -245,8 +252,8 @@ class Playback:
             self.trail.note_kinds(model)
         return was_delivered
 
-    def _require_room(self) -> None:
-        """Raise an InputError unless there is room for the records of the next step."""
+    def _check_step_limits(self) -> None:
+        """Raise an InputError if the next step exceeds the limit on steps, or that on steps times dealing parties."""
         STEPS.require(self.step + 1)
         network = getattr(self.model, "network", None)
         if network is not None and Feature.DEALS in (self.model.has or ()):
@@ -268,7 +275,7 @@ class Playback:
         """Raise an InputError unless all moves of the address are possible."""
         if not self.address.moves:
             return
-        has_finished_in_time = self.go(maxsize, _OPENING)
+        has_finished_in_time = self.go(_UNTIL_END, within=_OPENING)
         if has_finished_in_time and self._script.made < len(self.address.moves):
             raise InputError(
                 f"the game ends after move {self._script.made}; remove the later moves from the address"
@@ -292,19 +299,21 @@ class Playback:
     def _restart(self) -> None:
         """Create the model anew, at step 0."""
         self.turn = None
-        self._has_failed_step = False  # whether a step has stopped halfway with an error
+        self._has_failed_step = False
         self._script = Script(self.address.moves)
         self.is_between = False  # whether messages of the next step were delivered
         trace_options: dict[str, Any] = {}
         if issubclass(self.kind, MessageModel):
             trace_options = {"traced": True, "schedule": self._get_schedule()}
         # Only markets have accusations. Their many bids and asks are not recorded, because no view shows them.
-        offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
-        further_frames = (*offers, *self._frames)
+        is_market = Detail.ACCUSATIONS in self.kind.frame_outcomes
+        further_frames = tuple(self._frames) if is_market else (Detail.OFFERS, *self._frames)
 
         seed: int | Seed = self.address.seed
         if self._get_schedule() is not None:
-            seed = Seed.of(seed, self.address.replicate)  # a model with a `Seed` issues no warnings
+            # The cautions about the settings do not apply to a recorded schedule. With a `Seed` instead of a number,
+            # the model does not issue them.
+            seed = Seed.of(seed, self.address.replicate)
         with self._generator_lock, self._use_records(), enter_call(self._call_id):
             self.model: AgreementModel = self.kind(
                 self.scenario,
@@ -323,7 +332,7 @@ class Playback:
         model = self.model
         if isinstance(model, Generals) and not runs_user_code(self.kind, self.scenario):
             with self._supply_answers():
-                model.simulation.drain(0)
+                model.simulation.drain(0)  # process the events up to time 0
 
 
 class Together:

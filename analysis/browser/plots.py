@@ -38,6 +38,7 @@ _MAX_PHONE_ROWS = 8  # most named rows that fit a panel of the usual height on a
 
 def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     """Return the chart of one or two plots."""
+    # Each plot is one panel, and `panel` is its index. A mark is a set of points with one meaning, such as a curve.
     marks = [(panel, mark) for panel, plot in enumerate(plots) for mark in plot.marks]
     drawn = [(panel, mark) for panel, mark in marks if len(mark.xy)]
     kind_by_name = {mark.name: mark.kind for _, mark in drawn if mark.name}
@@ -48,12 +49,12 @@ def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     if plots[0].fills_view:  # its legend changes during a run, but the nodes must not move
         letters = _LONG_LEGEND
 
-    wide = _lay_out_panels(plots, 1 + letters // 95, is_narrow=False)
-    narrow = _lay_out_panels(plots, 1 + letters // 50, is_narrow=True)
+    wide = _lay_out_panels(plots, legend_lines=1 + letters // 95, is_narrow=False)
+    narrow = _lay_out_panels(plots, legend_lines=1 + letters // 50, is_narrow=True)
     series = [{**_build_series(mark), "xAxisIndex": panel, "yAxisIndex": panel} for panel, mark in drawn]
     chart = {
         "animation": False,
-        "tooltip": {"formatter": "{b}", **TOOLTIP},
+        "tooltip": {"formatter": "{b}", **TOOLTIP},  # ECharts replaces {b} by the name of the data item
         "legend": _build_legend(kind_by_name),
         **wide,
         "xAxis": [_build_axis(plot.x, panel, is_upright=False) for panel, plot in enumerate(plots)],
@@ -65,7 +66,9 @@ def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     # "phoneHeight" (in pixels) and "nodes" are entries for chart.vue, and not for ECharts.
     named_rows = max(sum(map(bool, plot.y.names)) for plot in plots)
     if named_rows > _MAX_PHONE_ROWS:
-        chart["phoneHeight"] = len(plots) * (16 * named_rows + 100)
+        chart["phoneHeight"] = len(plots) * (
+            16 * named_rows + 100
+        )  # 16 for each row, and 100 for the margins
     if plots[0].nodes is not None:
         chart["nodes"] = [[rounded(x), rounded(y)] for x, y in plots[0].nodes.tolist()]
     labels, links = plots[0].labels(radius=7)
@@ -101,15 +104,7 @@ def _lay_out_panels(plots: Sequence[Plot], legend_lines: int, *, is_narrow: bool
         is_upper = is_stacked and panel == 0
         is_lower = is_stacked and panel > 0
 
-        if is_narrow:
-            title_letters = 44
-        elif panel_width < 100:
-            title_letters = 36
-        else:
-            title_letters = 76
-        if "\n" in plot.title:
-            title_letters += 6
-        text = "\n".join(fill(line, title_letters) for line in plot.title.split("\n"))
+        text = _wrap_title(plot.title, panel_width, is_narrow=is_narrow)
         style = {"fontSize": 12, "lineHeight": 14}
         title_top = middle if is_lower else 0
         titles.append({"text": text, "left": f"{left}%", "top": f"{title_top}%", "textStyle": style})
@@ -123,17 +118,34 @@ def _lay_out_panels(plots: Sequence[Plot], legend_lines: int, *, is_narrow: bool
         else:
             margin = 4
         top = 24 if plot.fills_view else 42
-        bottom = foot - 18 if is_bare else foot
-        grids.append(
-            {
-                "left": f"{left + margin}%",
-                "right": f"{102 - left - panel_width}%",
-                "top": f"{middle + 9}%" if is_lower else top,
-                "bottom": f"{104 - middle}%" if is_upper else bottom,
-                "containLabel": not is_bare,
-            }
-        )
+        bottom = foot - 18 if is_bare else foot  # a bare plot needs no line for the name of its axis
+        right = 100 - left - panel_width + 2  # the distance from the right edge, with a margin of 2 %
+        grid = {
+            "left": f"{left + margin}%",
+            "right": f"{right}%",
+            "top": top,
+            "bottom": bottom,
+            "containLabel": not is_bare,
+        }
+        if is_upper:
+            grid["bottom"] = f"{100 - middle + 4}%"  # it ends 4 % above the title of the lower panel
+        if is_lower:
+            grid["top"] = f"{middle + 9}%"  # its title takes 9 %
+        grids.append(grid)
     return {"title": titles, "grid": grids}
+
+
+def _wrap_title(title: str, panel_width: int, *, is_narrow: bool) -> str:
+    """Return a title with lines that fit above its panel, whose width is in percent of the chart."""
+    if is_narrow:
+        letters_per_line = 44
+    elif panel_width < 100:
+        letters_per_line = 36
+    else:
+        letters_per_line = 76
+    if "\n" in title:  # a title with its own line break may have longer lines
+        letters_per_line += 6
+    return "\n".join(fill(line, letters_per_line) for line in title.split("\n"))
 
 
 def _build_axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
@@ -146,7 +158,7 @@ def _build_axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
     elif axis.names:
         gap = 8
     else:
-        gap = 14 + 6 * width
+        gap = 14 + 6 * width  # a letter is about 6 pixels wide
 
     shared = {"gridIndex": panel, **named_axis(axis.name, gap), "nameTextStyle": {"fontSize": 11}}
     if axis.names:
@@ -155,9 +167,10 @@ def _build_axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
         placement = {"inverse": True} if is_upright else {"position": "top"}
         return {**shared, "type": "category", **placement, "data": [*axis.names], **ticks}
 
-    # An axis of steps grows in large jumps, so that the picture stands still. An axis that shows only the latest
-    # steps begins above 1, and does not grow.
-    is_growing = axis.counts and not is_upright and axis.low <= 1 and axis.high > 100
+    # A long axis of steps grows in large jumps (200, 500, 1000, ...), so that the picture stands still. An axis that
+    # shows only the latest steps begins above 1, and does not grow.
+    has_steps = axis.counts and not is_upright  # `counts` means that the ticks are whole numbers
+    is_growing = has_steps and axis.low <= 1 and axis.high > 100
     high = upto(axis.high) if is_growing else axis.high
     # ECharts leaves room for all digits of the ends, although it hides them. They are therefore rounded to the third
     # significant digit of the range.
@@ -202,9 +215,10 @@ def _draw_line(mark: Mark, points: list[Any]) -> dict[str, Any]:
     if mark.arrows_to is not None:
         radius = 5 * mark.arrows_to  # a dot of size 1 is 10 pixels wide
         return _draw_arrows(points, radius, line | {"color": mark.colour})
+    has_gaps = bool(np.isnan(mark.xy).any())
     return {
-        "silent": mark.kind != "line" or bool(np.isnan(mark.xy).any()),
-        # For chart.vue, whose tables list curves, but no guides or separate ways. Along a curve, x increases.
+        "silent": mark.kind != "line" or has_gaps,
+        # chart.vue lists a silent line in its table of data only if it is a curve: over two points, with increasing x.
         "isCurve": len(points) > 2 and bool((np.diff(mark.xy[:, 0]) > 0).all()),
         "type": "line",
         "symbol": "none",
@@ -225,6 +239,7 @@ def _draw_areas(mark: Mark, points: list[Any]) -> dict[str, Any]:
 
 def _list_data(mark: Mark, points: list[Any]) -> dict[str, Any]:
     """Return the entries of a series with the points of bars or symbols, their tooltips and their steps."""
+    # `mark.side` says where the texts of the points appear: on a side such as "top", or only in a "tooltip".
     entries: dict[str, Any]
     if mark.side == "tooltip" and not mark.texts:
         entries = {"silent": True, "data": points}
@@ -242,47 +257,68 @@ def _list_data(mark: Mark, points: list[Any]) -> dict[str, Any]:
 
 def _add_symbols(series: dict[str, Any], mark: Mark) -> dict[str, Any]:
     """Complete a series that has its data with the symbols and the texts of a mark, and return it."""
-    kind = mark.kind
     if mark.velocities is not None:
         x_velocities, y_velocities = mark.velocities.T
         angles = np.degrees(np.arctan2(y_velocities, x_velocities)).round() - 90  # the symbol points up
-        for index in np.flatnonzero(mark.velocities.any(axis=1)).tolist():
+        is_moving = mark.velocities.any(axis=1)
+        for index in np.flatnonzero(is_moving).tolist():
             series["data"][index] |= {"symbol": "arrow", "symbolRotate": int(angles[index])}
 
-    symbol, size = _SYMBOLS[kind]
-    outline_by_kind = {
-        "ring": {"color": "transparent", "borderColor": mark.colour, "borderWidth": 2.5 * min(mark.size, 1)},
-        "star": {"borderColor": "#444", "borderWidth": 1},
-        "diamond": {"borderColor": "#fff", "borderWidth": mark.size},
-    }
-    outline = {"borderColor": mark.edge, "borderWidth": 2.5} if mark.edge else outline_by_kind.get(kind, {})
-    label: dict[str, Any] = {"formatter": "{b}", "position": mark.side, "fontSize": 11, "lineHeight": 13}
-    label |= {"distance": 6, "textBorderWidth": 4}
-    if kind == "label":
-        label |= {"distance": 0, "textBorderWidth": 0, "fontSize": round(11 * mark.size, 1)}
-        if mark.colour:
-            label["color"] = mark.colour
+    symbol, size = _SYMBOLS[mark.kind]
     series |= {
         "type": "scatter",
         "symbol": symbol,
         "symbolSize": size * mark.size,
-        "z": 3 if "silent" in series else 4,
+        "z": 3 if "silent" in series else 4,  # symbols that react to the mouse lie above the others
     }
     if mark.is_raised:
         series["symbolOffset"] = [0, -7]
+    # Texts "around" nodes and "on" links are drawn by `add_labels` instead.
     if mark.texts and mark.side not in ("around", "on", "tooltip"):
-        series |= {"label": {"show": True, **label}, "z": 5, "silent": kind == "label"}
-    return {**series, "itemStyle": {"opacity": 1, **outline}}
+        series |= {"label": _style_texts(mark), "z": 5, "silent": mark.kind == "label"}
+    return {**series, "itemStyle": {"opacity": 1, **_style_outline(mark)}}
+
+
+def _style_outline(mark: Mark) -> dict[str, Any]:
+    """Return the style of the outline of a mark's symbols; empty if they have none."""
+    if mark.edge:
+        return {"borderColor": mark.edge, "borderWidth": 2.5}
+    outline_by_kind: dict[str, dict[str, Any]] = {
+        "ring": {"color": "transparent", "borderColor": mark.colour, "borderWidth": 2.5 * min(mark.size, 1)},
+        "star": {"borderColor": "#444", "borderWidth": 1},
+        "diamond": {"borderColor": "#fff", "borderWidth": mark.size},
+    }
+    return outline_by_kind.get(mark.kind, {})
+
+
+def _style_texts(mark: Mark) -> dict[str, Any]:
+    """Return the style of the texts at a mark's points. Those of the kind "label" have the mark's size and colour."""
+    style: dict[str, Any] = {
+        "show": True,
+        "formatter": "{b}",
+        "position": mark.side,
+        "fontSize": 11,
+        "lineHeight": 13,
+        "distance": 6,
+        "textBorderWidth": 4,
+    }
+    if mark.kind == "label":
+        style |= {"distance": 0, "textBorderWidth": 0, "fontSize": round(11 * mark.size, 1)}
+        if mark.colour:
+            style["color"] = mark.colour
+    return style
 
 
 def _draw_arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict[str, Any]:
-    """Return arrows whose tips touch circles with a radius in pixels. A curve separates the two directions."""
+    """Return arrows whose tips touch circles with a radius in pixels. A slight bend separates opposite arrows."""
     # ECharts centres the head at the end of a line, so the head is drawn off the centre of a larger, empty square.
     # The path first moves to two corners of this square, and then draws the triangle. All lengths are in pixels.
     head_length = 4 + 2 * line["width"] + (3 if radius else 0)
     half_side = round(radius + head_length, 1)
     half_width = round(0.45 * head_length, 1)
-    head = f"path://M{-half_side},{-half_side}M{half_side},{half_side}M0,{radius:.1f}L{half_width},{half_side}L{-half_width},{half_side}Z"
+    corners = f"M{-half_side},{-half_side}M{half_side},{half_side}"
+    triangle = f"M0,{radius:.1f}L{half_width},{half_side}L{-half_width},{half_side}Z"
+    head = f"path://{corners}{triangle}"
     return {
         "type": "lines",
         "coordinateSystem": "cartesian2d",

@@ -55,17 +55,12 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     files = get_stored_files(result.folder, result.manifest)
     try:
         labels, contents = _read_point(result, point)
-        settings = files.replace_changed_files_by_copies(labels)
-        # A factor such as `protocol.k` cannot change a text with joined parts, so such a part is built first.
-        refined_parts = {factor.partition(".")[0] for factor in settings if "." in factor}
-        for part in refined_parts & settings.keys():
-            field = model_class.Scenario.model_fields.get(part)
-            if field is not None:
-                settings[part] = build_part(field, settings[part])
-        scenario = model_class.Scenario(**get_original_defaults(result.manifest), **settings)
+        scenario = _build_scenario(result, model_class, files.replace_changed_files_by_copies(labels))
 
+        # If the folder has stored the network of the run, the scenario must still build the same one.
         networks = StoredNetworks(result.folder, result.manifest, result._layout, lambda _: scenario)
         networks.require_same(int(run))
+        # An obstacle is a reason why a new run would differ from the recorded one. It is empty if there is none.
         obstacle = _describe_difference(result, contents, model_class, scenario, files)
         warn_of_changed_builders(result.manifest, find_builders(scenario))
 
@@ -82,7 +77,7 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
             scenario_of_address = Address.read(str(address)).scenario(model_class)
             if str(scenario_of_address) != str(scenario):
                 obstacle = "an address cannot express all of its settings"
-        if not obstacle and has_person(scenario):
+        if not obstacle and has_person(scenario):  # the address of a game also needs the person's moves
             repeat, _ = result._prepare_repetition(run, model_class)
             with guard_repeat(model_class, scenario):
                 address = replace(address, moves=recorded_moves(repeat))
@@ -93,8 +88,22 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     return address
 
 
+def _build_scenario(result: Result, model_class: type[AgreementModel], settings: dict[str, Any]) -> Scenario:
+    """Return the scenario with these settings, and with the defaults that applied when the sweep ran."""
+    # A factor such as `protocol.k` cannot change a text with joined parts, so such a part is built first.
+    parts_with_varied_parameters = {factor.partition(".")[0] for factor in settings if "." in factor}
+    for part in parts_with_varied_parameters & settings.keys():
+        field = model_class.Scenario.model_fields.get(part)
+        if field is not None:
+            settings[part] = build_part(field, settings[part])
+    return model_class.Scenario(**get_original_defaults(result.manifest), **settings)
+
+
 def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return the labels and the recorded contents of a point's levels, with names such as "mine.py:Cautious".
+    """Return the labels and the contents of a point's levels, both by factor.
+
+    A label is a level as a scenario accepts it, such as "ring(n=9)". Its content is the JSON form that the folder has
+    recorded. In both, a user's class gets a name by which it can be imported, such as "mine.py:Cautious".
 
     This imports the classes that the point needs, if the user has named their files or has run them before.
     """
@@ -116,15 +125,22 @@ def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, A
 
 
 def _may_hide_own_class(manifest: Mapping[str, Any], contents: Mapping[str, Any]) -> bool:
-    """Return whether a built-in name can stand for a user's class, in a folder that does not list its classes."""
+    """Return whether a level that looks built-in can really be a user's class with the same name.
+
+    This concerns only older folders, whose manifest does not list the user's classes.
+    """
+    # `code` has fingerprints of the code that computed the runs. Its entry "model" is empty without code of the user.
     code = manifest["identity"]["code"]
     if "classes" in manifest or not code["model"]:
         return False
     # A key that begins with LOADED names a definition in the user's code. Its last word can be the name of a class.
-    unlisted_names = {key.removeprefix(LOADED).rpartition(".")[2] for key in code if key.startswith(LOADED)}
-    if not unlisted_names:  # the earliest versions recorded no names
+    definitions = [key.removeprefix(LOADED) for key in code if key.startswith(LOADED)]
+    if not definitions:  # the earliest versions recorded no names
         return "parts" not in manifest
-    unlisted_names -= {name.rpartition(":")[2] for name in manifest.get("parts", {})}
+    defined_names = {definition.rpartition(".")[2] for definition in definitions}
+    listed_names = {address.rpartition(":")[2] for address in manifest.get("parts", {})}
+    unlisted_names = defined_names - listed_names
+
     # The levels name a class such as TrimmedMean as "trimmed-mean", so hyphens and capitals are ignored.
     level_names = re.findall(r'"name": "(\w+)"', json.dumps(contents).replace("-", ""))
     return any(name.lower() in level_names for name in unlisted_names if name[0].isupper())
@@ -138,30 +154,40 @@ def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
     """
     model = str(result.manifest["plan"]["model"])
     # A built-in model has a plain name. A user's model has an address such as "mine.py:MyModel" or "module:MyModel".
-    if ":" not in model and model in models:
-        return model
     if ":" in model:
-        for name in models:
-            if get_model_address(models[name]) == model:
-                return name
-        # If the sweep was given the class itself, the address names no file. A user's class with the same name then
-        # counts as this model, and `reopened` compares the code.
-        for name, model_class in models.items():
-            has_same_name = model_class.__qualname__ == model.rpartition(":")[2] and not is_of_accord(
-                model_class
-            )
-            if has_same_name and ".py:" not in model:
-                return name
+        user_model_name = _find_user_model(model, models)
+        if user_model_name is not None:
+            return user_model_name
+    elif model in models:
+        return model
 
+    # The model is missing. If the folder has its class, the message names the address with which to serve it.
     for own_class in read_given_classes(result.manifest, result.folder):
         if own_class.form == "model":
-            # With an obstacle, the class has no usable address, so the user must fill in the file.
+            # `obstacle` says why the class cannot be imported by its address. The user must then fill in the file.
             model = f"FILE.py:{own_class.name}" if own_class.obstacle else own_class.address
     message = f"the runs are of the model {model}, which this site does not have"
     if ":" in model:
         command = format_shell_command("accord", "watch", model, "--results", result.folder)
         message += f"; if you trust its code, restart the server with: {command}"
     raise InputError(message)
+
+
+def _find_user_model(address: str, models: Mapping[str, type[AgreementModel]]) -> str | None:
+    """Return the name in `models` of the user's model with this address; None if it is missing."""
+    for name, model_class in models.items():
+        if get_model_address(model_class) == address:
+            return name
+    if ".py:" in address:
+        return None
+
+    # If the sweep was given the class itself, the address names no file. A user's class with the same name then
+    # counts as this model, and `reopened` compares the code.
+    _, _, class_name = address.rpartition(":")
+    for name, model_class in models.items():
+        if model_class.__qualname__ == class_name and not is_of_accord(model_class):
+            return name
+    return None
 
 
 def changed_since(result: Result) -> str:
@@ -190,20 +216,21 @@ def _describe_difference(
 
     parts = [getattr(scenario, factor.partition(".")[0], None) for factor in contents]
     # The user's code, and the values that it reads, are compared between the sweep and the present.
-    origins = [identity, {"code": ReadValues(model_class, parts).code}]
-    edited = list_edited_user_code_names(origins)
+    recorded_and_present = [identity, {"code": ReadValues(model_class, parts).code}]
+    edited = list_edited_user_code_names(recorded_and_present)
     if edited:
         return f"the code of the model has changed ({edited[0]})"
-    changed_values = list_changed_names(origins, VALUE)
+    changed_values = list_changed_names(recorded_and_present, VALUE)
     if changed_values:
         return f"{changed_values[0]} had another value, and your code reads it"
 
     for factor, level in contents.items():
         part = getattr(scenario, factor, None)
         # a factor such as `network.n` changes the network, which then differs from the recorded level
-        is_refined = any(name.startswith(f"{factor}.") for name in result.factors)
-        if isinstance(part, Parameters) and isinstance(level, Mapping) and not is_refined:
-            present_level = files.restore_original_paths(json.loads(json.dumps(part.canonical())))
+        has_varied_parameter = any(name.startswith(f"{factor}.") for name in result.factors)
+        if isinstance(part, Parameters) and isinstance(level, Mapping) and not has_varied_parameter:
+            as_stored = json.loads(json.dumps(part.canonical()))  # JSON turns tuples into lists, for example
+            present_level = files.restore_original_paths(as_stored)
             # `common` drops a parameter that only one side has, if it has its default value.
             changed = difference(common(level, present_level), common(present_level, level), factor)
             if changed:

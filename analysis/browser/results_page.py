@@ -30,15 +30,21 @@ __all__ = ["ResultsPage"]
 _NO_FIGURE = "none"
 
 
+# All state of the page is in its address, which a `Selection` describes. The components below get two selections.
+# `chosen` has only what the address says, and `fitted` also has the defaults. They show `fitted`, and react to a click
+# by going to a changed copy of `chosen`. In a selection, `kept` has the filters as the levels to keep by factor, and
+# `shown` is the outcome in the cells of the map.
+
+
 @solara.component
 def ResultsPage(asked: str) -> None:
     """Show the part of the site's results that an address selects."""
     router = solara.use_router()
-    reloads, set_reloads = solara.use_state(0)  # each change of this number reads the folder again
-    result_or_error = solara.use_memo(lambda: _open_results(SITE.results), [reloads])
+    reload_count, set_reload_count = solara.use_state(0)  # each change of this number reads the folder again
+    result_or_error = solara.use_memo(lambda: _open_results(SITE.results), [reload_count])
 
     def reload() -> None:
-        set_reloads(reloads + 1)
+        set_reload_count(reload_count + 1)
 
     with solara.Div(classes=["accord-results"]):
         if isinstance(result_or_error, str):
@@ -89,19 +95,17 @@ def About(result: Result, reload: Callable[[], None]) -> None:
     study = result.manifest.get("study") or {}
     counts = ", ".join(f"{count:,} {status}" for status, count in result.counts.items())
     run_count = plural(len(result.design) * result.replicates, "run")
+    title = str(study.get("question") or heading(result.folder.resolve().name))
     with solara.Div(classes=["accord-about"]):
-        solara.HTML(
-            tag="h2",
-            unsafe_innerHTML=escape(str(study.get("question") or heading(result.folder.resolve().name))),
-        )
+        solara.HTML(tag="h2", unsafe_innerHTML=escape(title))
         with solara.Row(gap="12px", style="align-items: center"):
             solara.Text(f"{run_count} of {result.manifest['identity']['model']}: {counts}")
             solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
         cautions = solara.use_memo(lambda: list_unexpected_cautions(result), [id(result)])
         for caution in cautions:
             solara.Warning(format_caution(caution), dense=True)
-        for line in result.manifest["plan"].get("networks", ()):
-            solara.Div(children=[solara.Text(line)])
+        for network_description in result.manifest["plan"].get("networks", ()):
+            solara.Div(children=[solara.Text(network_description)])
         note = solara.use_memo(lambda: find_headlines(result).note.replace("`", ""), [id(result)])
         if note:
             solara.Info(note, dense=True)
@@ -133,13 +137,13 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
     def set_filter(factor: str, levels: list[str]) -> None:
         """Keep only these levels of a factor. An empty list keeps all of them."""
         filters = {name: kept for name, kept in chosen.kept.items() if name != factor}
-        ordered = tuple(level for level in varied[factor] if level in levels)
-        if not ordered:
-            ordered = tuple(varied[factor])
+        kept_levels = tuple(level for level in varied[factor] if level in levels)
+        if not kept_levels:
+            kept_levels = tuple(varied[factor])
         # Without a filter, the map shows all levels of its own factors, but only one level of the others.
-        is_needless = factor in fitted.axes and len(ordered) == len(varied[factor])
+        is_needless = factor in fitted.axes and len(kept_levels) == len(varied[factor])
         if not is_needless:
-            filters[factor] = ordered
+            filters[factor] = kept_levels
         go_to(chosen.but(kept=filters))
 
     with solara.Div():
@@ -149,15 +153,12 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
             list(outcome_by_label),
             lambda label: go_to(chosen.but(shown=outcome_by_label[label])),
         )
-        for axis in ("rows", "columns"):
-            if getattr(fitted, axis):
-                Choice(
-                    axis,
-                    getattr(fitted, axis),
-                    list(varied),
-                    lambda factor, axis=axis: set_axis(axis, factor),
-                )
+        if fitted.rows:
+            Choice("rows", fitted.rows, list(varied), lambda factor: set_axis("rows", factor))
+        if fitted.columns:
+            Choice("columns", fitted.columns, list(varied), lambda factor: set_axis("columns", factor))
         for factor, levels in varied.items():
+            # A factor that is on no axis and has no filter shows the level that the page has chosen for the map.
             is_filter = factor in fitted.axes or factor in chosen.kept
             Boxes(
                 f"filter by {factor}" if is_filter else f"{factor} on the map",
@@ -175,6 +176,7 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
 @solara.component
 def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[Selection], None]) -> None:
     """Show the heat map."""
+    # The cells do not depend on the selected figure, so another figure does not compute them again.
     cells = solara.use_memo(lambda: Cells(result, fitted), [id(result), str(fitted.but(figure=""))])
     option: Any = cells.option
 
@@ -197,25 +199,27 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
 def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[Selection], None]) -> None:
     """List the runs of the selected cell. If the map has no factors, list all runs that pass the filters."""
     if not fitted.axes or fitted.cell:
-        runs = fitted.behind(result)
-        pages = max(1, ceil(len(runs) / MOST))  # a page lists at most MOST runs
-        page = min(fitted.page, pages - 1)
-        cell = zip(fitted.axes, fitted.cell, strict=True)
-        where = ", ".join(
-            f"{axis} {result._levels.get_names(axis).get(level, level)}" for axis, level in cell
+        runs = fitted.behind(result)  # the runs behind the number in the cell
+        page_count = max(1, ceil(len(runs) / MOST))  # a page lists at most MOST runs
+        page = min(fitted.page, page_count - 1)
+        axes_and_levels = zip(fitted.axes, fitted.cell, strict=True)
+        cell_description = ", ".join(
+            f"{axis} {result._levels.get_names(axis).get(level, level)}" for axis, level in axes_and_levels
         )
         cell_title = plural(len(runs), "run")
-        if where:
-            cell_title += f": {where}"
+        if cell_description:
+            cell_title += f": {cell_description}"
         with solara.Div(classes=["accord-view"]):
             solara.HTML(tag="h3", unsafe_innerHTML=escape(cell_title))
             solara.HTML(tag="p", unsafe_innerHTML="Click the number of a run to watch it step by step.")
             solara.HTML(tag="div", unsafe_innerHTML=table(listed(result, runs, page, SITE.models)))
-            if pages > 1:
+            if page_count > 1:
                 rv.Pagination(
-                    v_model=page + 1, on_v_model=lambda number: go_to(chosen.but(page=number - 1)), length=pages,
+                    v_model=page + 1,  # this widget counts from 1
+                    on_v_model=lambda number: go_to(chosen.but(page=number - 1)),
+                    length=page_count,
                     total_visible=9,
-                )  # fmt: skip
+                )
 
 
 @solara.component
@@ -227,10 +231,11 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
     figure_search = solara.use_thread(
         lambda: offered(filtered), dependencies=[id(filtered)], intrusive_cancel=False
     )
-    of_study, other_figures = figure_search.value or ([], [])
+    study_figures, other_figures = figure_search.value or ([], [])
     selected = figures.listed_name(fitted.figure)
 
     def draw() -> bytes | str:
+        """Return the image of the selected figure, or a message if it cannot be drawn. Without a figure, return ""."""
         if not selected:
             return ""
         try:
@@ -254,7 +259,7 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
             unsafe_innerHTML="Figures of the filtered runs" if chosen.kept else "Figures of all runs",
         )
         with solara.Row(gap="8px", style="align-items: center; flex-wrap: wrap"):
-            for figure in of_study:
+            for figure in study_figures:
                 solara.Button(
                     heading(figure),
                     on_click=lambda figure=figure: toggle(figure),
@@ -298,15 +303,16 @@ def _write_map_caption(result: Result, fitted: Selection) -> str:
     for factor, levels in fitted.kept.items():
         is_held = len(levels) == 1 and len(result.factors[factor]) > 1
         if is_held and factor not in fitted.axes:
-            held.append(f"{factor} {level_texts(result, factor)[levels[0]]}")
-    pooled = mixed(result, fitted)
+            text_by_level = level_texts(result, factor)
+            held.append(f"{factor} {text_by_level[levels[0]]}")
+    pooled_factors = mixed(result, fitted)
     harmful_factors = worst(result, fitted)
 
     sentences = []
     if held:
         sentences.append(f"All cells have runs with {', '.join(held)}.")
-    if pooled:
-        sentences.append(f"Each cell combines runs with different levels of {', '.join(pooled)}.")
+    if pooled_factors:
+        sentences.append(f"Each cell combines runs with different levels of {', '.join(pooled_factors)}.")
     if harmful_factors:
         sentences.append(f"Each cell shows the runs with the most harmful {' and '.join(harmful_factors)}.")
     sentences.append("Hover over a cell for counts and intervals. Click it to list its runs.")

@@ -58,7 +58,7 @@ class Side:
     """
 
     run: Address
-    happens: str
+    happens: str  # a sentence on what happens in the run, which the page shows afterwards
     title: str = ""
     question: str = ""
 
@@ -74,7 +74,7 @@ class Puzzle:
 
     question: str
     solution: int
-    explains: str
+    explains: str  # the reason for the solution
 
 
 @dataclass(frozen=True)
@@ -140,12 +140,15 @@ def scenes() -> Mapping[str, Scene]:
 
 def _build_scene(name: str, table: Mapping[str, Any]) -> Scene:
     """Return the scene that a table of `scenes.toml` describes. Its entry "compare" describes the counterpart."""
-    model, settings, seed, compare = (table[key] for key in ("model", "parameters", "seed", "compare"))
+    model = table["model"]
+    parameters = table["parameters"]
+    seed = table["seed"]
+    compare = table["compare"]
     ((setting, value),) = compare["change"].items()  # exactly one setting changes
     if setting == "seed":
-        changed_run = Address(model, settings, int(value))
+        changed_run = Address(model, parameters, int(value))
     else:
-        changed_run = Address(model, {**settings, setting: value}, seed)
+        changed_run = Address(model, {**parameters, setting: value}, seed)
 
     changed_question = f"The question of the first run was: “{table['question']}” What do you expect now?"
     changed_title = f"One change: {_lower_first_letter(compare['button'])}"
@@ -153,7 +156,7 @@ def _build_scene(name: str, table: Mapping[str, Any]) -> Scene:
         name=name,
         title=table["title"],
         question=table["question"],
-        side=Side(Address(model, settings, seed), table["happens"], table["title"], table["question"]),
+        side=Side(Address(model, parameters, seed), table["happens"], table["title"], table["question"]),
         counterpart=Side(changed_run, compare["happens"], changed_title, changed_question),
         change=compare["button"],
         explains=table["explains"],
@@ -178,15 +181,20 @@ def named(name: str) -> Scene:
 
 def scenes_of(model: str) -> list[Scene]:
     """Return the scenes of a model. A user's own model has none, even if it has the name of another model."""
-    if SITE.models.get(model) is not models.get(model):
+    # SITE has the models of this server, and `models` has the built-in ones.
+    is_users_model = SITE.models.get(model) is not models.get(model)
+    if is_users_model:
         return []
     return [scene for scene in scenes().values() if scene.side.run.model == model]
 
 
 def views_in(scene: Scene | None, model: "AgreementModel") -> list[View]:
     """Return the views of a run in their order. In a scene, its picture comes first."""
+    views = list(fitting(model))  # the views that can show this model
+    if scene is None:
+        return views
     # False sorts first, and all other views keep their order.
-    return sorted(fitting(model), key=lambda view: scene is None or view.title != scene.picture)
+    return sorted(views, key=lambda view: view.title != scene.picture)
 
 
 def side_of(address: Address) -> tuple[Scene, Side] | None:
@@ -194,7 +202,7 @@ def side_of(address: Address) -> tuple[Scene, Side] | None:
 
     The address must have the form that `Address.of` returns. Its step does not matter.
     """
-    run = address.at(None)
+    run = address.at(step=None)
     candidates = scenes_of(address.model)
     sides = [(scene, scene.side) for scene in candidates]
     sides += [(scene, scene.counterpart) for scene in candidates]

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 __all__ = ["Selection", "level_texts", "mixed", "outcomes", "places", "worst"]
 
-_KEEP = "keep."  # in an address, a filter has the form keep.FACTOR=LEVEL
+_FILTER_PREFIX = "keep."  # in an address, a filter has the form keep.FACTOR=LEVEL
 _NUMBER_DTYPES = ("int64", "Int64", "float64")
 _FLAG_DTYPES = ("boolean", "bool")
 
@@ -73,17 +73,17 @@ class Selection:
         for key, value in parse_qsl(query_text, keep_blank_values=True):
             query.setdefault(key, []).append(value)
         query.pop("results", None)
-        kept = {
-            key.removeprefix(_KEEP): tuple(query.pop(key)) for key in list(query) if key.startswith(_KEEP)
-        }
+        filter_keys = [key for key in query if key.startswith(_FILTER_PREFIX)]
+        kept = {key.removeprefix(_FILTER_PREFIX): tuple(query.pop(key)) for key in filter_keys}
         cell = tuple(query.pop("cell", ()))
 
+        # The filters and the cell have been removed from the query. Each remaining key may occur only once.
         field_names = [dataclass_field.name for dataclass_field in fields(cls)]
         single_keys = [name for name in field_names if name not in ("kept", "cell")]
         for key, values in query.items():
             if key not in single_keys:
                 raise UnknownNameError(
-                    "results page parameter", key, [*single_keys, "cell", f"{_KEEP}FACTOR"]
+                    "results page parameter", key, [*single_keys, "cell", f"{_FILTER_PREFIX}FACTOR"]
                 )
             if len(values) > 1:
                 raise InputError(f"the address sets {key} twice; remove one of the two")
@@ -121,6 +121,7 @@ class Selection:
         if self.rows and self.rows == self.columns:
             raise InputError(f"rows and columns are both {self.rows}; choose two factors")
 
+        # An overview describes the default map: its outcome, its axes, and how its cells treat other factors.
         overview = _choose_overview(result, self.shown)
         _check_name("outcome", overview.shown, outcomes(result))
         rows, columns = self._choose_axes(result, overview)
@@ -131,16 +132,19 @@ class Selection:
             self._check_cell(axes, levels)
 
         completed = replace(self, rows=rows, columns=columns, shown=overview.shown)
-        return replace(completed, kept={**completed._choose_held_levels(result), **self.kept})
+        held_levels = completed._choose_held_levels(result)
+        return replace(completed, kept={**held_levels, **self.kept})
 
     def _choose_axes(self, result: Result, overview: Overview) -> tuple[str, str]:
         """Return the factors of the rows and the columns. Those of the overview, or with many levels, are preferred."""
         level_counts = {factor: len(levels) for factor, levels in result.factors.items()}
+        # A factor cannot become an axis if it is one already, or if the cells pool its levels or show its worst one.
         used = (self.rows, self.columns, *overview.worst, *overview.combined)
         varied = [factor for factor in level_counts if level_counts[factor] > 1]
         unused = [factor for factor in varied if factor not in used]
 
-        # The smallest rank wins, and False is smaller than True.
+        # The smallest rank wins, and False is smaller than True. The best factor for the columns is that of the
+        # overview, and the worst is the one that the overview has in its rows. Otherwise, more levels are better.
         def rank_as_columns(factor: str) -> tuple[bool, bool, int]:
             return factor != overview.columns, factor == overview.rows, -level_counts[factor]
 
@@ -149,7 +153,10 @@ class Selection:
 
         columns = self.columns or min(unused, key=rank_as_columns, default="")
         # The factor of the rows must vary within a column.
-        within_columns = _list_varying_factors(_select_points(result, kept={}), [columns]) if columns else []
+        within_columns: list[str] = []
+        if columns:
+            all_points = _select_points(result, kept={})
+            within_columns = _list_varying_factors(all_points, [columns])
         candidates = [factor for factor in unused if factor in within_columns]
         rows = self.rows or min(candidates, key=rank_as_rows, default="")
         return rows, columns
@@ -177,7 +184,7 @@ class Selection:
     def _choose_held_levels(self, result: Result) -> dict[str, tuple[str, ...]]:
         """Return a level for each factor that varies within the cells, unless the selection filters this factor.
 
-        It is the level with the most cells, and the first one of several such levels.
+        It is the level that occurs in the most cells. In a tie, the first level wins.
         """
         held: dict[str, tuple[str, ...]] = {}
         points = _select_points(result, self.kept)
@@ -187,7 +194,8 @@ class Selection:
         for factor in result.factors:
             if factor not in never_held and factor in _list_varying_factors(points, self.axes):
                 cells = points.drop_duplicates([*self.axes, factor])
-                level_index = int(np.bincount(cells[factor]).argmax())
+                cell_count_by_level = np.bincount(cells[factor])
+                level_index = int(cell_count_by_level.argmax())
                 held[factor] = (str(result.factors[factor][level_index]),)
                 points = points[points[factor] == level_index]
         return held
@@ -202,13 +210,12 @@ class Selection:
         return _select_runs(result, self.runs(result), of_cell)
 
     def __str__(self) -> str:
-        pairs = [(_KEEP + factor, level) for factor, levels in self.kept.items() for level in levels]
+        pairs = [(_FILTER_PREFIX + factor, level) for factor, levels in self.kept.items() for level in levels]
         pairs += [(key, getattr(self, key)) for key in ("rows", "columns", "shown") if getattr(self, key)]
         pairs += [("cell", level) for level in self.cell]
         pairs += [(key, str(getattr(self, key))) for key in ("page", "figure") if getattr(self, key)]
-        return "/?" + "&".join(
-            ["results", *(f"{quote(key)}={quote(text, safe='(),=[]:/')}" for key, text in pairs)]
-        )
+        entries = [f"{quote(key)}={quote(text, safe='(),=[]:/')}" for key, text in pairs]
+        return "/?" + "&".join(["results", *entries])
 
 
 def outcomes(result: Result) -> dict[str, str]:
@@ -224,11 +231,12 @@ def outcomes(result: Result) -> dict[str, str]:
     labels = {name: heading(name) for name in shares}
 
     columns = result.columns["runs"]
+    # A quantity is an outcome that is computed from the columns.
     for name, quantity in quantities.items():
         if quantity.fits_columns({*columns, *result.factors}):
             labels[name] = quantity.title if quantity.is_share else f"Mean {quantity.title.lower()}"
     for name, column in columns.items():
-        if name in NO_OUTCOMES or name in result.factors:
+        if name in NO_OUTCOMES or name in result.factors:  # these columns describe a run, but are no results
             continue
         if column.dtype in _FLAG_DTYPES:
             labels[name] = heading(name)
@@ -236,7 +244,8 @@ def outcomes(result: Result) -> dict[str, str]:
             labels[name] = f"Mean {find_result_title(name, result.runs).lower()}"
 
     headlines = (_choose_shown_outcome(result, name) for name in find_headlines(result).names)
-    return {name: labels[name] for name in headlines if name in labels} | labels
+    headline_labels = {name: labels[name] for name in headlines if name in labels}
+    return headline_labels | labels  # the order of the left dict comes first
 
 
 def mixed(result: Result, selection: Selection) -> list[str]:
@@ -255,13 +264,17 @@ def worst(result: Result, selection: Selection) -> tuple[str, ...]:
 
 def level_texts(result: Result, factor: str) -> dict[str, str]:
     """Return a text for each level of a factor. The text shows every parameter that differs between the levels."""
-    kind = find_known_model(result.manifest["plan"]["model"])
-    return spell_out_texts(kind, factor, map(str, result.factors[factor])) | result._levels.get_names(factor)
+    model_class = find_known_model(result.manifest["plan"]["model"])
+    texts = spell_out_texts(model_class, factor, map(str, result.factors[factor]))
+    users_names = result._levels.get_names(factor)
+    return texts | users_names
 
 
 def places(result: Result, runs: pd.DataFrame) -> "dict[str, NDArray[np.intp]]":
     """Return, for each factor, the index of its level in each of these runs."""
-    return result.design.find_level_indices(runs["run"].to_numpy() // result.replicates)
+    # The replicates of one point, which is a combination of levels, have consecutive run numbers.
+    points = runs["run"].to_numpy() // result.replicates
+    return result.design.find_level_indices(points)
 
 
 def _choose_shown_outcome(result: Result, name: str) -> str:
@@ -302,18 +315,18 @@ def _select_points(result: Result, kept: Mapping[str, tuple[str, ...]]) -> pd.Da
 
 def _list_varying_factors(points: pd.DataFrame, axes: Collection[str]) -> list[str]:
     """Return the factors that have several levels within some cell of a map with these axes."""
-    cells = len(points.drop_duplicates([*axes])) if axes else 1
+    cell_count = len(points.drop_duplicates([*axes])) if axes else 1
     # A factor varies within a cell if it divides the points into more groups than the axes alone.
-    return [factor for factor in points.columns if len(points.drop_duplicates([*axes, factor])) > cells]
+    return [factor for factor in points.columns if len(points.drop_duplicates([*axes, factor])) > cell_count]
 
 
 def _select_runs(result: Result, runs: pd.DataFrame, wanted: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
     """Return the runs that have one of the wanted levels of each factor in `wanted`."""
-    indices = places(result, runs)
+    level_indices = places(result, runs)
     keep = np.ones(len(runs), dtype=bool)
     for factor, texts in wanted.items():
         is_level_wanted = _mark_levels(result, factor, texts)
-        keep &= is_level_wanted[indices[factor]]
+        keep &= is_level_wanted[level_indices[factor]]
     return runs[keep]
 
 
@@ -322,6 +335,6 @@ def _mark_levels(result: Result, factor: str, texts: Collection[str]) -> "NDArra
     return np.array([str(level) in texts for level in result.factors[factor]])
 
 
-def _check_name(noun: str, name: str, known: Any) -> None:
-    if name not in known:
-        raise UnknownNameError(f"{noun} in this sweep", name, known)
+def _check_name(noun: str, name: str, valid_names: Any) -> None:
+    if name not in valid_names:
+        raise UnknownNameError(f"{noun} in this sweep", name, valid_names)

@@ -3,6 +3,7 @@
 They are the same runs as those of the command ``accord sweep``, which the page shows.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from typing import Any, NamedTuple
@@ -31,6 +32,7 @@ from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts
 from ...experiments.user_code.stored_files import renamed
+from ...models.agreement import AgreementModel
 from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
@@ -66,6 +68,9 @@ __all__ = ["SmallSweep", "Watched", "results_of"]
 
 _MOST = 2_000  # largest number of runs in a page
 
+# A cell is one combination of the varied levels: the index of its column, and that of its row if two settings vary.
+_Cell = tuple[int, ...]
+
 
 class Watched(NamedTuple):
     """A run of a small sweep: its address, and the status of each property."""
@@ -77,6 +82,33 @@ class Watched(NamedTuple):
 def _label_level(level: object) -> str:
     """Return a level as an axis shows it, without quotes."""
     return level if isinstance(level, str) else written(level)
+
+
+def _count_runs(levels: Mapping[str, Sequence[object]], replicates: int) -> int:
+    """Return the number of runs of a sweep. Raise InputError if there are none, or too many for a page."""
+    runs = int(np.prod([len(values) for values in levels.values()])) * replicates
+    if not 0 < runs <= _MOST:
+        raise InputError(
+            f"{runs:,} runs: a page computes 1 to {_MOST:,} runs; use fewer levels, or the command accord sweep"
+        )
+    return runs
+
+
+def _format_command(
+    model_class: type[AgreementModel],
+    held: Mapping[str, str],
+    varied: Mapping[str, str],
+    replicates: int,
+    seed: int,
+) -> str:
+    """Return the shell command that computes the same runs. It names the user's files from the current folder."""
+    settings = [f"{name}={text}" for name, text in (*held.items(), *varied.items())]
+    address_by_class_name = locate_named_parts(" ".join(settings))
+    settings = renamed(settings, address_by_class_name)
+    model = from_here(get_model_address(model_class))
+    return format_shell_command(
+        "accord", "sweep", model, *settings, "--replicates", replicates, "--seed", seed
+    )
 
 
 class SmallSweep:
@@ -103,73 +135,74 @@ class SmallSweep:
             raise InputError("your code has changed since this run started; press Reset to load it")
 
         address = playback.canonical
-        # a level can name a watched class that the present run does not use
+        # Code is watched if the user can edit it while the server runs. A level can name such a class even if the
+        # present run does not use it.
         self.is_watched = playback.is_watched or SITE.code.is_used_by(Address(address.model, varied))
         if self.is_watched:
             SITE.load_edits()
         self.code_version = SITE.code.version
 
-        held = list_held_settings(playback, varied)
-        typed = {name: list(read_levels(text, name)) for name, text in varied.items()}
-        levels = expand_attacks(playback.kind.Scenario, typed)
-        runs = int(np.prod([len(values) for values in levels.values()])) * replicates
-        if not 0 < runs <= _MOST:
-            raise InputError(
-                f"{runs:,} runs: a page computes 1 to {_MOST:,} runs; use fewer levels, or the command accord sweep"
-            )
-        settings = [f"{name}={text}" for name, text in (*held.items(), *varied.items())]
-        settings = renamed(settings, locate_named_parts(" ".join(settings)))
-        model = from_here(get_model_address(playback.kind))
-        self.command = format_shell_command(
-            "accord", "sweep", model, *settings, "--replicates", replicates, "--seed", address.seed
-        )
+        held = list_held_settings(playback, varied)  # the settings that all runs share, as text
+        typed_levels = {name: list(read_levels(text, name)) for name, text in varied.items()}
+        levels = expand_attacks(
+            playback.kind.Scenario, typed_levels
+        )  # a shorthand stands for several attacks
+        self.total = _count_runs(levels, replicates)
+        self.command = _format_command(playback.kind, held, varied, replicates, address.seed)
         self.levels = {name: [*map(written, values)] for name, values in levels.items()}
         self._labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
         if "network" in varied and not varies_parameter_of("network", varied):
             self._labels["network"] = name_networks(playback.scenario, self._labels["network"])
-        self.total = runs
         self.properties = [declared.name for declared in playback.kind.properties]
-        factors: dict[str, Any] = {
-            **{name: [*read_levels(text, name)] for name, text in held.items()},
-            **levels,
-        }
+
+        held_levels = {name: list(read_levels(text, name)) for name, text in held.items()}
+        factors: dict[str, Any] = {**held_levels, **levels}
+        # Caches keep the results of the user's code, such as networks, only within one call of accord. The plan and
+        # all its runs therefore enter the same call.
         self._call_id = identify_call()
         with (
-            without_answers(),
+            without_answers(),  # no language model may be asked
             reserve_generators(playback.kind, playback.scenario),
             enter_call(self._call_id),
         ):
             self._plan = Plan.of(playback.kind, factors, replicates, address.seed, ())
             self._plan_warnings = [*list_plan_cautions(self._plan), *list_scenario_notes(self._plan)]
-        self._cautions: dict[int, tuple[str, ...]] = {}  # of all finished runs, in the order of `_rows`
-        self._name = address.model
+
+        self._model_name = address.model
         self._seed = address.seed
         self._varied = dict(varied)
         self._held = held
-        self._origin = playback.scenario
-        self._runs: dict[tuple[int, ...], list[Watched]] = {}
-        self._finished = 0
-        self._rows: list[tuple[tuple[int, ...], dict[str, Any]]] = []  # the cell and the results of each run
-        self._hidden: list[Mapping[str, Any]] = []  # the hidden values of each run, in the order of `_rows`
+        self._original_scenario = playback.scenario
         self._columns = playback.kind.outcomes
-        self._types = {
-            name: NUMBER_TYPES.get(column.dtype, "object") for name, column in playback.kind.outcomes.items()
+        self._dtypes = {
+            name: NUMBER_TYPES.get(column.dtype, "object") for name, column in self._columns.items()
         }
-        self._latest: tuple[pd.DataFrame, dict[tuple[int, ...], list[int]]] = pd.DataFrame(), {}
+
+        # `compute` adds each finished run to these attributes, while another thread can read them.
+        self._finished_count = 0
+        self._runs_by_cell: dict[_Cell, list[Watched]] = {}
+        self._rows: list[tuple[_Cell, dict[str, Any]]] = []  # the cell and the results of each run
+        self._cautions: dict[int, tuple[str, ...]] = {}  # by run number, in the order of `_rows`
+        # Hidden values are no columns themselves, but columns are derived from them. They are in the order of `_rows`.
+        self._hidden: list[Mapping[str, Any]] = []
+        self._cached_table: tuple[pd.DataFrame, dict[_Cell, list[int]]] = pd.DataFrame(), {}
 
     def fits(self, playback: Playback) -> bool:
         """Return whether a run is one of this sweep, or differs from its runs only in the varied settings."""
         address = playback.canonical
         if address.seed != self._seed:
             return False
-        cells = [*self._runs.values()]  # another thread adds runs
-        if any(run.address.settings == address.settings for cell in cells for run in cell[:1]):
+        runs_of_cells = list(self._runs_by_cell.values())  # a copy, because another thread adds runs
+        # All runs of a cell have the same settings, so the first one suffices.
+        if any(runs and runs[0].address.settings == address.settings for runs in runs_of_cells):
             return True
         if self.select_fitting_levels(playback) != self._varied:
             return False
-        # the held settings can name a default, which an address leaves out
-        present = {name: written(value) for name, value in playback.scenario if name in self._held}
-        return present | list_held_settings(playback, self._varied) == self._held
+
+        # A held setting can have its default value. An address leaves it out, so it is read from the scenario.
+        held_in_run = {name: written(value) for name, value in playback.scenario if name in self._held}
+        held_in_run |= list_held_settings(playback, self._varied)
+        return held_in_run == self._held
 
     def select_fitting_levels(self, playback: Playback) -> dict[str, str]:
         """Return the levels of the varied settings as text, without the parts whose parameters the user has changed.
@@ -181,15 +214,17 @@ class SmallSweep:
         }
 
     def _has_new_parameters(self, playback: Playback, path: str) -> bool:
+        """Return whether the sweep has a run's kind of part, such as a ring, but only with other parameters."""
         part = getattr(playback.scenario, path, None)
         if not isinstance(part, Parameters) or varies_parameter_of(path, self._varied):
             return False
-        scenarios = [self._origin, *map(self._get_scenario, range(len(self._plan.design)))]
+        scenarios = [self._original_scenario, *map(self._get_scenario, range(len(self._plan.design)))]
         compared = [getattr(scenario, path) for scenario in scenarios]
         variants = {str(other) for other in compared if type(other) is type(part)}
         return bool(variants) and str(part) not in variants
 
     def _get_scenario(self, point: int) -> Scenario:
+        """Return the scenario of a point, which is the number of a combination of levels."""
         with enter_call(self._call_id):
             return self._plan.points.scenarios.get(point) or self._plan.scenario(point)
 
@@ -225,17 +260,22 @@ class SmallSweep:
             for sentence in sentences:
                 runs_by_caution.setdefault(Caution.of(sentence, CautionKind.RUN), set()).add(run)
 
-        finished = np.array([*cautions], dtype=np.int64)
+        run_numbers = np.array(list(cautions), dtype=np.int64)
         warnings = [
             *self._plan_warnings,
             *merge_run_cautions(
-                runs_by_caution, finished, plan.design, plan.replicates, plan.model.Scenario.standard_attacks
+                runs_by_caution,
+                run_numbers,
+                plan.design,
+                plan.replicates,
+                plan.model.Scenario.standard_attacks,
             ),
         ]
         if cautions:
-            explained = find_explained_cuts(runs_by_caution)
-            runs = self._build_frame_with_settings().head(len(finished)).assign(run=finished)
-            warnings += list_frame_cautions(plan.model, runs, warnings, explained)
+            # A cut run has stopped at `max_steps`. If a caution already explains this, it is not reported again.
+            explained_cuts = find_explained_cuts(runs_by_caution)
+            runs = self._build_frame_with_settings().head(len(run_numbers)).assign(run=run_numbers)
+            warnings += list_frame_cautions(plan.model, runs, warnings, explained_cuts)
 
         shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
         if shared_seeds:
@@ -251,10 +291,10 @@ class SmallSweep:
         After an interruption, a second call computes only the missing runs.
         """
         plan = self._plan
-        points = len(plan.design)
-        places = plan.design.find_level_indices(np.arange(points))
-        while self._finished < self.total:
-            replicate, point = divmod(self._finished, points)
+        point_count = len(plan.design)
+        level_indices = plan.design.find_level_indices(np.arange(point_count))
+        while self._finished_count < self.total:
+            replicate, point = divmod(self._finished_count, point_count)
             run = point * plan.replicates + replicate
             scenario = self._get_scenario(point)
             with without_answers(), reserve_generators(plan.model, scenario), enter_call(self._call_id):
@@ -262,60 +302,62 @@ class SmallSweep:
                 verdict = model.verdict
                 record = model.recorded()
 
-            address = Address.of(self._name, model.scenario, model.seed.number, replicate, step=0)
+            address = Address.of(self._model_name, model.scenario, model.seed.number, replicate, step=0)
             statuses = {name: judgement.status for name, judgement in verdict.items()}
-            cell = tuple(int(places[name][point]) for name in self.levels)
-            self._runs.setdefault(cell, []).append(Watched(address, statuses))
+            cell = tuple(int(level_indices[name][point]) for name in self.levels)
+            self._runs_by_cell.setdefault(cell, []).append(Watched(address, statuses))
             row = {**record.run, "max_steps": model.scenario.max_steps}
             if "final_error" in model.headlines and hasattr(model.scenario, "tolerance"):
                 row["tolerance"] = model.scenario.tolerance
             self._hidden.append(record.hidden)
             self._rows.append((cell, row))
             self._cautions[run] = record.cautions
-            self._finished += 1
-            yield self._finished
+            self._finished_count += 1
+            yield self._finished_count
 
     def runs(self, cell: tuple[int, ...]) -> list[Watched]:
         """Return the finished runs of a cell: the index of its column, and, if there are rows, the index of its row."""
-        return [*self._runs.get(cell, ())]
+        return [*self._runs_by_cell.get(cell, ())]
 
     def where(self, cell: tuple[int, ...]) -> str:
         """Return the levels of a cell in words, such as "traitors 2, rule w-msr"."""
         axes = zip(self._labels.items(), cell, strict=True)
-        return ", ".join(f"{name} {labels[place]}" for (name, labels), place in axes)
+        return ", ".join(f"{name} {labels[index]}" for (name, labels), index in axes)
 
     def title(self, shown: str) -> str:
         """Return the title of the map of a result."""
-        outcomes = self._plan.model.outcomes
         if shown in self.properties:
             return f"Share of runs in which {heading(shown).lower()} held"
-        types = {str(name): str(dtype) for name, dtype in self._frame()[0].dtypes.items()}
-        types |= {name: column.dtype for name, column in outcomes.items()}
-        title = find_result_title(shown, self._frame()[0] if shown in UNRESERVED else list(types))
-        if shown in types:
-            is_flag = types[shown] in ("bool", "boolean")
+        runs, _ = self._tabulate_runs()
+        dtypes = {str(name): str(dtype) for name, dtype in runs.dtypes.items()}
+        dtypes |= {name: column.dtype for name, column in self._plan.model.outcomes.items()}
+        # A name in UNRESERVED can be a built-in quantity or a user's column, and only its values tell which.
+        title = find_result_title(shown, runs if shown in UNRESERVED else list(dtypes))
+        if shown in dtypes:
+            is_flag = dtypes[shown] in ("bool", "boolean")
         else:
             is_flag = shown != "steps" and quantities[shown].is_share
         return f"{title} (share of runs)" if is_flag else f"Mean {title.lower()}"
 
     def texts(self, cell: tuple[int, ...], shown: str) -> list[str]:
         """Return a result of each finished run of a cell, as text."""
-        runs, places = self._frame()
-        return run_texts(runs, shown, pd.Index(places[cell])) if cell in places else []
+        runs, rows_by_cell = self._tabulate_runs()
+        return run_texts(runs, shown, pd.Index(rows_by_cell[cell])) if cell in rows_by_cell else []
 
     def endings(self, shown: str) -> str:
         """Return how many runs did not end normally, or lack a result; empty if there are none."""
-        runs, _ = self._frame()
-        return (
-            describe_tally_of_cells(tally_of(marks_of(runs, read_outcome(runs, shown)))) if len(runs) else ""
-        )
+        runs, _ = self._tabulate_runs()
+        if not len(runs):
+            return ""
+        endings = marks_of(runs, read_outcome(runs, shown))
+        return describe_tally_of_cells(tally_of(endings))
 
     def option(self, judged: str) -> dict[str, Any]:
         """Return a chart with the share or the mean of one of the `results`. A click on a mark reports its cell.
 
         The chart is a curve with confidence intervals if one setting varies, and a heat map if two do.
         """
-        runs, _ = self._frame()
+        runs, _ = self._tabulate_runs()
         items = self._items(judged) if len(runs) else []
         are_shares = bool(len(runs)) and is_share(runs, judged)
         if len(self.levels) > 1:
@@ -323,88 +365,116 @@ class SmallSweep:
             return draw_heat_map(self._labels, items, are_shares=are_shares, are_fractions=are_fractions)
 
         ((factor, levels),) = self._labels.items()
-        intervals = self._intervals(judged) if len(runs) else {}
+        intervals = self._compute_intervals(judged) if len(runs) else {}
         return draw_curve(factor, levels, items, intervals, are_shares=are_shares)
 
-    def _intervals(self, shown: str) -> dict[int, tuple[float, float]]:
+    def _compute_intervals(self, shown: str) -> dict[int, tuple[float, float]]:
         """Return the confidence interval of a result, as in summaries, for each level that has one."""
-        runs, places = self._frame()
-        levels = pd.Series({row: cell[0] for cell, rows in places.items() for row in rows})
-        runs = runs.assign(_level=levels, replicate=levels.groupby(levels).cumcount())
+        runs, rows_by_cell = self._tabulate_runs()
+        # With one varied setting, a cell has only the index of its level.
+        level_of_run = pd.Series({row: cell[0] for cell, rows in rows_by_cell.items() for row in rows})
+        replicate_of_run = level_of_run.groupby(level_of_run).cumcount()
+        runs = runs.assign(_level=level_of_run, replicate=replicate_of_run)
         table = summarise(runs, ["_level"], outcomes={"_result": read_outcome(runs, shown)})
         ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
         return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}
 
     def _items(self, shown: str) -> list[dict[str, Any]]:
         """Return the cells of the map, which also provide the points of a curve."""
-        runs, places = self._frame()
+        runs, rows_by_cell = self._tabulate_runs()
         outcome = read_outcome(runs, shown)
-        marks = marks_of(runs, outcome)
+        # For each run, `endings` says whether it failed, was cut, or lacks the result.
+        endings = marks_of(runs, outcome)
+        # An inconclusive run has a smallest and a largest possible value. In other runs, the two are equal.
         lower, upper = outcome.compute_range()
 
         items = []
-        for cell, rows in sorted(places.items()):
-            known = lower.loc[rows].dropna()
-            counts = tally_of(marks.loc[rows])
-            ends = (float(known.mean()), float(upper.loc[rows].mean())) if len(known) else (0.0, 0.0)
-            if is_share(runs, shown):
-                text = span(*(share(end).replace(" ", "") for end in ends))
-            else:
-                text = span(*map(number, ends))
-            prefix = AT_LEAST if counts["unfinished"] else ""
-            whole = f"{prefix}{text} of {plural(len(known), 'run')}"
-            if len(cell) > 1 and not is_share(runs, shown):  # the tooltip of a map keeps more digits
-                text = span(*map(format_mean, ends))
-
-            lines = [
-                f"{self.where(cell)}: {whole if len(known) else 'no result'}",
-                *filter(None, [describe_tally_of_cells(counts, advice=False)]),
-            ]
-            item = {
-                "name": ". ".join(lines) if has_gaps(counts) else lines[0],  # for the table of the map
-                "value": [cell[0], cell[1] if len(cell) > 1 else 0, ends[0]],
-                "go": [*cell],
-                "label": {"formatter": cell_label(text, len(known), counts)},
-                "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
-            }
+        for cell, rows in sorted(rows_by_cell.items()):
+            lower_values = lower.loc[rows].dropna()
+            run_count = len(lower_values)  # of the runs that have the result
+            mean_range = (0.0, 0.0)
+            if run_count:
+                mean_range = (float(lower_values.mean()), float(upper.loc[rows].mean()))
+            tally = tally_of(endings.loc[rows])
             items.append(
-                item if len(known) else {**item, "visualMap": False, "itemStyle": {"color": NO_VALUE}}
+                self._draw_cell(cell, mean_range, run_count, tally, is_a_share=is_share(runs, shown))
             )
         return items
 
+    def _draw_cell(
+        self,
+        cell: _Cell,
+        mean_range: tuple[float, float],
+        run_count: int,
+        tally: Counter[str],
+        *,
+        is_a_share: bool,
+    ) -> dict[str, Any]:
+        """Return a cell as a data item of ECharts. `tally` has the number of its runs with each kind of ending."""
+        is_in_map = len(cell) > 1
+        if is_a_share:
+            value_text = span(*(share(end).replace(" ", "") for end in mean_range))
+        else:
+            value_text = span(*map(number, mean_range))
+        # A map prints a mean with fewer digits than its tooltip has.
+        label_text = span(*map(format_mean, mean_range)) if is_in_map and not is_a_share else value_text
+
+        prefix = AT_LEAST if tally["unfinished"] else ""
+        summary = f"{prefix}{value_text} of {plural(run_count, 'run')}" if run_count else "no result"
+        lines = [f"{self.where(cell)}: {summary}"]
+        tally_text = describe_tally_of_cells(tally, advice=False)
+        if tally_text:
+            lines.append(tally_text)
+
+        column, row = cell if is_in_map else (cell[0], 0)
+        lowest_mean, _ = mean_range
+        item: dict[str, Any] = {
+            "name": ". ".join(lines) if has_gaps(tally) else lines[0],  # for the table of the map
+            "value": [column, row, lowest_mean],
+            "go": list(cell),  # what a click reports
+            "label": {"formatter": cell_label(label_text, run_count, tally)},
+            "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
+        }
+        if not run_count:
+            item |= {"visualMap": False, "itemStyle": {"color": NO_VALUE}}
+        return item
+
     def _build_frame_with_settings(self) -> pd.DataFrame:
         """Return the finished runs with their factors, on which headlines and cautions can depend."""
-        runs, places = self._frame()
+        runs, rows_by_cell = self._tabulate_runs()
         settings: dict[str, Any] = dict(self._held)
         for axis, (name, levels) in enumerate(self.levels.items()):
             settings[name] = pd.Series(
-                {row: levels[cell[axis]] for cell, rows in places.items() for row in rows}
+                {row: levels[cell[axis]] for cell, rows in rows_by_cell.items() for row in rows}
             )
         return runs.assign(**{name: values for name, values in settings.items() if name not in runs})
 
-    def _frame(self) -> tuple[pd.DataFrame, dict[tuple[int, ...], list[int]]]:
-        """Return the frame of the finished runs, and the rows of each cell."""
-        finished = [*self._rows]  # another thread adds runs
-        if len(finished) > len(self._latest[0]):
-            places: dict[tuple[int, ...], list[int]] = {}
-            for place, (cell, _) in enumerate(finished):
-                places.setdefault(cell, []).append(place)
-            runs = convert_truth_columns(pd.DataFrame([row for _, row in finished]))
-            runs = runs.astype(self._types)
+    def _tabulate_runs(self) -> tuple[pd.DataFrame, dict[_Cell, list[int]]]:
+        """Return the frame of the finished runs, and the numbers of the rows of each cell."""
+        finished = list(self._rows)  # a copy, because another thread adds runs
+        cached_runs, _ = self._cached_table
+        if len(finished) > len(cached_runs):
+            cells = [cell for cell, _ in finished]
+            rows_by_cell: dict[_Cell, list[int]] = {}
+            for row, cell in enumerate(cells):
+                rows_by_cell.setdefault(cell, []).append(row)
+            runs = convert_truth_columns(pd.DataFrame([results for _, results in finished]))
+            runs = runs.astype(self._dtypes)
             declare_shares(runs, self._columns)
-            self._latest = self._append_traitor_effects(runs, [cell for cell, _ in finished]), places
-        return self._latest
+            self._cached_table = self._append_traitor_effects(runs, cells), rows_by_cell
+        return self._cached_table
 
-    def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[tuple[int, ...]]) -> pd.DataFrame:
+    def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[_Cell]) -> pd.DataFrame:
         """Return the runs with the changes of their gains and their honest means, as a stored sweep has them."""
         hidden = self._hidden[: len(runs)]
-        texts = [values.get(GAINS_COLUMN) for values in hidden]
-        if any(texts):
+        # In a model with deals, each run has the gains of its parties, encoded as one text.
+        gain_texts = [values.get(GAINS_COLUMN) for values in hidden]
+        if any(gain_texts):
             settings = pd.DataFrame(cells, columns=[*self.levels]).assign(
                 seed=self._seed,
                 replicate=np.arange(len(runs)) // len(self._plan.design),
                 traitor_nodes=runs["traitor_nodes"],
             )
-            baselines = find_baselines(settings, texts, self.levels, get_model_address(self._plan.model))
-            runs = add_gain_changes(runs, texts, baselines)
+            baselines = find_baselines(settings, gain_texts, self.levels, get_model_address(self._plan.model))
+            runs = add_gain_changes(runs, gain_texts, baselines)
         return append_honest_means(runs, pd.DataFrame(hidden))

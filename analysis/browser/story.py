@@ -13,7 +13,7 @@ from ...agents.party.parts import Agents
 from ...models.agreement import AgreementModel
 from ...models.catalogue.exchange import Exchange
 from ...models.catalogue.price_ledger import PriceLedger
-from ...models.verdict import Kind, Status
+from ...models.verdict import Kind, Status, Verdict
 from ..run_plots.diagrams.accusations import Accusations, has_accusations
 from ..runs.deal_results import Tile, build_tiles, describe_tiles
 from ..runs.honest_repeat import find_honest_settings, repeat_without_lies
@@ -41,6 +41,7 @@ _IDLE_SECONDS = 0.5  # seconds without a step, after which the run without lies 
 _CHANCE_NOTE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
 
 
+# A tile is a box on the page with a title and a value, such as the number of deals.
 def happened(model: AgreementModel, shown: list[Tile] | None = None) -> str:
     """Return the results of the deals so far, which are `shown` as tiles, and the most important event, if any."""
     shown = shown or build_tiles(model)
@@ -49,7 +50,7 @@ def happened(model: AgreementModel, shown: list[Tile] | None = None) -> str:
 
 
 def _describe_event(model: AgreementModel) -> str:
-    """Return the shares of a price ledger, a ban in a market, or else a violation or a missed or reached goal."""
+    """Return a sentence on the most important event so far; empty if there is none."""
     if isinstance(model, PriceLedger):
         shares = _describe_shares(model)
         if shares:
@@ -59,35 +60,56 @@ def _describe_event(model: AgreementModel) -> str:
         if ban:
             return ban
 
+    return _describe_verdict(model)
+
+
+def _describe_verdict(model: AgreementModel) -> str:
+    """Return a sentence on a violation during the run, or else on a goal that the run has missed or reached."""
     verdict = model.verdict
-    judged = [*zip(verdict.properties, verdict.judgements, strict=True)]
-    violations = [judgement for _, judgement in judged if judgement.status is Status.VIOLATED]
+    violations = [judgement for judgement in verdict.judgements if judgement.status is Status.VIOLATED]
     if model.running or any(violation.step for violation in violations):
         return verdict.event
 
-    # The run has ended, so name the first goal that it missed. Only a model with deals has `deal_counts`, and an
-    # inconclusive agreement is no missed goal for it.
-    for declared, judgement in judged:
-        is_agreement_open = declared.name == "agreement" and judgement.status is Status.INCONCLUSIVE
-        if verdict.deal_counts and is_agreement_open:
-            if isinstance(model, Exchange) and not model.rule.priced:  # an exchange of money has no end
-                break
-        elif declared.kind is Kind.LIVENESS and judgement.status is not Status.HELD and declared.violation:
-            return f"At step {model.clock}, {declared.violation}."
-
-    if verdict.event or verdict.deal_counts:
+    missed_goal = _describe_missed_goal(model, verdict)
+    if missed_goal:
+        return missed_goal
+    has_deals = bool(verdict.deal_counts)
+    if verdict.event or has_deals:
         return verdict.event
     return f"The run ended at step {model.clock}."
+
+
+def _describe_missed_goal(model: AgreementModel, verdict: Verdict) -> str:
+    """Return a sentence on the first goal that a finished run has missed; empty if there is none.
+
+    A goal is a liveness property, which says that something happens in the end.
+    """
+    has_deals = bool(verdict.deal_counts)
+    for declared, judgement in zip(verdict.properties, verdict.judgements, strict=True):
+        is_agreement_open = declared.name == "agreement" and judgement.status is Status.INCONCLUSIVE
+        if has_deals and is_agreement_open:  # in a model with deals, this is no missed goal
+            if isinstance(model, Exchange) and not model.rule.priced:
+                return ""  # an exchange of money has no end, so its later goals are not missed either
+            continue
+        is_missed = declared.kind is Kind.LIVENESS and judgement.status is not Status.HELD
+        if is_missed and declared.violation:  # `violation` has the words for a failure of this property
+            return f"At step {model.clock}, {declared.violation}."
+    return ""
 
 
 def _describe_shares(model: PriceLedger) -> str:
     """Return the shares of true, false and missing entries; empty if there is nothing to learn."""
     columns = model.step_columns()
-    true, false, missing = (100 * columns[f"{kind}_share"][-1] for kind in ("true", "false", "missing"))
-    if isnan(true):
+    true_percent = 100 * columns["true_share"][-1]
+    false_percent = 100 * columns["false_share"][-1]
+    missing_percent = 100 * columns["missing_share"][-1]
+    if isnan(true_percent):
         return ""
     when = "So far" if model.running else "In the end"
-    shares = f"{true:.0f} % of the entries are true, {false:.0f} % false and {missing:.0f} % missing"
+    shares = (
+        f"{true_percent:.0f} % of the entries are true, {false_percent:.0f} % false "
+        f"and {missing_percent:.0f} % missing"
+    )
     return f"{when}, {shares}, not counting witnesses and traitors."
 
 
@@ -111,7 +133,8 @@ def Rule(rule: str) -> None:
     solara.HTML(tag="p", unsafe_innerHTML=f"<b>Rule of the servers:</b> {escape(rule)}")
 
 
-# The next three components do not read `frame`. Solara draws a component again when one of its arguments changes.
+# The next three components do not read their argument `frame`, which counts the pictures of the run. They take it
+# because Solara draws a component again only when one of its arguments changes.
 
 
 @solara.component
@@ -137,14 +160,15 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
 
     If the result `is_told` by the text of a scene, the sentence is only for screen readers.
     """
-    # the results of the same run without lies, and the model and the step for which they were computed
+    # `honest_results` are those of the same run without lies. They were computed for the pair (model, step) in
+    # `compared_at`.
     (compared_at, honest_results), set_comparison = solara.use_state((None, {}))
     with playback.lock:
         model = playback.model
         step = playback.step
 
         def start_comparison() -> Callable[[], None]:
-            # No step waits for the thread, and only its result redraws the page. Solara calls the returned function
+            # A thread repeats the run without lies, so that the page does not wait. Solara calls the returned function
             # when the comparison is no longer wanted.
             cancelled = Event()
 
@@ -163,8 +187,9 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
                 Thread(target=compare_when_idle, daemon=True).start()
             return cancelled.set
 
-        # a new step starts a new comparison only while the run is paused
-        solara.use_effect(start_comparison, [model, is_playing, is_playing or step])
+        # A new step starts a new comparison only while the run is paused.
+        paused_step = None if is_playing else step
+        solara.use_effect(start_comparison, [model, is_playing, paused_step])
         is_comparison_current = compared_at == (model, step) and not is_playing
         tiles = build_tiles(model, honest_results if is_comparison_current else None)
 
@@ -185,17 +210,24 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
             tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(visible_text))
         )
     if tiles:
-        cells = (
-            f"<div>{escape(title)} <b>{value}</b> {honest_value and f'{honest_value} without lies'}</div>"
-            for title, value, honest_value in tiles
-        )
-        solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
-    if any(honest_value not in ("", value) for _, value, honest_value in tiles):
+        solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(map(_format_tile, tiles)))
+    do_lies_matter = any(honest_value and honest_value != value for _, value, honest_value in tiles)
+    if do_lies_matter:
         solara.HTML(tag="small", unsafe_innerHTML=_CHANCE_NOTE)
 
 
+def _format_tile(tile: Tile) -> str:
+    """Return a tile as HTML, with the value of the run without lies if it is known."""
+    title, value, honest_value = tile
+    comparison = f"{honest_value} without lies" if honest_value else ""
+    return f"<div>{escape(title)} <b>{value}</b> {comparison}</div>"
+
+
 def _introduce_tiles(model: AgreementModel, tiles: list[Tile]) -> str:
-    if not tiles[0].title.startswith("Deals"):  # the only deal of a dispatch is its final schedule
+    """Return the words that lead to the tiles."""
+    # In a dispatch, the only deal is the final schedule, so its first tile does not count deals.
+    is_dispatch = not tiles[0].title.startswith("Deals")
+    if is_dispatch:
         return "If this schedule were delivered:"
     return "Results so far:" if model.running else "Final results:"
 
@@ -226,6 +258,8 @@ def Changed(scene: Scene, rule: str = "") -> None:
 @solara.component
 def Answer(told: Told, is_known: bool, is_changed: bool = False) -> None:
     """Show what to notice in a run, as soon as it has happened, and what to try next. A changed run has only links."""
+    # `is_known` says that the run has reached the step that answers the scene's question. `is_changed` says that the
+    # user has changed its settings.
     scene, side = told
     is_counterpart = side is scene.counterpart
     notice = side.happens if is_counterpart else f"{side.happens} {scene.explains}"

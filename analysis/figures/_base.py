@@ -151,6 +151,7 @@ class Figure:
         self._wide = wide
         self._shared = shared
         self.overview = overview
+        # The name of the first parameter of `paint` is that of its frame: "runs", "steps" or "parties".
         self.frame = next(iter(read_signature(paint).parameters))
 
     @property
@@ -186,14 +187,14 @@ class Figure:
 
         check_place(ax, width)
         result = convert_to_result(frame)
-        if result is None:
+        if result is None:  # the argument is a plain frame
             frame = cast("DataFrame", frame)
             return self._adapt_to(frame)._draw_frame(frame, ax, width, options)
         if ax is None:
             return self.page(result, width=width, **options)
         adapted = self._adapt_to(result.runs)
-        # `adapt` may add columns of panels, but `ax` is only one panel. Without these columns, the panel shows the
-        # first of their levels, and its title names this level.
+        # `adapt` may choose a factor that gets a column of panels for each level, but `ax` is only one panel. This
+        # choice is therefore undone. The panel then shows the first level of the factor, and its title names it.
         adapted.columns = self.columns
         return adapted._draw_only_panel(result, ax, options)
 
@@ -207,10 +208,11 @@ class Figure:
         return Figure(self._paint, **self._adapt(frame))
 
     def _draw_only_panel(self, result: "Result", ax: "Axes", options: Mapping[str, Any]) -> "Axes":
+        """Draw a result on the given Axes. Raise InputError if it needs several panels."""
         from ..styles.pages import panels_of, split
 
-        portable = result.without_absolute_paths()
-        frame, selection_note = self._chosen(portable)
+        with_short_paths = result.without_absolute_paths()
+        frame, selection_note = self._chosen(with_short_paths)
         panels = panels_of(frame, self.rows, self.columns)
         if len(panels) > 1:
             factors = filter(None, (self.rows, self.columns))
@@ -224,13 +226,14 @@ class Figure:
                 f"ax, or draw {advice}"
             )
 
-        with _show_names_of(portable):
+        with _show_names_of(with_short_paths):
             self._draw_panel(frame, ax, selection_note, options)
         return ax
 
     def _draw_frame(
         self, frame: "DataFrame", ax: "Axes | None", width: float | None, options: Mapping[str, Any]
     ) -> "Axes":
+        """Draw a plain frame as one panel, on the given Axes or on those of a new figure."""
         from ..runs.frames import require_rows_and_columns
         from ..runs.object_texts import merge_object_texts
         from ..runs.separation import describe_shown_levels, select_unmixed_runs
@@ -241,18 +244,17 @@ class Figure:
 
         require_rows_and_columns(frame, self.needs, f"figure {self._name}")
         if ax is None:
-            ax = axes(width or (PAGE if self._wide else COLUMN), self.aspect)
+            usual_width = (
+                PAGE if self._wide else COLUMN
+            )  # the widths of a printed page and of one of its columns
+            ax = axes(width or usual_width, self.aspect)
 
-        # `cases` can return settings as unordered categories, for which pandas refuses `min` and `max`
-        plain_dtypes = {}
-        for name, column in frame.select_dtypes("category").items():
-            if not column.cat.ordered and column.notna().all():
-                plain_dtypes[name] = column.cat.categories.dtype
-        frame = frame.reset_index(drop=True).astype(plain_dtypes)
+        frame = _convert_unordered_categories(frame.reset_index(drop=True))
 
         with style(), explain_missing_columns(frame, f"figure {self._name}"):
             runs = spell_out_objects(merge_object_texts(frame))
-            # where runs with different settings would share a mark, keep only the first level of these settings
+            # If runs with different settings would share a mark, only the first level of these settings is kept.
+            # `reduced_settings` has their names.
             runs, reduced_settings = select_unmixed_runs(runs, self._compute_coordinates(runs), self.combines)
             selection_note = describe_shown_levels(
                 frame, frame.loc[runs.index], self.combines, reduced_settings
@@ -271,6 +273,7 @@ class Figure:
         from ..styles.style import COLUMN, font_size, recolour, style
 
         page = cast("Page", ax.figure)
+        # The page can be the user's own figure. What it already contains keeps its colours and its formulas.
         earlier_artists = page.findobj()
         formulas = formulas_in(page)
         with style():
@@ -287,13 +290,14 @@ class Figure:
     ) -> set[str]:
         """Call the function that draws a panel, and return the texts that matplotlib may typeset as formulas.
 
-        accord's own figures have no formulas. In a user's figure, a text is no formula if it contains a value of
-        the frame that has a dollar sign.
+        matplotlib reads text between dollar signs as a formula. accord's own figures have no formulas. In a user's
+        figure, any text can be one, unless its dollar sign may come from a value in the frame, such as "price in $".
         """
         from ..styles.lettering import formulas_in, keep_in_legend
 
         self._paint(frame, ax=ax, **options)
-        if self._paint.__module__.startswith(f"{__package__}."):
+        is_built_in = self._paint.__module__.startswith(f"{__package__}.")
+        if is_built_in:
             keep_in_legend(ax)
             return set()
 
@@ -332,6 +336,7 @@ class Figure:
         require_rows_and_columns(finished, (), name)
 
         with explain_missing_columns(result.runs, name):
+            # `described` adds a column for each field of the scenario.
             runs = self._cases(result) if self._cases else described(finished)
             require_rows_and_columns(runs, (), name)
             runs = spell_out_objects(runs.reset_index(drop=True))
@@ -347,10 +352,11 @@ class Figure:
         return frame, self._describe_selection(result, finished, runs, reduced_settings)
 
     def _select_runs_that_fit(self, runs: "DataFrame") -> "tuple[DataFrame, list[str]]":
-        """Return the runs for which a page has room, and the settings of which each mark keeps only one level."""
+        """Return the runs for which a page has room, and the names of the settings that were reduced to one level."""
         from ..runs.separation import select_unmixed_runs
 
         panel_factors = [factor for factor in (self.rows, self.columns) if factor in runs.columns]
+        # The coordinates of a run are its panel, and its place in this panel.
         in_panel = self._compute_coordinates(runs).drop(columns=panel_factors, errors="ignore")
         on_page = runs[panel_factors].join(in_panel)
         runs, reduced_settings = select_unmixed_runs(runs, on_page, self.combines)
@@ -437,6 +443,18 @@ class Figure:
 
     def __repr__(self) -> str:
         return f"<figure {self._name}>"
+
+
+def _convert_unordered_categories(frame: "DataFrame") -> "DataFrame":
+    """Return a frame with plain values instead of unordered categories, except in columns with missing values.
+
+    `Figure.cases` can return settings as such categories, for which pandas refuses `min` and `max`.
+    """
+    plain_dtypes = {}
+    for name, column in frame.select_dtypes("category").items():
+        if not column.cat.ordered and column.notna().all():
+            plain_dtypes[name] = column.cat.categories.dtype
+    return frame.astype(plain_dtypes)
 
 
 def _find_texts_with_dollars(frame: "DataFrame") -> set[str]:

@@ -24,7 +24,9 @@ from . import Overview, figure
 
 __all__ = ["defences"]
 
-_MAX_LINES = 4  # largest number of sets of defences that a page shows without a choice
+# A settlement has three defences: a rule for averaging prices, a quorum, and proofs. Each combination of them is a
+# set of defences, and has one line. `BY_NAME` has all sets, and `named_defences` returns the name of each run's set.
+_MAX_LINES = 4  # with more sets, a page shows only the first one and those that differ from it in one defence
 # The colour, marker and width of the line for each kind of averaging. Lines often coincide. The baseline is therefore
 # wide, and the others are drawn on it.
 _AVERAGING_LOOKS = {"no": (BLACK, "o", 2.6), "trimmed": (BLUE, "s", 1.3), "plain": (VERMILION, "^", 1.3)}
@@ -39,9 +41,15 @@ def _count_differences(first: Sequence[object], second: Sequence[object]) -> int
 
 
 def _select_runs(result: Result) -> DataFrame:
-    """Return the runs of each panel. The columns `part` and `whole` have the terms of the ratio that it shows."""
+    """Return the runs that the figure shows, with four new columns.
+
+    `part` is the gain of the honest traders, and `whole` is their gain without lies. `market` and `places` have the
+    titles of the row and the column of the run's panel.
+    """
     needs = ("honest_gain", "surplus", "price_bias", "stolen", "trades")
-    runs = with_lies(spell_out_objects(require_finished_runs(result, needs, "figure defences")))
+    finished = require_finished_runs(result, needs, "figure defences")
+    runs = with_lies(spell_out_objects(finished))  # drops the control runs, and adds the column `defences`
+    # Runs with faulty servers are shown only if there are no others.
     if (runs["faulty_servers"] == 0).any():
         runs = runs[runs["faulty_servers"] == 0]
 
@@ -59,11 +67,13 @@ def _select_runs(result: Result) -> DataFrame:
     panel_titles = (runs["placement"] == "random").map({True: _RANDOM_TITLE, False: _CHOSEN_TITLE})
     has_liars = runs["traitors"] > 0
     # the runs without liars are the start of the lines in both panels
-    panels = [
-        runs[~has_liars | (panel_titles == title)].assign(places=title)
-        for title in panel_titles[has_liars].unique()
-    ]
-    cases: DataFrame = concat(panels or [runs.assign(places="")], ignore_index=True)
+    panels = []
+    for title in panel_titles[has_liars].unique():
+        is_in_panel = ~has_liars | (panel_titles == title)
+        panels.append(runs[is_in_panel].assign(places=title))
+    if not panels:  # no run has liars
+        panels.append(runs.assign(places=""))
+    cases: DataFrame = concat(panels, ignore_index=True)
     return cases
 
 
@@ -71,9 +81,8 @@ def _title_markets(runs: DataFrame) -> "Series[str]":
     """Return the title of the market of each run, with its network if this varies."""
     titles = level_labels(runs["valuation"])
     one_per_valuation = runs.drop_duplicates("valuation")
-    for level, valuation in zip(
-        one_per_valuation["valuation"], read_field_values(one_per_valuation, "valuation"), strict=True
-    ):
+    valuations = read_field_values(one_per_valuation, "valuation")  # the objects that the texts stand for
+    for level, valuation in zip(one_per_valuation["valuation"], valuations, strict=True):
         if valuation is not UNKNOWN:
             with suppress(InputError):  # the file of a market can be lost
                 # the market is built only to count its buyers and sellers
@@ -82,8 +91,12 @@ def _title_markets(runs: DataFrame) -> "Series[str]":
                 titles[level] = f"{sides} ({titles[level]})"
 
     markets: Series[str] = runs["valuation"].map(titles).astype(str)
-    networks = runs["network"].map(str).where(runs["network"].notna(), "everybody")
-    return markets + "\n" + networks.map(level_labels(networks)) if networks.nunique() > 1 else markets
+    # Without a network, each trader can deal with everybody.
+    has_network = runs["network"].notna()
+    networks = runs["network"].map(str).where(has_network, other="everybody")
+    if networks.nunique() <= 1:
+        return markets
+    return markets + "\n" + networks.map(level_labels(networks))
 
 
 def _compute_coordinates(runs: DataFrame) -> DataFrame:
@@ -93,15 +106,16 @@ def _compute_coordinates(runs: DataFrame) -> DataFrame:
 
 def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Explain the sets of defences, below the panels if there are several."""
-    handles = {
-        label: handle for ax in drawn for handle, label in zip(*ax.get_legend_handles_labels(), strict=True)
-    }
+    handle_by_label: dict[str, Any] = {}  # a label that occurs in several panels gets only one entry
+    for ax in drawn:
+        panel_handles, panel_labels = ax.get_legend_handles_labels()
+        handle_by_label.update(zip(panel_labels, panel_handles, strict=True))
+
+    handles, labels = handle_by_label.values(), handle_by_label.keys()
     if len(drawn) == 1:
-        drawn[0].legend(handles.values(), handles.keys(), handlelength=3)
+        drawn[0].legend(handles, labels, handlelength=3)
     else:
-        page.legend(
-            handles.values(), handles.keys(), loc="outside lower center", ncols=_MAX_LINES, handlelength=3
-        )
+        page.legend(handles, labels, loc="outside lower center", ncols=_MAX_LINES, handlelength=3)
 
 
 def _summarise_ratio(runs: DataFrame, by: list[str]) -> DataFrame:
@@ -148,15 +162,15 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
     for name, defence_set in BY_NAME.items():
         if name not in set(set_names):
             continue
-        of_set = runs[set_names == name]
-        points = _summarise_ratio(of_set, by).dropna(subset="ratio")
+        runs_of_set = runs[set_names == name]
+        points = _summarise_ratio(runs_of_set, by).dropna(subset="ratio")
         # for each number of traitors, keep the attack with the smallest ratio
         points = points.sort_values(["traitors", "ratio"], kind="stable").drop_duplicates("traitors")
 
         colour, marker, width = _AVERAGING_LOOKS[defence_set.averaging]
         colour = _INCOMPLETE_COLOURS.get((defence_set.quorum, defence_set.proofs), colour)
         look: dict[str, Any] = {"linewidth": 1.3, "markersize": 4, "markerfacecolor": "white"}
-        if defence_set.quorum and defence_set.proofs:
+        if defence_set.quorum and defence_set.proofs:  # only these sets have filled marks
             look = {"linewidth": width, "markersize": 2 + 1.5 * width, "markerfacecolor": colour}
         label = defence_set.text.capitalize()
         ax.plot(points["traitors"], points["ratio"], color=colour, marker=marker, label=label, **look)
@@ -166,10 +180,10 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
         low, high = (points[end].clip(*limits) for end in ("ratio_low", "ratio_high"))
         ax.vlines(points["traitors"], low, high, color=colour, linewidth=0.8, alpha=0.7)
 
-    ax.update_datalim([(0, 0), (0, 1)])
+    ax.update_datalim([(0, 0), (0, 1)])  # the axes always include no liars, and the range from 0 to 100 %
     ax.autoscale_view()
     ax.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    among = f" among {runs['nodes'].iloc[0]:g}" if runs["nodes"].nunique() == 1 else ""
-    also = " (servers lie too)" if "faulty" in runs.columns and runs["faulty"].any() else ""
-    ax.set_xlabel(f"Lying traders{among}{also}")
+    size_note = f" among {runs['nodes'].iloc[0]:g}" if runs["nodes"].nunique() == 1 else ""
+    server_note = " (servers lie too)" if "faulty" in runs.columns and runs["faulty"].any() else ""
+    ax.set_xlabel(f"Lying traders{size_note}{server_note}")

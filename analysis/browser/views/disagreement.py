@@ -36,9 +36,12 @@ _PROBLEMS_WITH_ONE_DECISION = (Problem.BROADCAST, Problem.CONSENSUS, Problem.APP
 
 
 def _has_disagreement(model: AgreementModel) -> bool:
-    # people who exchange coins have no price about which they could disagree
     recorded = model.step_columns().get("disagreement")
-    return recorded is not None and not (isinstance(model, Exchange) and np.isnan(recorded).all())
+    if recorded is None:
+        return False
+    # People who exchange coins have no price about which they could disagree.
+    has_no_price = isinstance(model, Exchange) and np.isnan(recorded).all()
+    return not has_no_price
 
 
 @view("Disagreement", fits=_has_disagreement, place=4, over_time=True)
@@ -47,33 +50,35 @@ def disagreement(playback: Playback) -> Chart:
     model = playback.model
     measured = np.asarray(model.step_columns()["disagreement"], dtype=float)
     column = model.step_outcomes.get("disagreement", Column("float64", "1", "disagreement"))
-    theory = _theory(playback)
+    theory = _theory(playback)  # predicts the disagreement initial * rate**step, or bounds it
     event_steps = _predict_events(model)
     early_event_steps = [step for step in event_steps.values() if step <= _MAX_EVENT_STEP]
     last_step = upto(max([model.clock, *early_event_steps]))  # rounded up to 10, 20, 50, 100, ...
 
     tolerance = _find_tolerance(model)
     if theory is not None or 0 < tolerance <= _MAX_LOG_TOLERANCE:
-        highest = max([*measured[np.isfinite(measured)], theory.initial if theory else 0.0])
+        predicted_start = theory.initial if theory else 0.0
+        highest = max([*measured[np.isfinite(measured)], predicted_start])
         lowest = min(tolerance, _MAX_LOG_TOLERANCE) if tolerance else 1e-6
         y_axis = _build_log_axis(lowest, highest)
-        measured = np.where(
-            measured == 0, y_axis["min"] / 10, measured
-        )  # log(0) would leave a gap in the curve
+        # The logarithm of 0 would leave a gap in the curve, so zeros are drawn below the axis.
+        measured = np.where(measured == 0, y_axis["min"] / 10, measured)
     else:
-        y_axis = span(measured.tolist(), whole=column.dtype.lower().startswith("int"))
+        has_integers = column.dtype.lower().startswith("int")
+        y_axis = span(measured.tolist(), whole=has_integers)
 
     series = [curve("Measured", measured.tolist(), BLUE)]
     if theory is not None:
         name = f"{'Bound' if theory.is_bound else 'Rate'} {theory.initial:.3g} · {theory.rate:.4g}^k"
-        series.append(curve(name, theory.at(np.arange(last_step + 1)).tolist(), GREY, dashed=True))
+        predicted = theory.at(np.arange(last_step + 1))
+        series.append(curve(name, predicted.tolist(), GREY, dashed=True))
     series += [mark(f"{event}: step {step:g}", step, y_axis) for event, step in event_steps.items()]
     return chart([Panel(_name_axis(model, column), y_axis, series)], last_step, HEIGHT)
 
 
 def _name_axis(model: AgreementModel, column: Column) -> str:
     """Return the part of a column's description that applies to the run. Some descriptions cover several settings."""
-    text = column.meaning.partition(":")[0]
+    text, _, _ = column.meaning.partition(":")
     if isinstance(model, Matching):
         # the description has the form "if parties are replaced ..., A; otherwise, B; ...", and the axis shows A or B
         with_replacement, otherwise, *_ = text.split("; ")
@@ -82,12 +87,12 @@ def _name_axis(model: AgreementModel, column: Column) -> str:
     return meaning(replace(column, meaning=text))
 
 
-def _build_log_axis(least: float, highest: float) -> dict[str, Any]:
+def _build_log_axis(lowest: float, highest: float) -> dict[str, Any]:
     """Return a logarithmic axis that contains `highest`.
 
-    It begins at a tenth of `least`, rounded down to a power of ten.
+    It begins at a tenth of `lowest`, rounded down to a power of ten.
     """
-    exponent = floor(log10(least) + 1e-9)  # 1e-9 absorbs rounding errors if `least` is a power of ten
+    exponent = floor(log10(lowest) + 1e-9)  # 1e-9 absorbs rounding errors if `lowest` is a power of ten
     bottom = 10.0 ** (exponent - 1)
     top = bottom * 10
     while top < highest:
@@ -123,7 +128,8 @@ def _theory(playback: Playback) -> Decay | None:
         return None
     if model not in _PREDICTIONS:
         model_class = playback.kind
-        # a prediction needs the model before its first step
+        # A prediction needs the model before its first step, so the model is built again. The guard raises
+        # SideEffectError if the user's code would have side effects in this repetition.
         try:
             with guard_repeat(model_class, model.scenario):
                 _PREDICTIONS[model] = decay(model_class(model.scenario, rng=model.seed))
@@ -144,7 +150,8 @@ def _predict_events(model: AgreementModel) -> dict[str, float]:
     if decision_step is not None:
         event_steps["Decision if inputs are equal and no party fails"] = decision_step
     if has_coalition_theory(model):
-        # the formula of the proposer's share returns NaN if the equilibrium does not apply to the settings
+        # `proposer_share` gets the settings that it has parameters for. Its value is not needed, but it is NaN if the
+        # equilibrium does not apply to these settings.
         formula_fields = read_signature(proposer_share).parameters.keys() & settings.keys()
         arguments = {field: settings[field] for field in formula_fields}
         if isfinite(proposer_share(**arguments, nodes=model.network.n, needed=model.quota)):
@@ -168,10 +175,16 @@ def _predict_decision_step(model: AgreementModel, settings: dict[str, Any]) -> f
         return None
     if protocol.problem not in _PROBLEMS_WITH_ONE_DECISION:
         return None
+    if len(model.traitors):
+        return None
     inputs = getattr(model, "inputs", ())
-    if len(model.traitors) or (protocol.problem is not Problem.BROADCAST and len(set(inputs)) > 1):
+    # In a broadcast, only the input of the sender counts.
+    do_inputs_differ = protocol.problem is not Problem.BROADCAST and len(set(inputs)) > 1
+    if do_inputs_differ:
         return None
     n = model.network.n
     f = model.party_setup.f
-    # `protocol.least(f)` is the smallest number of parties with which the protocol tolerates f traitors
-    return delays(str(protocol), n, f) if n >= protocol.least(f) else None
+    # `protocol.least(f)` is the smallest number of parties with which the protocol tolerates f traitors.
+    if n < protocol.least(f):
+        return None
+    return delays(str(protocol), n, f)  # the number of message delays until the decision

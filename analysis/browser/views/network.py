@@ -1,5 +1,6 @@
 """The network: colours show the opinions, decisions or holdings of the parties, and rings mark traitors."""
 
+from math import isnan
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -46,10 +47,10 @@ _RING_SCALE = 1.6  # diameter of a traitor's ring, as a multiple of its node
 
 
 def _has_informative_network(model: AgreementModel) -> bool:
-    """Return whether the network can be drawn and tells something. Two dots and a line do not.
+    """Return whether the network can be drawn, and is worth drawing.
 
-    Nor does a network in which everybody can deal with everybody. `price-ledger` has its own diagram of the network.
-    A society always has this view, because its links can change.
+    It is not worth drawing if it has only two parties, or if everybody can deal with everybody. `price-ledger` has its
+    own diagram of the network. A Mesa model of the class `Society` has this view because its links can change.
     """
     if is_society(model):
         return is_drawable(model)
@@ -61,8 +62,9 @@ def _has_informative_network(model: AgreementModel) -> bool:
 
     model_features = features(model)
     n = model.network.n
-    has_no_network_setting = getattr(model.scenario, "network", "") is None
-    are_all_linked = has_no_network_setting or 2 * model.network.m == n * (n - 1)  # m is the number of links
+    is_network_unset = getattr(model.scenario, "network", "") is None  # False if there is no such field
+    is_complete = 2 * model.network.m == n * (n - 1)  # m is the number of links
+    are_all_linked = is_network_unset or is_complete
     has_only_deals = Feature.DEALS in model_features and Feature.MESSAGES not in model_features
     return not (are_all_linked and has_only_deals)
 
@@ -81,9 +83,11 @@ def network(playback: Playback) -> Chart:
     assert has_network(model)
     net = model.network
     all_parties = parties(model)
-    positions = places(model, len(all_parties))
-    holdings, scale = colour_holdings(playback, len(all_parties))
-    tooltip_columns, tooltip_rows = _tabulate_tooltips(model, len(all_parties))
+    party_count = len(all_parties)
+    positions = places(model, party_count)
+    # A holding is the value that gives a party its colour, and `scale` is the colour scale in the format of ECharts.
+    holdings, scale = colour_holdings(playback, party_count)
+    tooltip_columns, tooltip_rows = _tabulate_tooltips(model, party_count)
 
     items_by_role: dict[str, list[Any]] = {}
     for party, position, holding, tooltip_row in zip(
@@ -95,11 +99,11 @@ def network(playback: Playback) -> Chart:
     shapes = symbols(items_by_role)
     link_series = links(net, positions)
     # The page paints a crowd of plain dots itself, instead of ECharts (see chart.vue). This needs a continuous colour
-    # scale, which has a "min", and links without arrowheads, whose series is "large".
-    has_crowd = is_crowd(len(all_parties)) and "min" in scale and "large" in link_series
+    # scale, and links without arrowheads, whose series has the entry "large".
+    has_crowd = is_crowd(party_count) and _is_continuous(scale) and "large" in link_series
     series = [link_series]
     for role, shape in shapes.items():
-        role_series = _draw_role(role, shape, items_by_role[role], tooltip_columns, scale, len(all_parties))
+        role_series = _draw_role(role, shape, items_by_role[role], tooltip_columns, scale, party_count)
         if has_crowd and shape == "circle" and "traitor" not in role:
             role_series["crowd"] = True
         series.append(role_series)
@@ -107,7 +111,7 @@ def network(playback: Playback) -> Chart:
     legend_names = _list_legend_roles(shapes)
     traitors = traitors_of(model)
     if len(traitors):
-        rings = _draw_rings(positions[traitors], len(all_parties))
+        rings = _draw_rings(positions[traitors], party_count)
         series.append(rings)
         legend_names.append(rings["name"])
     if _has_left_scale(playback, scale):
@@ -116,6 +120,7 @@ def network(playback: Playback) -> Chart:
         series.append({"type": "scatter", "name": _OUTSIDE_LABEL, "itemStyle": look, "data": []})
         legend_names.append(_OUTSIDE_LABEL)
 
+    are_links_omitted = net.m > 0 and not link_series["data"]
     chart = {
         **plane(right=110),
         "nodes": positions[: model.network.n].tolist(),
@@ -123,7 +128,7 @@ def network(playback: Playback) -> Chart:
         "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": legend_names},
         "visualMap": scale,
         "title": [
-            foot("" if link_series["data"] or not net.m else f"{net.m} links, too many to draw"),
+            foot(f"{net.m} links, too many to draw" if are_links_omitted else ""),
             *name_scale(model, scale),
         ],
         "series": series,
@@ -131,17 +136,27 @@ def network(playback: Playback) -> Chart:
 
     if is_model(model, "averaging"):
         chart = add_honest_mean(chart, playback)
-    if len(all_parties) > _MAX_NAMED_PARTIES:
+    if party_count > _MAX_NAMED_PARTIES:
         return chart
+    return _add_party_names(chart, model, [party.label for party in all_parties], positions)
 
-    radii = np.full(len(all_parties), size(len(all_parties)) / 2 + 1)
-    radii[traitors] *= _RING_SCALE
-    texts = [party.label for party in all_parties]
-    if has_simulation(model):
-        texts = _label_protocol_parties(model, texts)
+
+def _add_party_names(chart: dict[str, Any], model: AgreementModel, names: list[str], positions: Any) -> Chart:
+    """Return the chart with a label for each party. The labels keep clear of the symbols and the links."""
+    assert has_network(model)
+    radii = np.full(len(names), size(len(names)) / 2 + 1)  # of the symbols, in pixels, with a margin of 1
+    radii[traitors_of(model)] *= _RING_SCALE
+    sources, targets, _ = model.network.edge_list
+    link_ends = positions[np.column_stack((sources, targets))]
+
+    texts = _label_protocol_parties(model, names) if has_simulation(model) else names
     labels = list(map(Label, positions.tolist(), texts, radii.tolist()))
-    link_ends = positions[np.column_stack(net.edge_list[:2])]
     return add_labels(chart, labels, link_ends)
+
+
+def _is_continuous(scale: dict[str, Any]) -> bool:
+    """Return whether a colour scale has a range of numbers, as opposed to categories."""
+    return "min" in scale
 
 
 def _draw_role(
@@ -196,8 +211,10 @@ def _list_legend_roles(shapes: dict[str, str]) -> list[str]:
 
 def _label_protocol_parties(model: "MessageModel", names: list[str]) -> list[str]:
     """Return the names with the sender or the newest leader, the crashes, and the ledgers or decisions."""
-    # `led` has the time, the node and the term of each new leader
-    notes = {leader: "★ leader" for _, leader, _ in model.simulation.led[-1:]}
+    notes: dict[int, str] = {}
+    if model.simulation.led:  # it has the time, the node and the term of each new leader
+        _, newest_leader, _ = model.simulation.led[-1]
+        notes[newest_leader] = "★ leader"
     if model.scenario.protocol.problem is Problem.BROADCAST:
         notes[0] = "★ sender"
     notes |= dict.fromkeys(find_crashed_parties(model), "crashed")
@@ -221,7 +238,7 @@ def _build_party_item(row: list[Any], scale: dict[str, Any]) -> Any:
     holding = row[HELD]  # the value that gives the party its colour
     if holding is None:
         return {"value": row, "visualMap": False}
-    if "min" in scale and not scale["min"] <= holding <= scale["max"]:
+    if _is_continuous(scale) and not scale["min"] <= holding <= scale["max"]:
         return {"value": row, "visualMap": False, "itemStyle": {"color": PURPLE}}
     return row
 
@@ -231,7 +248,7 @@ def _has_left_scale(playback: Playback, scale: dict[str, Any]) -> bool:
     if is_society(playback.model):  # its scale has all present values
         return False
     hull = playback.trail.hull
-    if "min" not in scale or hull is None:
+    if not _is_continuous(scale) or hull is None:
         return False
     smallest, largest = hull  # of all values so far
     return bool(smallest < scale["min"] or largest > scale["max"])
@@ -244,30 +261,38 @@ def _tabulate_tooltips(model: AgreementModel, party_count: int) -> tuple[list[st
     """Return the names of the columns of the tooltips, and a row of texts for each party."""
     if is_society(model):
         agents = model.mesa_model.at  # the agent at each node
-        reported = {trait_name(model.mesa_model, agents): traits(model.mesa_model, agents)}
-        shown = {"neighbours": [len(agent.neighbours) for agent in agents], "gain": model.gains().tolist()}
-        shown |= {"conduct": [agent.conduct for agent in agents]} | reported
+        values_by_column: dict[str, Any] = {
+            "neighbours": [len(agent.neighbours) for agent in agents],
+            "gain": model.gains().tolist(),
+            "conduct": [agent.conduct for agent in agents],
+            trait_name(model.mesa_model, agents): traits(model.mesa_model, agents),
+        }
         ledger = get_ledger(model)
         if ledger:
-            shown["recorded price"] = ledger.entries
-        column_texts = [map(_format_value, values) for values in shown.values()]
-        return list(shown), list(zip(*column_texts, strict=True))
+            values_by_column["recorded price"] = ledger.entries
+        column_texts = [map(_format_value, values) for values in values_by_column.values()]
+        return list(values_by_column), list(zip(*column_texts, strict=True))
 
     computed = {"neighbours": [str(len(model.neighbours(node))) for node in range(party_count)]}
     holdings = held(model)
     if hasattr(model, "quotes") and holdings is not None:
         computed["sends"] = [_format_value(value) for value in shown_opinions(model, holdings).tolist()]
+    recorded = _format_recorded_columns(model, party_count)
+    return [*computed, *recorded], list(zip(*computed.values(), *recorded.values(), strict=True))
 
-    recorded = dict(model.party_columns())
-    if not recorded:
-        return list(computed), list(zip(*computed.values(), strict=True))
-    is_now = recorded.pop("step") == model.clock
-    nodes = recorded.pop("party")[is_now].tolist()
-    recorded.pop("label", None)
-    texts = [
-        _join_values_by_party(nodes, values[is_now].tolist(), party_count) for values in recorded.values()
-    ]
-    return [*computed, *recorded], list(zip(*computed.values(), *texts, strict=True))
+
+def _format_recorded_columns(model: AgreementModel, party_count: int) -> dict[str, list[str]]:
+    """Return what the model has recorded about its parties in the present step: a text for each party, by column."""
+    columns = dict(model.party_columns())  # they have the rows of all steps so far
+    if not columns:
+        return {}
+    is_now = columns.pop("step") == model.clock
+    nodes = columns.pop("party")[is_now].tolist()
+    columns.pop("label", None)
+    return {
+        name: _join_values_by_party(nodes, values[is_now].tolist(), party_count)
+        for name, values in columns.items()
+    }
 
 
 def _join_values_by_party(nodes: list[int], values: list[Any], party_count: int) -> list[str]:
@@ -285,5 +310,5 @@ def _format_value(value: Any) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, float):
-        return "none" if value != value else f"{value:.6g}"
+        return "none" if isnan(value) else f"{value:.6g}"
     return str(value) if value is not None and value != "" else "none"

@@ -3,6 +3,7 @@
 Some parties hold prices, shares or other values instead of opinions. Title and axis name them.
 """
 
+from math import isnan
 from typing import Any
 
 import numpy as np
@@ -32,7 +33,7 @@ _STEP_AXIS = {"name": "Step", "nameLocation": "middle", "nameGap": 26}
 
 
 def _has_values_over_time(model: AgreementModel) -> bool:
-    if is_society(model):  # many societies have no gains
+    if is_society(model):  # for a `Society`, this view shows the gains of the agents, if there are any
         return bool(model.gains().any())
     # the parties of a message protocol have no opinions that change over time; they decide once
     if held(model) is None or Feature.MESSAGES in features(model):
@@ -73,39 +74,17 @@ def opinions(playback: Playback) -> Chart:
 
 
 def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
-    traitors = set(traitors_of(model).tolist())
+    """Return a chart with one line for each party."""
     parties = range(len(trail.values[0]))
+    # The trail has an array for each step, but the chart needs a row for each party.
     rows = [[_round_value(value) for value in row] for row in np.array(trail.values).T.tolist()]
     are_few = len(parties) <= _MAX_NAMED_PARTIES
     has_points = [any(value is not None for value in row) for row in rows]
-
-    looks = {_HONEST: {"color": BLUE, "lineStyle": {"width": 1, "opacity": 0.5}, "z": 2}}
-    noun, _ = quantity(model)
-    shows_quotes = (hasattr(model, "quotes") or hasattr(model, "mean_quotes")) and noun != "wealth"
-    traitor_name = _QUOTING_TRAITOR if shows_quotes else _TRAITOR
-    if traitors:
-        looks[traitor_name] = {
-            "color": VERMILION,
-            "lineStyle": {"width": 2, "opacity": 0.9, "type": "dashed"},
-            "z": 3,
-        }
-    look_names = [traitor_name if node in traitors else _HONEST for node in parties]
-
-    # in a single session of all parties, each party has the colour that it has in the diagram of the offers
-    if isinstance(model, Negotiation) and len(model.tables) == 1:
-        table = model.tables[0]
-        colours = colours_of(model, table)
-        party_looks = {
-            model.label(node): {**looks[look_names[node]], "color": colours[seat]}
-            for seat, node in enumerate(table.nodes)
-        }
-        if len(party_looks) == len(parties):
-            looks = party_looks
-            look_names = [model.label(node) for node in parties]
+    looks, look_names = _choose_looks(model, len(parties))
 
     series = []
     for node in parties:
-        # ECharts raises an error for the label of a line without points
+        # ECharts replaces {a} by the name of the line. It raises an error for the label of a line without points.
         is_named = are_few and has_points[node]
         line = {
             "type": "line",
@@ -119,9 +98,9 @@ def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
             "emphasis": {"focus": "series"},
         }
         series.append(line)
-    # the legend explains these two empty lines instead of every party
+    # The legend has an entry for honest parties and one for traitors. Each needs a series, which has no data.
     for name, look in looks.items():
-        if name in (_HONEST, traitor_name):
+        if name in (_HONEST, _name_traitor_lines(model)):
             series.append({"type": "line", "name": name, "symbol": "none", "data": [], **look})
 
     return {
@@ -140,6 +119,41 @@ def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     }
 
 
+def _choose_looks(model: AgreementModel, party_count: int) -> tuple[dict[str, dict[str, Any]], list[str]]:
+    """Return the styles of lines by their names in the legend, and the name of each party's style."""
+    traitors = set(traitors_of(model).tolist())
+    traitor_name = _name_traitor_lines(model)
+    looks: dict[str, dict[str, Any]] = {
+        _HONEST: {"color": BLUE, "lineStyle": {"width": 1, "opacity": 0.5}, "z": 2}
+    }
+    if traitors:
+        looks[traitor_name] = {
+            "color": VERMILION,
+            "lineStyle": {"width": 2, "opacity": 0.9, "type": "dashed"},
+            "z": 3,
+        }
+    look_names = [traitor_name if node in traitors else _HONEST for node in range(party_count)]
+
+    # If all parties negotiate at one table, each has the colour that it has in the diagram of the offers.
+    if isinstance(model, Negotiation) and len(model.tables) == 1:
+        table = model.tables[0]
+        colours = colours_of(model, table)
+        party_looks = {}
+        for seat, node in enumerate(table.nodes):
+            look_of_role = looks[look_names[node]]
+            party_looks[model.label(node)] = {**look_of_role, "color": colours[seat]}
+        if len(party_looks) == party_count:
+            return party_looks, [model.label(node) for node in range(party_count)]
+    return looks, look_names
+
+
+def _name_traitor_lines(model: AgreementModel) -> str:
+    """Return the legend's name for traitors. If they send values to neighbours, their lines show the mean of these."""
+    noun, _ = quantity(model)
+    has_quotes = hasattr(model, "quotes") or hasattr(model, "mean_quotes")
+    return _QUOTING_TRAITOR if has_quotes and noun != "wealth" else _TRAITOR
+
+
 def _build_value_axis(model: AgreementModel) -> dict[str, Any]:
     _, unit = quantity(model)
     return {"name": axis_label(_name_quantity(model), unit), "nameLocation": "middle", "nameGap": 44}
@@ -148,11 +162,13 @@ def _build_value_axis(model: AgreementModel) -> dict[str, Any]:
 def _draw_heat_map(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     """Return a heat map with a column for each recorded step, and a row for each bin of the trail's histograms."""
     noun, _ = quantity(model)
+    # `trail.counts` has a histogram for each recorded step. Its bins begin at `trail.low`, and are `trail.width` wide.
     party_count = int(max(counts.sum() for counts in trail.counts))
     digits = max(0, int(np.ceil(-np.log10(trail.width or 1.0))))  # enough to tell the bins apart
     bin_centres = [f"{trail.low + (row + 0.5) * trail.width:.{digits}f}" for row in range(trail.BINS)]
 
-    # empty columns for later steps fill the axis up to 10, 20, 50, ... columns
+    # Empty columns for later steps fill the axis up to 10, 20, 50, ... columns. The trail records at most
+    # `trail.MOST` steps, at a distance of `trail.every`.
     column_count = min(upto(len(trail.steps)), trail.MOST)
     steps = [str(step) for step in trail.steps]
     steps += [str(trail.every * column) for column in range(len(steps), column_count)]
@@ -171,7 +187,9 @@ def _draw_heat_map(model: AgreementModel, trail: Trail) -> dict[str, Any]:
             **_build_value_axis(model),
             "type": "category",
             "data": bin_centres,
-            "axisLabel": {"interval": trail.BINS // 8 - 1},
+            "axisLabel": {
+                "interval": trail.BINS // 8 - 1
+            },  # the number of skipped labels, so that eight remain
             "axisTick": {"show": False},
         },
         "visualMap": gradient(0, greatest_log, dimension=3, ends=("1 party", f"{party_count} parties")),
@@ -189,4 +207,4 @@ def _draw_heat_map(model: AgreementModel, trail: Trail) -> dict[str, Any]:
 
 def _round_value(value: float) -> float | None:
     """Return a value with five significant digits; None for NaN."""
-    return float(f"{value:.5g}") if value == value else None
+    return None if isnan(value) else float(f"{value:.5g}")

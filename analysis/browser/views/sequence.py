@@ -19,7 +19,9 @@ from . import Chart, view
 
 __all__ = ["sequence"]
 
-# A `Line` is one event, and has one row of the chart. A lane is the column of one party, along its lifeline.
+# A `Line` is one event, and has one row of the chart. Its `parties` are those at which it happens, which are the
+# recipients if it is a message. Only a message has a `sender`. A lane is the column of one party, and its lifeline is
+# the vertical line in this column. `lanes` maps each shown party to the index of its column.
 _MAX_ROWS = 32
 _MAX_LANES = 9
 _CHART_LETTERS = 66  # letters that fit across all lifelines
@@ -60,7 +62,8 @@ def sequence(playback: Playback) -> Chart:
     assert has_simulation(model)
     chart = SequenceChart.latest(model, _MAX_ROWS)
     party_count = len(model.simulation.machines)
-    lanes = {party: lane for lane, party in enumerate(_choose_lifelines(chart.lines, party_count))}
+    shown_parties = _choose_lifelines(chart.lines, party_count)
+    lanes = {party: lane for lane, party in enumerate(shown_parties)}
     chart = replace(chart, lines=tuple(line for line in chart.lines if _can_be_drawn(line, lanes)))
     traitors = set(chart.traitors)
     omitted_count = party_count - len(lanes)
@@ -76,9 +79,11 @@ def sequence(playback: Playback) -> Chart:
         tooltip = _build_tooltip(line, model)
         for lane, look in _generate_marks(line, lanes, colour):
             symbols.append({"value": [lane, row], **tooltip, **look})
-        for party in line.parties:
-            if line.sender is not None and party in lanes:
-                coords = [[lanes[line.sender], row], [lanes[party], row]]
+        if line.sender is None:
+            continue
+        for recipient in line.parties:
+            if recipient in lanes:
+                coords = [[lanes[line.sender], row], [lanes[recipient], row]]
                 arrows.append({"coords": coords, **tooltip, "lineStyle": {"color": colour, "opacity": 1}})
 
     return {
@@ -165,55 +170,67 @@ def _draw_partition(row: int, lane_count: int) -> dict[str, Any]:
 def _generate_marks(
     line: Line, lanes: Mapping[int, int], colour: str
 ) -> Iterator[tuple[int, dict[str, Any]]]:
-    """Yield the marks of a line with their lifelines: the labelled start of an arrow, or a symbol for each party."""
+    """Yield the lane and the look of each mark of an event: the start of its arrows, or a symbol for each party."""
     if line.kind == "partition":
-        label = {**_place_label(line.text, {"right": _CHART_LETTERS + _MARGIN_LETTERS}), "offset": [0, -7]}
-        yield 0, {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
+        yield 0, _draw_labelled_dot(line.text, {"right": _CHART_LETTERS + _MARGIN_LETTERS}, colour)
         return
 
     event_lanes = [lanes[party] for party in line.parties if party in lanes]
-    # the numbers of letters that fit to the left and to the right of each lifeline
-    room_left = {lane: _CHART_LETTERS * lane // len(lanes) for lane in lanes.values()}
-    room_right = {
-        lane: _CHART_LETTERS * (len(lanes) - 1 - lane) // len(lanes) + _MARGIN_LETTERS
-        for lane in lanes.values()
-    }
+    # These are the numbers of letters that fit to the left and to the right of each lifeline.
+    letters_left = {}
+    letters_right = {}
+    for lane in lanes.values():
+        lanes_to_right = len(lanes) - 1 - lane
+        letters_left[lane] = (_CHART_LETTERS * lane) // len(lanes)
+        letters_right[lane] = (_CHART_LETTERS * lanes_to_right) // len(lanes) + _MARGIN_LETTERS
+
     if line.sender is not None:
+        # The text of a message stands above one of its arrows, so it can be on any side that has a recipient.
         sender_lane = lanes[line.sender]
-        rooms = {}
+        letters_by_side = {}
         if max(event_lanes) > sender_lane:
-            rooms["right"] = room_right[sender_lane]
+            letters_by_side["right"] = letters_right[sender_lane]
         if min(event_lanes) < sender_lane:
-            rooms["left"] = room_left[sender_lane]
-        label = {**_place_label(line.text, rooms), "offset": [0, -7]}
-        yield sender_lane, {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
+            letters_by_side["left"] = letters_left[sender_lane]
+        yield sender_lane, _draw_labelled_dot(line.text, letters_by_side, colour)
         return
 
     for lane, next_lane in zip(event_lanes, [*event_lanes[1:], None], strict=True):
         if len(event_lanes) == 1:
-            rooms = {"right": room_right[lane], "left": room_left[lane]}
-        elif next_lane is None:
-            rooms = {"right": room_right[lane]}
+            letters_by_side = {"right": letters_right[lane], "left": letters_left[lane]}
+        elif next_lane is None:  # the last of several symbols
+            letters_by_side = {"right": letters_right[lane]}
         else:  # the label ends three letters before the next symbol
-            rooms = {"right": room_right[lane] - room_right[next_lane] - 3}
+            letters_by_side = {"right": letters_right[lane] - letters_right[next_lane] - 3}
         look = {"symbol": _SHAPES[line.kind], "symbolSize": 9, "itemStyle": {"color": colour}}
-        yield lane, {**look, "label": _place_label(line.brief or line.text, rooms)}
+        yield lane, {**look, "label": _place_label(line.brief or line.text, letters_by_side)}
 
 
-def _place_label(text: str, rooms: Mapping[str, int]) -> dict[str, Any]:
+def _draw_labelled_dot(text: str, letters_by_side: Mapping[str, int], colour: str) -> dict[str, Any]:
+    """Return the dot at the start of an arrow or a partition. Its label is raised by 7 pixels, to clear the line."""
+    label = {**_place_label(text, letters_by_side), "offset": [0, -7]}
+    return {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
+
+
+def _place_label(text: str, letters_by_side: Mapping[str, int]) -> dict[str, Any]:
     """Return a label on the first side where the text fits. Otherwise shorten it on the side with the most room.
 
-    `rooms` has the number of letters that fit on each possible side, "left" or "right".
+    `letters_by_side` has the number of letters that fit on each possible side, "left" or "right".
     """
-    fitting = [side for side in rooms if len(text) <= rooms[side]]
-    side = fitting[0] if fitting else max(rooms, key=lambda side: rooms[side])
-    return {"show": True, "fontSize": 10, "position": side, "formatter": shortened(text, max(rooms[side], 1))}
+    fitting_sides = [side for side in letters_by_side if len(text) <= letters_by_side[side]]
+    side = fitting_sides[0] if fitting_sides else max(letters_by_side, key=lambda side: letters_by_side[side])
+    return {
+        "show": True,
+        "fontSize": 10,
+        "position": side,
+        "formatter": shortened(text, max(letters_by_side[side], 1)),
+    }
 
 
 def _choose_colour(line: Line, traitors: set[int]) -> str:
     if line.sender in traitors or line.kind in FALLS:  # `FALLS` are the kinds of crashes
         return VERMILION
-    if line.kind in CAME:  # a decision, an entry in a ledger, or an answer to a client
+    if line.kind in CAME:  # `CAME` are the results: decisions, entries in ledgers, and answers to clients
         return BLUE
     return {"leader": GREEN, "partition": ORANGE}.get(line.kind, GREY)
 
