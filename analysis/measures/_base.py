@@ -63,20 +63,24 @@ class Measure:
         is_printed: bool = False,
     ) -> None:
         update_wrapper(self, take)
-        self._take = take
+        self._take = take  # the function that computes the table
         self.features = parse_enum_members(Feature, features)
         self.theory = parse_enum_members(Theory, theory)
         self.needs = tuple(needs)
         self.needs_steps = tuple(needs_steps)
         self.needs_parties = tuple(needs_parties)
-        self._cases = cases or (lambda runs: runs)
         self._answer = answer
-        self.has_words = answer is not None
+        self.has_words = answer is not None  # whether the measure can describe its table in sentences
         self.check = check
         self.is_printed = is_printed
+
+        # By default, these three functions return their whole frame.
+        self._cases = cases or (lambda runs: runs)
         self.digest = digest or (lambda table: table)
         self._counted = counted or (lambda table: table)
-        # name of the second frame that the measure reads; empty if it reads only `runs`
+
+        # The name of the function's second parameter says which frame of a result it reads beside the runs: "steps",
+        # "parties" or "offers". If the function has only one parameter, `beside` is empty.
         parameter_names = list(read_signature(take).parameters)
         self.beside = "".join(parameter_names[1:])
 
@@ -118,8 +122,11 @@ class Measure:
         if runs is None:
             runs = result.runs
         runs = self._select_runs(add_default_settings(runs, not_swept))
-        beside = getattr(result.only(runs["run"]), self.beside) if self.beside else None
-        table = self._compute_table(runs, beside)
+        second_frame = None
+        if self.beside:
+            selected_result = result.only(runs["run"])
+            second_frame = getattr(selected_result, self.beside)
+        table = self._compute_table(runs, second_frame)
         return name_text_columns(result, table) if named else table
 
     @count_as_one_call
@@ -135,27 +142,30 @@ class Measure:
         """
         from ..runs.single import convert_to_result
 
-        result = convert_to_result(runs)
+        result = convert_to_result(runs)  # None unless `runs` is a result or a model
         if result is not None:
             return self.of(result)
         return self._compute_table(self._select_runs(runs), beside)
 
-    def _compute_table(self, runs: "DataFrame", beside: "DataFrame | None") -> "DataFrame":
-        """Call the measure's function with the runs, and with the second frame (`beside`) if it reads one."""
+    def _compute_table(self, runs: "DataFrame", second_frame: "DataFrame | None") -> "DataFrame":
+        """Call the measure's function with the runs, and with the steps, parties or offers if it reads them."""
         from ...core.errors import InputError
         from ..runs.frames import require_rows_and_columns
         from ..runs.setting_columns import explain_missing_columns
 
         other_frames = []
         if self.beside:
-            if beside is None:
+            if second_frame is None:
                 raise InputError(
                     f"the measure {self._name} also needs the {self.beside}; "
                     f'use measures["{self._name}"].of(result)'
                 )
-            needs = {"steps": self.needs_steps, "parties": self.needs_parties}.get(self.beside, ())
-            require_rows_and_columns(beside, needs, f"measure {self._name} (frame of {self.beside})")
-            other_frames = [beside]
+            columns_by_frame = {"steps": self.needs_steps, "parties": self.needs_parties}
+            needed_columns = columns_by_frame.get(self.beside, ())
+            require_rows_and_columns(
+                second_frame, needed_columns, f"measure {self._name} (frame of {self.beside})"
+            )
+            other_frames = [second_frame]
         with explain_missing_columns(runs, f"measure {self._name}"):
             return self._take(runs, *other_frames)
 
@@ -181,7 +191,8 @@ class Measure:
             return f"{self.title}\n{format_plain_table(self.digest(table))}"
         if "runs" not in table.columns:
             return self._answer(table)
-        text = self._answer(table) if table["runs"].any() else ""
+        has_finished_runs = table["runs"].any()
+        text = self._answer(table) if has_finished_runs else ""
         if not text:
             return text
         return f"{text} {describe_endings(self._counted(table))}".strip()

@@ -33,7 +33,8 @@ _GAIN_RESOLUTION = 0.01  # smallest difference between gains that counts, as a s
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    shown = drop_intervals(table).round(dict.fromkeys(("smallest", "greatest", "degree", "by_place"), 3))
+    decimals = {"smallest": 3, "greatest": 3, "degree": 3, "by_place": 3}
+    shown = drop_intervals(table).round(decimals)
     shown = shown.rename(columns={"degree": "correlation_with_degree", "by_place": "variance_by_place"})
     return build_digest(shown, "smallest", "greatest", "correlation_with_degree", "variance_by_place")
 
@@ -73,8 +74,8 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     Before gains are ranked, they are rounded to multiples of 1 % of the greatest gain, because discounting and random
     numbers cause differences of this size.
     """
-    runs = described(runs)
-    by = factors(runs, "network", "matching")
+    runs = described(runs)  # adds a column for every setting of the scenario
+    by = factors(runs, "network", "matching")  # the settings that identify a row of the table
 
     # the gain and the theoretical gain (`due`) of each party at the end, by the number of the run
     gains: dict[Hashable, Values] = {}
@@ -95,15 +96,17 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
         _compute_run_statistics(networks[run], gains[run], dues[run]) if run in gains else {}
         for run in finished["run"]
     ]
-    runs = runs.join(
-        DataFrame(statistics, index=finished.index, columns=[*_CORRELATIONS, "gini", "apart"], dtype=float)
-    )
+    statistic_names = (*_CORRELATIONS, "gini", "apart")
+    runs = runs.join(DataFrame(statistics, index=finished.index, columns=list(statistic_names), dtype=float))
+    # The column `odd_cycle` is empty if theory has a stable outcome.
+    is_stable = finished["odd_cycle"].fillna("") == ""
+    correlation_ranges = dict.fromkeys(_CORRELATIONS, (-1, 1))
     table = summarise(
         runs,
         by,
-        shares={"stable": finished["odd_cycle"].fillna("") == ""},
-        means=(*_CORRELATIONS, "gini", "apart"),
-        ranges={**dict.fromkeys(_CORRELATIONS, (-1, 1)), "gini": (0, 1), "apart": (0, np.inf)},
+        shares={"stable": is_stable},
+        means=statistic_names,
+        ranges={**correlation_ranges, "gini": (0, 1), "apart": (0, np.inf)},
     )
 
     other_settings = [name for name in by if name != "matching"]
@@ -131,9 +134,8 @@ def _tabulate_variance_shares(
         shares = _decompose_variance([gains[run] for run in group["run"]])
         rows.append((*levels, *shares))
     by_replicate = DataFrame(rows, columns=[*keys, *_VARIANCE_SHARES])
-    return (
-        by_replicate.groupby(settings, sort=False, dropna=False)[list(_VARIANCE_SHARES)].mean().reset_index()
-    )
+    groups = by_replicate.groupby(settings, sort=False, dropna=False)
+    return groups[list(_VARIANCE_SHARES)].mean().reset_index()
 
 
 def _find_extremes(
@@ -142,7 +144,7 @@ def _find_extremes(
     """Return the greatest mean gain, the parties that have it, the smallest mean gain, and the parties that have it."""
     # if the runs have different networks, a node has a different position in each, and no party is named
     if len({network.digest for network in networks}) > 1:
-        extremes = [(of_run.max(), of_run.min()) for of_run in gains]
+        extremes = [(run_gains.max(), run_gains.min()) for run_gains in gains]
         greatest, smallest = np.mean(extremes, axis=0).tolist()
         return greatest, None, smallest, None
 
@@ -167,6 +169,7 @@ def _join_names(names: Sequence[str]) -> str:
 
 def _compute_run_statistics(network: Network, gains: Values, dues: Values) -> dict[str, float]:
     """Return the rank correlations and the Gini coefficient of a run's gains, and their mean distance from theory."""
+    # Gains that round to the same multiple of the resolution share a rank. It is 0 if no gain is positive.
     resolution = _GAIN_RESOLUTION * max(gains.max(initial=0.0), 0.0)
     gain_ranks = rankdata(np.round(gains / resolution) if resolution else gains)
     due_ranks = rankdata(np.round(dues / resolution) if resolution else dues)
@@ -196,11 +199,16 @@ def _decompose_variance(gains: list[Values]) -> tuple[float, float, float]:
     of a two-way analysis of variance, divided by the total sum of squares.
     """
     table = np.array(gains)
-    total = float(((table - table.mean()) ** 2).sum())
+    grand_mean = table.mean()
+    total = float(((table - grand_mean) ** 2).sum())
     if len(table) < 2 or total == 0:
         return np.nan, np.nan, np.nan
-    by_position = len(table) * float(((table.mean(axis=0) - table.mean()) ** 2).sum()) / total
-    by_institution = table.shape[1] * float(((table.mean(axis=1) - table.mean()) ** 2).sum()) / total
+
+    institution_count, position_count = table.shape
+    position_effects = table.mean(axis=0) - grand_mean
+    institution_effects = table.mean(axis=1) - grand_mean
+    by_position = institution_count * float((position_effects**2).sum()) / total
+    by_institution = position_count * float((institution_effects**2).sum()) / total
     return by_position, by_institution, max(1 - by_position - by_institution, 0.0)
 
 
@@ -212,7 +220,10 @@ def _find_centralities(network: Network) -> dict[str, Values]:
 
 @lru_cache(maxsize=64)
 def _compute_centralities(indptr: bytes, indices: bytes, weights: bytes) -> dict[str, Values]:
-    """Return the centralities of a network's nodes by name, each (n,). They depend on the values of the links."""
+    """Return each kind of centrality by its name, as an array with a value for each node.
+
+    The arguments are the bytes of the network's sparse adjacency matrix. `weights` is empty if links have no values.
+    """
     link_values = np.frombuffer(weights) if weights else None
     network = Network(np.frombuffer(indptr, np.int32), np.frombuffer(indices, np.int32), link_values)
     graph = network.to_networkx()

@@ -57,9 +57,8 @@ _MAX_REPEATED_RUNS: Final = 10  # runs of each row of the table that are simulat
 
 def _build_main_table(table: DataFrame) -> DataFrame:
     """Return efficiency and dispersion. The rows for which the paper has values come first."""
-    shown = drop_intervals(
-        table.sort_values("efficiency_paper", key=Series.isna, kind="stable"), "dispersion"
-    )
+    paper_rows_first = table.sort_values("efficiency_paper", key=Series.isna, kind="stable")
+    shown = drop_intervals(paper_rows_first, "dispersion")
     return build_digest(
         shown, "efficiency", "efficiency_paper", "dispersion", "dispersion_paper", keep="trader"
     )
@@ -107,6 +106,7 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
            substitute for individual rationality", Journal of Political Economy 101 (1993) 119-137, doi:10.1086/261868.
     """
     runs = select_paper_markets(runs)
+    # These settings identify a row of the table. The traitors' settings do not, because these runs have no traitors.
     by = factors(runs, "market", "trader", named=["valuation"], pooled=ATTACK_FACTORS)
     table = summarise(
         runs,
@@ -119,21 +119,22 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
 
     finished = select_finished_runs(runs)
     slopes = []
-    efficiencies = []
+    theory_efficiencies = []
     paper_values = []
     for row, market in zip(table.index, table["market"], strict=True):
-        runs_of_row = finished.merge(table.loc[[row], by]).head(_MAX_REPEATED_RUNS)
-        efficiency = forecast.of(runs_of_row.head(1)).iloc[0].efficiency if len(runs_of_row) else nan
-        efficiencies.append(100 * efficiency)
+        # The merge keeps the runs that have the settings of this row.
+        row_settings = table.loc[[row], by]
+        runs_of_row = finished.merge(row_settings).head(_MAX_REPEATED_RUNS)
+        theory_efficiencies.append(100 * _predict_efficiency(runs_of_row))
 
-        constrained = _is_constrained(runs_of_row)
-        if _is_open_outcry(runs_of_row):
+        constrained = _is_constrained(runs_of_row)  # None unless the traders have zero intelligence
+        if _has_rules_of_paper(runs_of_row):
             paper_values.append(_PAPER_VALUES.get((market, constrained), _UNKNOWN))
         else:
             paper_values.append(_UNKNOWN)
         slopes.append(nan if constrained is None else _fit_slope(runs_of_row))
 
-    table = table.assign(slope=slopes, efficiency_theory=efficiencies)
+    table = table.assign(slope=slopes, efficiency_theory=theory_efficiencies)
     for name in _PaperValues._fields:
         table[f"{name}_paper"] = [getattr(values, name) for values in paper_values]
     return table
@@ -147,13 +148,22 @@ def select_paper_markets(runs: DataFrame) -> DataFrame:
         for valuation in read_field_values(runs, "valuation")
     ]
     markets = Series(market_numbers, index=runs.index, dtype=float)
-    runs = runs[markets.notna()].assign(market=markets[markets.notna()].astype(int))
+    is_paper_market = markets.notna()
+    runs = runs[is_paper_market].assign(market=markets[is_paper_market].astype(int))
     if runs.empty:
         raise InputError(
             "the measure gode-sunder needs runs of the paper's markets without traitors, but there are none; "
             "sweep valuation='gode-sunder(market=1)' and traitors=0"
         )
     return runs
+
+
+def _predict_efficiency(runs: DataFrame) -> float:
+    """Return the theoretical efficiency of the first run, as a share; NaN if there is no run."""
+    if not len(runs):
+        return nan
+    prediction = forecast.of(runs.head(1)).iloc[0]
+    return float(prediction.efficiency)
 
 
 def _is_constrained(runs: DataFrame) -> bool | None:
@@ -164,16 +174,19 @@ def _is_constrained(runs: DataFrame) -> bool | None:
     return None
 
 
-def _is_open_outcry(runs: DataFrame) -> bool:
+def _has_rules_of_paper(runs: DataFrame) -> bool:
     """Return whether these runs have the institution of the paper, without interventions and mixed traders."""
-    if runs.empty or read_field_values(runs.head(1), "institution")[0] != ContinuousDoubleAuction():
+
+    def read_setting(name: str) -> object:
+        return read_field_values(runs.head(1), name)[0]
+
+    if runs.empty or read_setting("institution") != ContinuousDoubleAuction():
         return False
-    ceiling, floor, tax, mix, traders = (
-        read_field_values(runs.head(1), name)[0] for name in ("ceiling", "floor", "tax", "mix", "traders")
-    )
-    has_no_interventions = ceiling is None and floor is None and not tax
-    has_one_strategy = str(mix) == str(traders) == "{}"  # both settings are empty
-    return has_no_interventions and has_one_strategy
+    has_price_limit = read_setting("ceiling") is not None or read_setting("floor") is not None
+    has_intervention = has_price_limit or bool(read_setting("tax"))
+    # The settings `mix` and `traders` give some parties other strategies. The text "{}" means that one is empty.
+    has_one_strategy = str(read_setting("mix")) == "{}" and str(read_setting("traders")) == "{}"
+    return has_one_strategy and not has_intervention
 
 
 def _fit_slope(runs: DataFrame) -> float:
@@ -187,7 +200,8 @@ def _fit_slope(runs: DataFrame) -> float:
         for period in range(1, model.clock + 1):
             honoured = [deal for deal in model.period(period) if deal.ending != Ending.BREACHED]
             for deal_number, deal in enumerate(honoured, 1):
-                squares.setdefault(deal_number, []).append((deal.outcome - model.equilibrium.price) ** 2)
+                distance = deal.outcome - model.equilibrium.price  # the outcome of a deal is its price
+                squares.setdefault(deal_number, []).append(distance**2)
 
     if len(squares) < 2:
         return nan

@@ -15,7 +15,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
-from operator import is_
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -113,73 +112,91 @@ def attack(
     (True, ())
     """
     check_sizes(budget, replicates, checks, seed)
-    kind = load_model(model)
-    is_market_default = response is None and issubclass(kind, Market)
+    model_class = load_model(model)
+    is_market_default = response is None and issubclass(model_class, Market)
     if is_market_default:
         response = "honest_gain"
         smallest = True
-    sign = -1.0 if smallest else 1.0
-    factors = prepare_search(kind, factors)
-    space = Strategies.of(kind, factors)
+    sign = -1.0 if smallest else 1.0  # a value times this sign is the harm, which the traitors maximise
+    factors = prepare_search(model_class, factors)
+    space = Strategies.of(model_class, factors)
     folder = None if out is None else Path(out)
 
     @cache
     @notes_once()
-    def trial() -> Result:
-        return Stages(space, seed, None, 1, time_limit).sweep(space.defaults[:1], "trial", 1)
+    def simulate_trial_run() -> Result:
+        """Return one run of the first strategy. It shows the columns that the model does not declare."""
+        trial_stages = Stages(space, seed, folder=None, workers=1, time_limit=time_limit)
+        return trial_stages.sweep(space.defaults[:1], "trial", replicates=1)
 
-    target = Response.of(kind, response, trial)
+    # The tables report the `target`. It also ranks the strategies, except in the default search in a market.
+    target = Response.of(model_class, response, simulate_trial_run)
     ranking = choose_market_ranking(target, folder) if is_market_default else target
-    may_be_change = target.name.startswith(tuple(CHANGES))  # a reporter can have such a name, too
-    is_change = ranking != target or (may_be_change and target.name in list_changes(trial().runs))
-    space = drop_idle_conducts(
-        Stages(space, seed, folder, 1, time_limit), replicates, are_named="conduct" in factors
-    )
+    # A change, such as `honest_change`, compares each run with a baseline: the same run without traitors.
+    needs_baselines = ranking != target
+    if not needs_baselines and target.name.startswith(tuple(CHANGES)):
+        # A reporter of the user can have such a name, too, so a run must show whether it is a change.
+        needs_baselines = target.name in list_changes(simulate_trial_run().runs)
+
+    serial_stages = Stages(space, seed, folder, workers=1, time_limit=time_limit)
+    space = drop_idle_conducts(serial_stages, replicates, are_named="conduct" in factors)
     stages = Stages(space, seed, folder, workers, time_limit)
-    runs = _Runs(stages, target, ranking, needs_baselines=is_change)
+    simulator = _Simulator(stages, target, ranking, needs_baselines)
     if folder is not None:
+        # This records the question in the folder, and refuses a folder that belongs to another question.
         claim(folder, {"response": ranking.name, "smallest": smallest})
     setting_cautions = warn_of_settings(space)
 
-    tried: list[_Tried] = []
+    from_search: list[_Attempt] = []
     try:
         with notes_once():
-            known = runs.simulate(space.defaults, "catalogue", replicates)
-            for name, strategies in stages.batches(budget, "attack", progress):
-                batch = runs.simulate(strategies, name, replicates)
+            from_catalogue = simulator.simulate(space.defaults, "catalogue", replicates)
+            for sweep_name, strategies in stages.batches(budget, "attack", progress):
+                batch = simulator.simulate(strategies, sweep_name, replicates)
                 stages.optimiser.learn(sign * attempt.mean for attempt in batch)
-                if not tried:
-                    _check_influence(ranking, [*known, *batch])
-                tried += batch
-            # with a larger budget, others can win
-            final = _select_and_check(runs, known, tried, f"{budget}-{checks}", checks, smallest=smallest)
+                is_first_batch = not from_search
+                if is_first_batch:
+                    _check_influence(ranking, [*from_catalogue, *batch])
+                from_search += batch
+            # The names of the last sweeps contain the budget, because a larger budget can have other winners.
+            label = f"{budget}-{checks}"
+            checked = _select_and_check(
+                simulator, from_catalogue, from_search, label, checks, smallest=smallest
+            )
     except KeyboardInterrupt:
         way_out = f"the same call continues the search in {out}" if folder else "to keep runs, give a folder"
-        raise KeyboardInterrupt(f"stopped after {len(tried)} of {budget} strategies; {way_out}") from None
+        raise KeyboardInterrupt(
+            f"stopped after {len(from_search)} of {budget} strategies; {way_out}"
+        ) from None
 
-    names = list_given_names(factors)
+    level_names = list_given_names(factors)
+    winner, _, _ = checked
+    harm_by_run = np.nan_to_num(sign * winner.values, nan=-np.inf)
     return Attack(
         response=target,
         smallest=smallest,
-        strategies=name_levels_in_table(_tabulate_strategies(runs, known, tried), names),
-        check=runs.last,
-        table=name_levels_in_table(_tabulate_check(runs, final), names),
-        run=int(np.argmax(np.nan_to_num(sign * final[0].values, nan=-np.inf))),
-        beyond=space.beyond(final[0].strategy),
-        proven=tuple(runs.proven or ()),
-        unproven=runs.unproven,
-        broken=tuple(runs.broken.values()),
-        tallies=tuple(attempt.tally for attempt in final),
-        searched=tuple(attempt.tally for attempt in (*known, *tried)),
+        strategies=name_levels_in_table(
+            _tabulate_strategies(simulator, from_catalogue, from_search), level_names
+        ),
+        check=simulator.last_result,
+        table=name_levels_in_table(_tabulate_check(simulator, checked), level_names),
+        run=int(np.argmax(harm_by_run)),
+        beyond=space.beyond(winner.strategy),
+        proven=tuple(simulator.proven or ()),
+        unproven=simulator.unproven,
+        broken=tuple(simulator.broken.values()),
+        tallies=tuple(attempt.tally for attempt in checked),
+        searched=tuple(attempt.tally for attempt in (*from_catalogue, *from_search)),
         setting_cautions=setting_cautions,
         ranking=None if ranking == target else ranking,
     )
 
 
-class _Tried(NamedTuple):
-    """A strategy, its value in each of its runs, and the tally of these runs.
+class _Attempt(NamedTuple):
+    """A strategy and the results of its runs.
 
-    `values` rank the strategies. They differ from the `responses` only in the default search in a market.
+    `values` and `responses` have a number for each run, or NaN. The `values` rank the strategies, and differ from the
+    `responses` only in the default search in a market. `tally` counts the runs that were ok, failed, cut and so on.
     """
 
     strategy: Strategy
@@ -199,8 +216,8 @@ def _average_known(values: NDArray[np.float64]) -> float:
 
 
 @dataclass
-class _Runs:
-    """The runs of a search. They are compared with the proofs that apply to them.
+class _Simulator:
+    """Simulates the strategies of a search, and compares their runs with the proofs that apply to them.
 
     Attributes
     ----------
@@ -208,7 +225,7 @@ class _Runs:
         The result by which strategies are ranked; usually the response.
     needs_baselines
         Whether this result is a change of gains, so that each sweep also needs runs without traitors.
-    last
+    last_result
         The result of the latest sweep, without the runs that have no traitors.
     proven
         The properties that are guaranteed in all runs so far; None before the first run.
@@ -222,139 +239,178 @@ class _Runs:
     response: Response
     ranking: Response
     needs_baselines: bool
-    last: Result = field(init=False)
+    last_result: Result = field(init=False)
     proven: Sequence[str] | None = None
     unproven: str = ""
     broken: dict[str, str] = field(default_factory=dict)
 
     def simulate(
-        self, strategies: Sequence[Strategy], name: str, replicates: int, stage: int = 0
-    ) -> list[_Tried]:
-        """Return the response in the runs of strategies; see `Stages.sweep`."""
+        self, strategies: Sequence[Strategy], sweep_name: str, replicates: int, stage: int = 0
+    ) -> list[_Attempt]:
+        """Run the strategies in one sweep, and return an attempt for each.
+
+        Each `stage` has its own random numbers: 0 is the search, 1 the selection, and 2 the check.
+        """
         if self.needs_baselines:
+            # The points without traitors come after those of the strategies.
             points = add_points_without_traitors(strategies, self.stages.space)
-            self.last = self.stages.sweep(points, name, replicates, stage).only(
-                range(len(strategies) * replicates)
-            )
+            result = self.stages.sweep(points, sweep_name, replicates, stage)
+            self.last_result = result.only(range(len(strategies) * replicates))
         else:
-            self.last = self.stages.sweep(strategies, name, replicates, stage)
-        runs = self.last.runs
-        self._compare(runs[runs["status"] == "ok"], name)
+            self.last_result = self.stages.sweep(strategies, sweep_name, replicates, stage)
+        runs = self.last_result.runs
+        self._compare_with_proofs(runs[runs["status"] == "ok"], sweep_name)
+        # Earlier versions left out runs that ended without a deal. The later sweeps get other names than theirs.
         if counts_deadlocks(runs, self.response.name):
             self.stages.suffix = "-deadlocks"
 
         outcome = self.ranking.outcome(runs)
         values = np.asarray(outcome.values, dtype=np.float64)
         responses = np.asarray(self.response.values(runs), dtype=np.float64)
-        marks = marks_of(runs, outcome)
-        places = (slice(first, first + replicates) for first in range(0, len(runs), replicates))
+        flags = marks_of(runs, outcome)  # a row of flags for each run, such as "ok", "failed" and "untested"
+        row_slices = (slice(first, first + replicates) for first in range(0, len(runs), replicates))
         return [
-            _Tried(strategy, values[own], responses[own], tally_of(marks.iloc[own]))
-            for strategy, own in zip(strategies, places, strict=True)
+            _Attempt(strategy, values[rows], responses[rows], tally_of(flags.iloc[rows]))
+            for strategy, rows in zip(strategies, row_slices, strict=True)
         ]
 
-    def _compare(self, runs: pd.DataFrame, name: str) -> None:
+    def _compare_with_proofs(self, runs: pd.DataFrame, sweep_name: str) -> None:
+        """Update `unproven`, `proven` and `broken` with the finished runs of a sweep."""
         if "uncovered" in runs.columns and not self.unproven:
-            self.unproven = next((reason for reason in runs["uncovered"].fillna("") if reason), "")
-        proofs = guaranteed(runs)
-        for proof in set(proofs):
-            so_far = proof if self.proven is None else self.proven
-            self.proven = [guarantee for guarantee in so_far if guarantee in proof]
-            for guarantee in proof:
-                wrong = runs.loc[(proofs == proof) & (runs[guarantee] == "violated"), "run"]
-                if len(wrong):
-                    self.broken.setdefault(guarantee, f"{guarantee} in run {wrong.iloc[0]} of {name}")
+            reasons = runs["uncovered"].fillna("")
+            self.unproven = next((reason for reason in reasons if reason), "")
+
+        guarantees_by_run = guaranteed(runs)  # each run has a tuple with the names of properties
+        for guarantees in set(guarantees_by_run):
+            proven_so_far = guarantees if self.proven is None else self.proven
+            self.proven = [guarantee for guarantee in proven_so_far if guarantee in guarantees]
+            for guarantee in guarantees:
+                is_violation = (guarantees_by_run == guarantees) & (runs[guarantee] == "violated")
+                violating_runs = runs.loc[is_violation, "run"]
+                if len(violating_runs) and guarantee not in self.broken:
+                    self.broken[guarantee] = f"{guarantee} in run {violating_runs.iloc[0]} of {sweep_name}"
 
 
 def _select_and_check(
-    runs: _Runs, known: Sequence[_Tried], tried: Sequence[_Tried], label: str, checks: int, *, smallest: bool
-) -> list[_Tried]:
-    """Return the check of the worst strategy, of the worst conduct of the catalogue, and of honest traitors.
+    simulator: _Simulator,
+    from_catalogue: Sequence[_Attempt],
+    from_search: Sequence[_Attempt],
+    label: str,
+    checks: int,
+    *,
+    smallest: bool,
+) -> list[_Attempt]:
+    """Run the selection and the check, and return the three attempts of the check.
+
+    These belong to the most harmful strategy, to the most harmful conduct of the catalogue, and to honest traitors.
 
     Earlier versions counted undecided runs and broke no ties. They could choose other winners, whose runs stay in the
     folder. The names of the sweeps therefore add "-decided" and "-ties" to the `label` in these cases.
     """
     sign = -1.0 if smallest else 1.0
-    breaks_ties = runs.response.is_property and not smallest
+    breaks_ties = simulator.response.is_property and not smallest
 
-    def choose_finalists(prefers_inconclusive: bool) -> list[_Tried]:
-        rankings = (_worst_first(attempts, sign, prefers_inconclusive) for attempts in (known, tried))
-        return [attempt for ranked in rankings for attempt in ranked[:FINALISTS]]
+    def choose_finalists(prefers_inconclusive: bool) -> list[_Attempt]:
+        catalogue_ranking = _sort_by_harm(from_catalogue, sign, prefers_inconclusive)
+        search_ranking = _sort_by_harm(from_search, sign, prefers_inconclusive)
+        return catalogue_ranking[:FINALISTS] + search_ranking[:FINALISTS]
 
-    def name_sweep(stage: str, attempts: Sequence[_Tried], has_ties: bool) -> str:
+    def name_sweep(stage_name: str, attempts: Sequence[_Attempt], ties_matter: bool) -> str:
         decided = "-decided" if any(count_undecided(attempt.tally) for attempt in attempts) else ""
-        ties = "-ties" if has_ties else ""
-        return f"{stage}-{label}{decided}{ties}{runs.stages.suffix}"
+        ties = "-ties" if ties_matter else ""
+        return f"{stage_name}-{label}{decided}{ties}{simulator.stages.suffix}"
 
     finalists = choose_finalists(breaks_ties)
-    has_ties = not all(map(is_, finalists, choose_finalists(False)))
-    name = name_sweep("selection", [*known, *tried], has_ties)
-    again = runs.simulate([attempt.strategy for attempt in finalists], name, checks, stage=1)
+    ties_matter = not _are_same_attempts(finalists, choose_finalists(prefers_inconclusive=False))
+    sweep_name = name_sweep("selection", [*from_catalogue, *from_search], ties_matter)
+    final_strategies = [attempt.strategy for attempt in finalists]
+    selection = simulator.simulate(final_strategies, sweep_name, checks, stage=1)
 
-    def choose_winners(prefers_inconclusive: bool) -> list[_Tried]:
-        of_catalogue = again[: min(FINALISTS, len(known))]
-        return [_worst_first(attempts, sign, prefers_inconclusive)[0] for attempts in (again, of_catalogue)]
+    def choose_winners(prefers_inconclusive: bool) -> list[_Attempt]:
+        """Return the most harmful of all finalists, and the most harmful of those from the catalogue."""
+        catalogue_finalists = selection[: min(FINALISTS, len(from_catalogue))]
+        overall_ranking = _sort_by_harm(selection, sign, prefers_inconclusive)
+        catalogue_ranking = _sort_by_harm(catalogue_finalists, sign, prefers_inconclusive)
+        return [overall_ranking[0], catalogue_ranking[0]]
 
-    winner, usual = choose_winners(breaks_ties)
-    has_ties = has_ties or not all(map(is_, (winner, usual), choose_winners(False)))
+    winners = choose_winners(breaks_ties)
+    if not _are_same_attempts(winners, choose_winners(prefers_inconclusive=False)):
+        ties_matter = True
+    winner, catalogue_winner = winners
     control = {**winner.strategy, "conduct": Honest()}
-    name = name_sweep("check", [*known, *tried, *again], has_ties)
-    return runs.simulate([winner.strategy, usual.strategy, control], name, checks, stage=2)
+    sweep_name = name_sweep("check", [*from_catalogue, *from_search, *selection], ties_matter)
+    return simulator.simulate(
+        [winner.strategy, catalogue_winner.strategy, control], sweep_name, checks, stage=2
+    )
 
 
-def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:
+def _are_same_attempts(attempts: Sequence[_Attempt], others: Sequence[_Attempt]) -> bool:
+    return all(attempt is other for attempt, other in zip(attempts, others, strict=True))
+
+
+def _check_influence(response: Response, attempts: Sequence[_Attempt]) -> None:
     """Raise InputError if there is only one strategy, or if none changes the response.
 
     Zeros are accepted, because the damage may be rare or impossible.
     """
-    strategies = {str(attempt.strategy) for attempt in tried}
+    strategies = {str(attempt.strategy) for attempt in attempts}
     if len(strategies) == 1:
         raise InputError(
             f"the traitors have only one strategy, {strategies.pop()}; let them choose more, for example without "
             "a setting for the placement"
         )
-    values = np.array([attempt.values for attempt in tried])
-    known = ~np.isnan(values)
-    has_undecided_runs = any(count_undecided(attempt.tally) for attempt in tried)
-    if not known.any() and not has_undecided_runs:  # otherwise, later strategies can decide it
+    # a row for each strategy, and a column for each replicate
+    values = np.array([attempt.values for attempt in attempts])
+    has_value = ~np.isnan(values)
+    # Undecided runs are no reason to stop, because later strategies may decide the response.
+    has_undecided_runs = any(count_undecided(attempt.tally) for attempt in attempts)
+    if not has_value.any() and not has_undecided_runs:
         raise InputError(
             f"response={response.name} is empty in all {values.size} runs; choose another response"
         )
-    same = all(len(np.unique(column[there])) <= 1 for column, there in zip(values.T, known.T, strict=True))
-    if same and not response.is_share and values[known].any():
-        is_limit = any(attempt.tally["unfinished"] and attempt.tally["too_short"] for attempt in tried)
+
+    # Within a replicate, all strategies have the same random numbers, so only their influence can change the value.
+    has_influence = any(len(np.unique(replicate[~np.isnan(replicate)])) > 1 for replicate in values.T)
+    known_values = values[has_value]
+    if not has_influence and not response.is_share and known_values.any():
+        hit_step_limit = any(
+            attempt.tally["unfinished"] and attempt.tally["too_short"] for attempt in attempts
+        )
         advice = (
             "these runs hit the step limit, so use a greater max_steps"
-            if is_limit
+            if hit_step_limit
             else "choose another response or other settings"
         )
         raise InputError(
-            f"response={response.name} does not depend on the traitors: all {len(tried)} strategies lead to "
-            f"{response.name}={values[known][0]:g}; {advice}"
+            f"response={response.name} does not depend on the traitors: all {len(attempts)} strategies lead to "
+            f"{response.name}={known_values[0]:g}; {advice}"
         )
 
 
-def _worst_first(tried: Sequence[_Tried], sign: float, prefers_inconclusive: bool) -> list[_Tried]:
+def _sort_by_harm(attempts: Sequence[_Attempt], sign: float, prefers_inconclusive: bool) -> list[_Attempt]:
     """Return the strategies, the most harmful first.
 
     With `prefers_inconclusive`, more inconclusive runs break a tie, because they can hide violations.
     Other ties keep their order.
     """
 
-    def measure_harm(attempt: _Tried) -> tuple[float, int]:
+    def measure_harm(attempt: _Attempt) -> tuple[float, int]:
         harm = -np.inf if np.isnan(attempt.mean) else sign * attempt.mean
-        return harm, attempt.tally["inconclusive"] if prefers_inconclusive else 0
+        tie_breaker = attempt.tally["inconclusive"] if prefers_inconclusive else 0
+        return harm, tie_breaker
 
-    return sorted(tried, key=measure_harm, reverse=True)
+    return sorted(attempts, key=measure_harm, reverse=True)
 
 
-def _tabulate_strategies(runs: _Runs, known: Sequence[_Tried], tried: Sequence[_Tried]) -> pd.DataFrame:
+def _tabulate_strategies(
+    simulator: _Simulator, from_catalogue: Sequence[_Attempt], from_search: Sequence[_Attempt]
+) -> pd.DataFrame:
     """Return the table of all strategies."""
-    attempts = [*known, *tried]
+    attempts = [*from_catalogue, *from_search]
     rows = [
         {
             "strategy": number,
-            "origin": "catalogue" if number < len(known) else "search",
+            "origin": "catalogue" if number < len(from_catalogue) else "search",
             **{factor: level_to_label(level) for factor, level in attempt.strategy.items()},
             "runs": int(np.count_nonzero(~np.isnan(attempt.responses))),
             "value": _average_known(attempt.responses),
@@ -366,24 +422,27 @@ def _tabulate_strategies(runs: _Runs, known: Sequence[_Tried], tried: Sequence[_
         counts = [attempt.tally[gap] for attempt in attempts]
         if any(counts):
             table[f"value_{gap}"] = counts
-    if runs.ranking != runs.response:
-        table[runs.ranking.name] = [attempt.mean for attempt in attempts]
+    if simulator.ranking != simulator.response:
+        table[simulator.ranking.name] = [attempt.mean for attempt in attempts]
     return table
 
 
-def _tabulate_check(runs: _Runs, final: Sequence[_Tried]) -> pd.DataFrame:
+def _tabulate_check(simulator: _Simulator, checked: Sequence[_Attempt]) -> pd.DataFrame:
     """Return the table of the three strategies in the check, and of the difference between the first two."""
     names = ("worst strategy", "worst of the catalogue", "honest traitors")
     rows: list[dict[str, Any]] = [
         {"traitors": name, **{factor: level_to_label(level) for factor, level in attempt.strategy.items()}}
-        for name, attempt in zip(names, final, strict=True)
+        for name, attempt in zip(names, checked, strict=True)
     ]
     table = pd.DataFrame([*rows, {"traitors": "difference"}])
 
+    # Some intervals are padded, which means widened to allow for rare extreme runs. The table then gets a note.
     with watch_padding() as padding:
-        columns = _estimate_means(runs.response, [attempt.responses for attempt in final], "mean")
-        if runs.ranking != runs.response:
-            columns |= _estimate_means(runs.ranking, [attempt.values for attempt in final], runs.ranking.name)
+        columns = _estimate_means(simulator.response, [attempt.responses for attempt in checked], "mean")
+        if simulator.ranking != simulator.response:
+            columns |= _estimate_means(
+                simulator.ranking, [attempt.values for attempt in checked], simulator.ranking.name
+            )
     table = table.assign(**columns)
     if padding.note:
         table.attrs["padding"] = padding.note
@@ -394,8 +453,9 @@ def _estimate_means(
     response: Response, samples: Sequence[NDArray[np.float64]], name: str
 ) -> dict[str, list[float]]:
     """Return the columns with the mean and the interval of each sample, and of the difference between the first two."""
-    means = [*map(_average_known, samples), _average_known(samples[0] - samples[1])]
-    intervals = [*map(response.interval, samples), response.compute_change_interval(samples[0], samples[1])]
+    first, second, *_ = samples
+    means = [*map(_average_known, samples), _average_known(first - second)]
+    intervals = [*map(response.interval, samples), response.compute_change_interval(first, second)]
     return {
         name: means,
         f"{name}_low": [low for low, _ in intervals],

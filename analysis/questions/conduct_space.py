@@ -59,8 +59,9 @@ class ConductSpace:
         if isinstance(level, Mapping) and "name" in level:  # a factor such as "conduct.share" changed a text
             arguments = ", ".join(f"{key}={level[key]}" for key in level if key != "name")
             level = f"{level['name']}({arguments})"
-        joined = level.joined if isinstance(level, Parameters) else split_outside_brackets(str(level), "+")
-        self._spaces = [_SingleSpace.read(single) for single in joined]
+        # A conduct such as "bluff + breach" joins single conducts, and each of them has its own space.
+        singles = level.joined if isinstance(level, Parameters) else split_outside_brackets(str(level), "+")
+        self._spaces = [_SingleSpace.read(single) for single in singles]
         for field, text in (ranges or {}).items():
             fields = [name for space in self._spaces for name in space.conduct_class.model_fields]
             if field not in fields:
@@ -74,7 +75,9 @@ class ConductSpace:
         """Add the parameters that can act only in some scenarios, if they can act in this one."""
         options = market_options(scenario, self.default)
         self._spaces = [space.with_options(options) for space in self._spaces]
-        self.offer_statements(find_says_declaration(getattr(scenario, "_society", None)))
+        # A society is a user's Mesa model, which can declare the values that its agents say.
+        society = getattr(scenario, "_society", None)
+        self.offer_statements(find_says_declaration(society))
 
     def offer_statements(self, says: Says | None) -> None:
         """Let `stubborn` choose among the values that a society has declared, if there are any."""
@@ -84,16 +87,18 @@ class ConductSpace:
 
     def suggest(self, trial: Any, name: str) -> Conduct:
         """Return the conduct that an Optuna trial suggests. `name` precedes the names of its parameters."""
-        return reduce(add, [space.suggest(trial, prefix) for prefix, space in self._pair_with_prefixes(name)])
+        singles = [space.suggest(trial, prefix) for prefix, space in self._pair_with_prefixes(name)]
+        return reduce(add, singles)
 
     def starts(self, name: str) -> list[dict[str, Any]]:
         """Return the parameters of Optuna trials with known attacks; usually none. See `suggest` for `name`."""
         trials: list[dict[str, Any]] = []
-        for start in STARTS:
+        for known_attack in STARTS:
             parameters: dict[str, Any] = {}
             for prefix, space in self._pair_with_prefixes(name):
-                parameters |= space.encode_start(start, prefix)
-            if any(parameters.values()) and parameters not in trials:
+                parameters |= space.encode_start(known_attack, prefix)
+            sets_a_parameter = any(parameters.values())
+            if sets_a_parameter and parameters not in trials:
                 trials.append(parameters)
         return trials
 
@@ -175,16 +180,17 @@ class _SingleSpace:
         return replace(self, listed=listed)
 
     def encode_start(self, start: Mapping[str, float], prefix: str) -> Iterator[tuple[str, Any]]:
-        """Yield the parameters of the trial for which `_suggest_listed_value` returns the values of a known attack.
+        """Translate a known attack into the parameters of an Optuna trial, and yield their names and values.
 
-        For each parameter that the attack sets, `start` has a position among the listed values, from 0 for the first
-        to 1 for the last. The other listed parameters keep their defaults.
+        For each field that the attack sets, `start` has a position among the listed values, from 0 for the first to 1
+        for the last. The other fields keep their defaults. The names are those that `_suggest_listed_value` asks for.
         """
         for field, values in self.listed.items():
             if values and field not in self.fixed and field not in self.ranges:
                 yield f"{prefix}.{field} is set", field in start
                 if field in start:
-                    yield f"place of {prefix}.{field}", round(start[field] * (len(values) - 1))
+                    index = round(start[field] * (len(values) - 1))
+                    yield f"place of {prefix}.{field}", index
 
     def _is_listed(self, field: str) -> bool:
         """Return whether a parameter can have only its default and its listed values, of which there may be none."""
@@ -197,7 +203,8 @@ class _SingleSpace:
         range_starts = {}
         for field, (low, high) in self.ranges.items():
             default = self.conduct_class.model_fields[field].get_default(call_default_factory=True)
-            if field not in suggested and default is not None and not low <= default <= high:
+            uses_default = field not in suggested and default is not None
+            if uses_default and not low <= default <= high:
                 range_starts[field] = low
         return self.conduct_class(**self.fixed, **range_starts, **suggested)
 
@@ -228,6 +235,7 @@ class _SingleSpace:
             if is_restricted or not isinstance(value, int | float):
                 continue
 
+            # The search has covered the values from -reach to reach, as far as the bounds allow them.
             reach = _find_reach(info)
             lower_bound, upper_bound = _read_bounds(info)
             is_near_top = value > 0.9 * reach and reach < upper_bound
@@ -239,12 +247,11 @@ class _SingleSpace:
 
 def is_continuous(given: Any) -> bool:
     """Return whether a factor is a range without a step, whose ends are not both whole numbers."""
-    return (
-        isinstance(given, str)
-        and given.count("..") == 1
-        and bool(_RANGE.fullmatch(given))
-        and "." in given.replace("..", "")
-    )
+    if not isinstance(given, str):
+        return False
+    is_range_without_step = given.count("..") == 1 and bool(_RANGE.fullmatch(given))
+    has_decimal_point = "." in given.replace("..", "")
+    return is_range_without_step and has_decimal_point
 
 
 def _parse_range(
@@ -264,16 +271,21 @@ def _parse_range(
             f"such as {field}=0..5"
         )
 
+    # Build the conduct at both ends, which raises an error if an end is outside the field's bounds.
     required_names = [name for name, info in conduct_class.model_fields.items() if info.is_required()]
     required = {name: arguments[name] for name in required_names if name in arguments}
-    for end in (low, high):  # an end outside the field's bounds raises an error
-        conduct_class(**required | {field: int(end) if end.is_integer() else end})
+    for end in (low, high):
+        number = int(end) if end.is_integer() else end
+        conduct_class(**{**required, field: number})
     return low, high
 
 
 def _suggest_listed_value(trial: Any, name: str, values: Sequence[Any], default: Any) -> Any:
     """Return the default or one of the values. The default is a separate choice, because it is often the best."""
-    if not values or not trial.suggest_categorical(f"{name} is set", [False, True]):
+    if not values:
+        return default
+    is_set = trial.suggest_categorical(f"{name} is set", [False, True])
+    if not is_set:
         return default
     return values[trial.suggest_int(f"place of {name}", 0, len(values) - 1)]
 
@@ -281,20 +293,22 @@ def _suggest_listed_value(trial: Any, name: str, values: Sequence[Any], default:
 def _suggest_value(
     trial: Any, name: str, info: FieldInfo, limits: tuple[float, float] | None, owner: type[Conduct]
 ) -> Any:
-    """Return a value for a parameter. A parameter that is neither a number nor a choice keeps its default."""
+    """Return a value for a parameter of the conduct `owner`. `limits` is the user's range, if there is one.
+
+    A parameter that is neither a conduct, nor a choice, nor a number keeps its default.
+    """
     default = info.get_default(call_default_factory=True)
     if info.annotation is Conduct:
         candidates = [entry for entry in list_entry_names(info) if _can_be_inner(conducts[entry], owner)]
         inner_name = trial.suggest_categorical(name, candidates)
         return _SingleSpace.read(inner_name).suggest(trial, f"{name}.{inner_name}")
 
-    forms = set(
-        _list_accepted_forms(info.annotation)
-    )  # types such as `int`, and single values such as "low" or True
+    # A form is a type, such as `int`, or a single value, such as "low" or True.
+    forms = set(_list_accepted_forms(info.annotation))
     choices = [form for form in forms if not isinstance(form, type)]
     if choices:
         return trial.suggest_categorical(name, sorted(choices, key=str))
-    if not forms & {int, float}:
+    if int not in forms and float not in forms:
         return default
     may_be_unset = NoneType in forms and limits is None
     if may_be_unset and not trial.suggest_categorical(f"{name} is set", [False, True]):
@@ -303,7 +317,7 @@ def _suggest_value(
     low, high = _find_searched_range(info) if limits is None else limits
     if float not in forms:
         return trial.suggest_int(name, ceil(low), floor(high))
-    # short numbers are enough, and easier to read
+    # Three significant digits are enough, and easier to read.
     return float(f"{trial.suggest_float(name, low, high):.3g}")
 
 
@@ -321,7 +335,9 @@ def _list_accepted_forms(annotation: Any) -> Collection[Any]:
         return _list_accepted_forms(arguments[0])
     if origin is Literal:
         return arguments
-    return (False, True) if annotation is bool else (origin or annotation,)
+    if annotation is bool:
+        return (False, True)
+    return (origin or annotation,)
 
 
 def _find_searched_range(info: FieldInfo) -> tuple[float, float]:
@@ -360,17 +376,18 @@ def _read_bounds(info: FieldInfo) -> tuple[float, float]:
 def _find_reach(info: FieldInfo) -> float:
     """Return the greatest absolute value that is searched for a number without a closer bound."""
     default = info.get_default(call_default_factory=True)
-    return _REACH * max(1.0, abs(default) if isinstance(default, int | float) else 0.0)
+    magnitude = abs(default) if isinstance(default, int | float) else 0.0
+    return _REACH * max(1.0, magnitude)
 
 
 def _list_named_values(says: Says) -> list[float | str]:
     """Return the values that a search tries: all choices, or evenly spaced ones if there are too many."""
     values: list[float | str] = []
-    for space in says.spaces.values():
-        if isinstance(space, Choices) and len(space.values) <= _MAX_SEARCHED_VALUES:
-            values += map(name_choice, space.values)
+    for domain in says.spaces.values():  # the possible values of each attribute that agents say
+        if isinstance(domain, Choices) and len(domain.values) <= _MAX_SEARCHED_VALUES:
+            values += map(name_choice, domain.values)
         else:
             # Twelve digits remove the rounding errors of the spacing, as in 0.30000000000000004.
-            numbers = np.linspace(*space.ends, _MAX_SEARCHED_VALUES)
-            values += [name_choice(space.decode(float(f"{number:.12g}"))) for number in numbers]
-    return [*dict.fromkeys(values)]
+            numbers = [float(f"{number:.12g}") for number in np.linspace(*domain.ends, _MAX_SEARCHED_VALUES)]
+            values += [name_choice(domain.decode(number)) for number in numbers]
+    return list(dict.fromkeys(values))

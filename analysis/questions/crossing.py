@@ -88,9 +88,8 @@ class Crossing:
         self.runs = np.zeros(levels)
         self.skipped = np.zeros(levels)
         self.target = target
-        self._log_capital_limit = -log(
-            1 - confidence
-        )  # a capital of 20 excludes an answer at the confidence 0.95
+        # An answer is excluded when the capital against it reaches 1 / (1 - confidence), such as 20.
+        self._log_capital_limit = -log(1 - confidence)
         self._choice_count = 0
 
         # logarithm of the capital against each place, if the share falls (row 0) or rises (row 1) with the level
@@ -98,19 +97,27 @@ class Crossing:
         # an answer against which the capital has reached the limit never returns
         self._remaining = np.ones((2, levels + 1), dtype=bool)
 
+        self._set_up_bayesian_model(levels, target)
+
+    def _set_up_bayesian_model(self, levels: int, target: float) -> None:
+        """Create the curves that the share may follow, and the quantities that depend only on them."""
         # The Bayesian model has a logistic curve for each pair of a threshold and a width. A curve with a positive
         # width falls. The thresholds are half a level apart if their number allows it.
         thresholds = np.linspace(-1, levels, min(2 * levels + 3, _MAX_THRESHOLDS))
         widths = np.geomspace(_MIN_WIDTH, max(levels / 2, 1), _SLOPES)
-        grids = np.meshgrid(thresholds, [*widths, *-widths], indexing="ij")
-        threshold, width = (grid.ravel() for grid in grids)
-        curves = expit((threshold[:, None] - np.arange(levels)) / width[:, None] + logit(target))
+        falling_and_rising_widths = np.concatenate([widths, -widths])
+        grids = np.meshgrid(thresholds, falling_and_rising_widths, indexing="ij")
+        curve_thresholds, curve_widths = (grid.ravel() for grid in grids)
+        # Each curve has the target share at its threshold.
+        distances = curve_thresholds[:, None] - np.arange(levels)
+        curves = expit(distances / curve_widths[:, None] + logit(target))
         # the share of successes, with a row for each curve and a column for each level
         self._curves = _MIN_SHARE + (1 - 2 * _MIN_SHARE) * curves
-        self._threshold = threshold
-        self._is_falling = width > 0
-        self._log_likelihoods = np.zeros(len(threshold))
+        self._curve_thresholds = curve_thresholds
+        self._is_falling = curve_widths > 0
+        self._log_likelihoods = np.zeros(len(curve_thresholds))
         self._entropies = _compute_entropy(self._curves)
+        # The gain is the Kullback-Leibler divergence between a curve's share and the target.
         # If a curve is true, a bet against a wrong claim adds this to the logarithm of the capital, on average.
         gain = rel_entr(self._curves, target) + rel_entr(1 - self._curves, 1 - target)
         self._gain_above = np.where(self._curves > target, gain, 0)
@@ -128,7 +135,9 @@ class Crossing:
             above, below = (claims.sum(axis=0) for claims in self._count_claims())
             is_disputed = (above > 0) & (below > 0) & ~given_up
             return not is_disputed.any() and not self._mark_doubtful_levels().any()
-        return len(places) == 0 or (len(places) == 1 and not self._mark_doubtful_levels().any())
+        if len(places) == 0:
+            return True
+        return len(places) == 1 and not self._mark_doubtful_levels().any()
 
     def choose(self) -> int:
         """Return the level at which the next run should take place."""
@@ -139,12 +148,13 @@ class Crossing:
         is_check = self._choice_count % _CHECK_INTERVAL == 0 and self._choice_count > _CHECK_INTERVAL
         if is_check or len(self.places()) < 2:
             doubtful = self._mark_doubtful_levels()
-            if doubtful.any():
+            if doubtful.any():  # choose the doubtful level with the fewest runs
                 return int(np.where(doubtful, self.runs, np.inf).argmin())
             tried = np.flatnonzero(self.runs + self.skipped)
-            distance = np.abs(np.arange(len(self.runs))[:, None] - tried).min(axis=1)
-            if distance.any():
-                return int(distance.argmax())
+            all_levels = np.arange(len(self.runs))
+            distance_to_tried = np.abs(all_levels[:, None] - tried).min(axis=1)
+            if distance_to_tried.any():
+                return int(distance_to_tried.argmax())
 
         return int(self._rate_levels().argmax())
 
@@ -156,13 +166,17 @@ class Crossing:
         # `beliefs` has the weights of the curves, with one row for the falling answers and one for the rising ones.
         beliefs = np.array([belief, belief])
         if is_early:
-            # Refute only answers with the probable direction, because the same runs refute most others too.
+            # Each row keeps only the curves with its own direction. The search then mainly refutes answers with the
+            # probable direction, and the same runs refute most others too.
             beliefs = belief * np.array([self._is_falling, ~self._is_falling])
+        # Where a curve is above the target, the bets gain against each answer that claims "below", and vice versa.
         gain = (beliefs @ self._gain_above) * below + (beliefs @ self._gain_below) * above
         worth: NDArray[np.float64] = gain.sum(axis=0)
         if is_early:
+            # This is the mutual information between the outcome of a run and the curve.
             information = _compute_entropy(belief @ self._curves) - belief @ self._entropies
-            worth += information * (above + below).sum(axis=0)
+            answer_count = (above + below).sum(axis=0)
+            worth += information * answer_count
         if self.skipped.any():
             worth = np.where(self._given_up, -np.inf, worth * self._estimate_chance_of_result())
         return worth
@@ -178,6 +192,7 @@ class Crossing:
         expected = _MODEL_WEIGHT * (self._belief @ curve_shares) + self.successes[level]
         expected /= _MODEL_WEIGHT + self.runs[level]
         target = self.target
+        # The bet multiplies the capital by the expected probability of the outcome, divided by that at the target.
         log_gain = log(expected / target) if success else log((1 - expected) / (1 - target))
 
         # Bet against all answers that claim the opposite of the expectation. An answer claims a share above the target
@@ -206,11 +221,12 @@ class Crossing:
         The set is empty if the runs contradict the assumption that the share crosses the target at most once. If it
         contains only places without a crossing, 0 stands for shares below the target, and `levels` for shares above it.
         """
-        remaining = self._remaining
-        directions = [bool(answers.any()) for answers in remaining[:, 1:-1]]
-        if not any(directions):  # both directions have the same two answers without a crossing
-            directions[0] = True
-        return np.flatnonzero(remaining[directions].any(axis=0))
+        # A direction counts if it still has an answer with a crossing, which excludes the first and the last place.
+        is_possible_direction = [bool(answers.any()) for answers in self._remaining[:, 1:-1]]
+        if not any(is_possible_direction):
+            # Both directions have the same two answers without a crossing, so the falling one stands for both.
+            is_possible_direction[0] = True
+        return np.flatnonzero(self._remaining[is_possible_direction].any(axis=0))
 
     def estimate(self) -> float:
         """Return the position of the crossing, as a number of levels after the first level.
@@ -219,12 +235,15 @@ class Crossing:
         model in the probable direction, moved into the confidence set. It is NaN if probably no level is beyond the
         crossing, or all levels are.
         """
-        falls = self._belief @ self._is_falling > 0.5
-        likely = self._belief * (self._is_falling == falls)
-        position = float(likely @ self._threshold / likely.sum())
+        probability_of_falling = self._belief @ self._is_falling
+        has_probable_direction = self._is_falling == (probability_of_falling > 0.5)
+        weights = self._belief * has_probable_direction
+        position = float(weights @ self._curve_thresholds / weights.sum())
         places = self.places()
         if len(places):
-            position = min(max(position, float(places[0]) - 0.5), float(places[-1]) - 0.5)
+            # Place c lies between the levels c - 1 and c, so its position is c - 0.5.
+            lowest, highest = float(places[0]) - 0.5, float(places[-1]) - 0.5
+            position = min(max(position, lowest), highest)
         return position if 0 <= position <= len(self.runs) - 1 else np.nan
 
     def _count_claims(self) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
@@ -237,13 +256,17 @@ class Crossing:
         after = self._remaining.sum(axis=1, keepdims=True) - before
         falls_before, rises_before = before
         falls_after, rises_after = after
-        return np.array([falls_after, rises_before]), np.array([falls_before, rises_after])
+        above = np.array([falls_after, rises_before])
+        below = np.array([falls_before, rises_after])
+        return above, below
 
     def _mark_doubtful_levels(self) -> NDArray[np.bool_]:
         """Mark the levels at which most runs so far contradict all remaining answers."""
         above, below = (claims.sum(axis=0) for claims in self._count_claims())
         surplus = self.successes - self.target * self.runs
-        return np.asarray(((above == 0) & (surplus > 0)) | ((below == 0) & (surplus < 0)))
+        is_unexpectedly_above = (above == 0) & (surplus > 0)
+        is_unexpectedly_below = (below == 0) & (surplus < 0)
+        return np.asarray(is_unexpectedly_above | is_unexpectedly_below)
 
     def _estimate_chance_of_result(self) -> NDArray[np.float64]:
         """Estimate how probably a run at each level has a result. Levels without runs are like their neighbours."""

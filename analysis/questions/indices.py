@@ -189,10 +189,11 @@ class Morris(Method):
         )
         # SALib divides each change by the step of the grid, but a parameter with few values makes other steps. The
         # scale replaces SALib's step by the mean step that each parameter really made.
-        paths = points.reshape(-1, parameters + 1, parameters)
-        steps = np.abs(np.diff(paths, axis=1)).sum(axis=1).mean(axis=0)
-        grid_step = self.grid / (2 * (self.grid - 1))
-        scale = grid_step / steps
+        paths = points.reshape(-1, parameters + 1, parameters)  # (paths, points of a path, parameters)
+        steps_by_path = np.abs(np.diff(paths, axis=1)).sum(axis=1)
+        mean_steps = steps_by_path.mean(axis=0)
+        grid_step = self.grid / (2 * (self.grid - 1))  # the usual step in Morris's method
+        scale = grid_step / mean_steps
         mean = scale * np.asarray(analysis["mu_star"])
         margin = scale * np.asarray(analysis["mu_star_conf"])
         sigma = scale * np.asarray(analysis["sigma"])
@@ -240,7 +241,9 @@ class Pawn(Method):
         bootstrap = [self._compute_distances(points[rows], responses[rows]) for rows in resampled_rows]
         value = self._compute_distances(points, responses)
         margin = _Z_SCORE * np.std(bootstrap, axis=0, ddof=1)
-        dummy = Index(np.full(len(value) - 1, value[-1]), np.full(len(margin) - 1, margin[-1]))
+        # The dummy's index is repeated for each real parameter.
+        parameters = len(value) - 1
+        dummy = Index(np.full(parameters, value[-1]), np.full(parameters, margin[-1]))
         return {"PAWN": Index(value[:-1], margin[:-1]), "dummy": dummy}
 
     def _compute_distances(self, points: Floats, responses: Floats) -> Floats:
@@ -277,22 +280,25 @@ def estimated(
         return indices
 
     # The jackknife leaves out one replicate at a time. It needs no intervals, so two resamples are enough.
-    jackknife = [
-        method.indices(points, np.delete(responses, replicate, axis=1).mean(axis=1), rng, resamples=2)
-        for replicate in range(replicates)
-    ]
+    jackknife = []
+    for replicate in range(replicates):
+        other_replicates = np.delete(responses, replicate, axis=1)
+        jackknife.append(method.indices(points, other_replicates.mean(axis=1), rng, resamples=2))
+
     widened = {}
     for name, (value, margin) in indices.items():
-        replicate_variance = np.var([estimate[name].value for estimate in jackknife], axis=0) * (
-            replicates - 1
-        )
-        total_variance = (margin / _Z_SCORE) ** 2 + replicate_variance
+        estimates = [estimate[name].value for estimate in jackknife]
+        replicate_variance = np.var(estimates, axis=0) * (replicates - 1)  # the jackknife's formula
+        bootstrap_variance = (margin / _Z_SCORE) ** 2
+        total_variance = bootstrap_variance + replicate_variance
         replicate_share = np.divide(
             replicate_variance, total_variance, out=np.zeros_like(total_variance), where=total_variance > 0
         )
         # In the formula of Welch and Satterthwaite, the variance from the bootstrap counts as exactly known.
+        # The lower limit of the share prevents a division by zero.
         freedom = (replicates - 1) / np.maximum(replicate_share, 1e-3) ** 2
-        widened[name] = Index(value, stdtrit(freedom, (1 + _CONFIDENCE) / 2) * np.sqrt(total_variance))
+        t_quantile = stdtrit(freedom, (1 + _CONFIDENCE) / 2)
+        widened[name] = Index(value, t_quantile * np.sqrt(total_variance))
     return widened
 
 
@@ -328,17 +334,18 @@ def noise(responses: Floats) -> Noise:
     point_means = responses.mean(axis=1, keepdims=True)
     replicate_means = responses.mean(axis=0, keepdims=True)
 
-    # `interaction` is the third component of the variance. The mean square between the points estimates the first
-    # component, multiplied by the number of replicates, plus the third one.
-    interaction = float(np.sum((responses - point_means - replicate_means + grand_mean) ** 2)) / (
-        (n - 1) * (replicates - 1)
-    )
+    residuals = responses - point_means - replicate_means + grand_mean
+    interaction_variance = float(np.sum(residuals**2)) / ((n - 1) * (replicates - 1))
+    # The mean square between the points estimates replicates * parameter_variance + interaction_variance.
     between_points = float(np.var(point_means, ddof=1)) * replicates
-    replicate_variance = float(np.var(replicate_means, ddof=1)) - interaction / n
-    parameter_variance = max(between_points - interaction, 0.0) / replicates
-    noise_variance = max(replicate_variance, 0.0) + interaction
+    parameter_variance = max(between_points - interaction_variance, 0.0) / replicates
+    # The variance of the replicates' means estimates replicate_variance + interaction_variance / n.
+    replicate_variance = float(np.var(replicate_means, ddof=1)) - interaction_variance / n
+
+    noise_variance = max(replicate_variance, 0.0) + interaction_variance
     return Noise(
-        noise_variance / (parameter_variance + noise_variance), min(interaction / between_points, 1.0)
+        of_runs=noise_variance / (parameter_variance + noise_variance),
+        of_means=min(interaction_variance / between_points, 1.0),
     )
 
 
@@ -350,8 +357,8 @@ def _describe_unit_cube(parameters: int) -> dict[str, Any]:
 
 def _check_power_of_2(samples: int) -> None:
     if samples & (samples - 1):  # this is 0 only if a single bit is set
-        power = 1 << samples.bit_length()
+        next_power = 2 ** samples.bit_length()
         raise InputError(
             f"samples={samples} must be a power of 2, because the points fill the ranges evenly only then; use "
-            f"{power // 2} or {power}"
+            f"{next_power // 2} or {next_power}"
         )

@@ -29,6 +29,8 @@ from ...models.mesa_model import add_open_parameters
 
 __all__ = ["Range", "ranges_of"]
 
+# A place is a number from 0 to 1 that says how far along its range a value lies. The samplers draw places.
+
 _ONE_END = re.compile(rf"{NUMBER}\.\..*|.*\.\.{NUMBER}")  # a text such as "0.1.." or "..0.5"
 
 
@@ -70,9 +72,14 @@ class Range:
         return [self.values[index] for index in self._find_indices(places)]
 
     def nearest(self, places: NDArray[np.float64]) -> NDArray[np.float64]:
-        """Return the places of the values themselves: 0 for the first value, and 1 for the last one."""
-        # A whole interval of places leads to each listed value. The values themselves are evenly spaced from 0 to 1.
-        return places if self.numbers is not None else self._find_indices(places) / (len(self.values) - 1)
+        """Move each place to the exact place of the value that it selects.
+
+        Listed values are evenly spaced from 0 to 1. With three values, all places below 1/3 become 0, those in the
+        middle third become 0.5, and the others 1. The places of a range of `numbers` do not change.
+        """
+        if self.numbers is not None:
+            return places
+        return self._find_indices(places) / (len(self.values) - 1)
 
     def _find_indices(self, places: NDArray[np.float64]) -> NDArray[np.intp]:
         """Return the index of the listed value at each place."""
@@ -123,9 +130,11 @@ def ranges_of(model: type[AgreementModel], factors: Mapping[str, Any]) -> dict[s
         )
     fields = add_open_parameters(model, factors).Scenario.model_fields
     for factor in factors:
-        if factor.partition(".")[0] not in fields:
+        field_name, _, _ = factor.partition(".")  # "rule.mu" belongs to the field "rule"
+        if field_name not in fields:
             raise UnknownNameError(f"parameter of {get_public_name(model)}", factor, fields)
 
+    # A factor either lists its levels, or gives the two ends of a range. `read_range` returns None for a list.
     listed_levels = {
         factor: expand_levels(choice, factor)
         for factor, choice in factors.items()
@@ -169,10 +178,10 @@ def _read_number_range(model: type[AgreementModel], listed_design: Design, facto
     for caution in describe_doubtful_range(model, listed_design, factor, numbers):
         issue_caution(caution)
     if numbers.is_whole and not numbers.is_log:
+        # List the whole numbers. They begin at the lower end, rounded up to a multiple of the parameter's step.
         step = declared_step(field) or 1
-        first_multiple = (
-            numbers.low + (-numbers.low) % step
-        )  # the lower end, rounded up to a multiple of the step
+        distance_to_multiple = (-numbers.low) % step
+        first_multiple = numbers.low + distance_to_multiple
         first = min(first_multiple, numbers.high)
         return Range(expand_levels(f"{first}..{numbers.high}..{step}", factor))
     return Range((numbers.low, numbers.high), numbers)
@@ -184,6 +193,7 @@ def _accepts_type_of(field: FieldInfo | None, number: float) -> bool:
         return True
     try:
         annotation: Any = field.annotation
-        return type(TypeAdapter(annotation).validate_python(number)) is type(number)
+        validated = TypeAdapter(annotation).validate_python(number)
+        return type(validated) is type(number)
     except (ValidationError, PydanticUserError):
         return False

@@ -102,33 +102,37 @@ class Players:
         The result has the shape (replicates, seatings, seats).
         """
         # `seatings` has a row for each replicate, and a column for each case to compare. Equal columns run only once.
-        columns = [*zip(*seatings, strict=True)]
-        column_numbers = {column: number for number, column in enumerate(dict.fromkeys(columns))}
-        all_seatings = [seating for column in column_numbers for seating in column]
-        choices = [choice for seating in all_seatings for choice in seating]
-        parameters = {name for choice in {*choices} for name in choice.parts}
-        seats = [self._seated(stage, replicate) for replicate in range(len(seatings))]
+        cases = list(zip(*seatings, strict=True))
+        distinct_cases = list(dict.fromkeys(cases))
+        choices = [choice for case in distinct_cases for seating in case for choice in seating]
+        # A choice sets parameters of the model, such as "conduct" or "tactics". Its `parts` has their values by name.
+        parameters = {name for choice in set(choices) for name in choice.parts}
+        seats_by_replicate = [self._seated(stage, replicate) for replicate in range(len(seatings))]
         points = [
-            self._build_point(column[replicate], replicate_seats, parameters)
-            for replicate, replicate_seats in enumerate(seats)
-            for column in column_numbers
+            self._build_point(case[replicate], seats, parameters)
+            for replicate, seats in enumerate(seats_by_replicate)
+            for case in distinct_cases
         ]
 
         # the name depends on the runs, so that one folder can serve several menus and sizes
-        checksum = crc32(str([len(seats), *self.roles, *(choice.text for choice in choices)]).encode())
+        description = [len(seatings), *self.roles, *(choice.text for choice in choices)]
+        checksum = crc32(str(description).encode())
         name = f"{stage.name.lower()}/{checksum:08x}"
         progress = self.progress if stage is Stage.TABLE else False
         # The points of one replicate form a block, which shares its random numbers.
         self.sweeps[name] = self.stages.sweep(
-            points, name, replicates=1, stage=stage, block=len(column_numbers), progress=progress
+            points, name, replicates=1, stage=stage, block=len(distinct_cases), progress=progress
         )
 
         gains, _, _ = accounts(self.sweeps[name].parties)  # a row for each run, and a column for each node
         gains = gains.reindex(columns=range(len(self.roles)), fill_value=0)
-        by_node = gains.reindex(range(len(points))).to_numpy().reshape(len(seats), len(column_numbers), -1)
-        nodes = np.array([[[seat.node for seat in replicate_seats]] for replicate_seats in seats])
-        by_seat = np.take_along_axis(by_node, nodes, axis=2)
-        return by_seat[:, [column_numbers[column] for column in columns]]
+        gains = gains.reindex(index=range(len(points)))  # a failed run gets a row of NaN
+        by_node = gains.to_numpy().reshape(len(seatings), len(distinct_cases), -1)
+        # The node of each seat, (replicates, seats), is the same in all cases of a replicate.
+        nodes = np.array([[seat.node for seat in seats] for seats in seats_by_replicate])
+        by_seat = np.take_along_axis(by_node, nodes[:, None, :], axis=2)
+        case_numbers = {case: number for number, case in enumerate(distinct_cases)}
+        return by_seat[:, [case_numbers[case] for case in cases]]
 
     @property
     def errors(self) -> list[str]:
@@ -139,13 +143,18 @@ class Players:
         self, seating: Iterable[Choice], seats: list[_Seat], parameters: Collection[str]
     ) -> dict[str, Any]:
         """Return the values of the parameters that give single parties their conducts, tactics and traders."""
-        players = sorted(zip((seat.label for seat in seats), seating, strict=True), key=lambda pair: pair[0])
+        # A player is a pair of a party's label and its strategy. Each parameter gets a dict of values by label.
+        labels = [seat.label for seat in seats]
+        players = sorted(zip(labels, seating, strict=True), key=lambda pair: pair[0])
         point = {}
         for name in sorted({"conduct", *parameters}):
-            # Start from the parts that the settings give to parties by name, and add those of the players' strategies.
-            value = self.stages.space.settings.get(name, {})
-            parts = text_to_value(value) if isinstance(value, str) else getattr(value, "by_name", value)
-            point[name] = {str(label): part for label, part in parts.items()}
+            # Start from the values that the settings give to single parties, and add those of the players' strategies.
+            setting = self.stages.space.settings.get(name, {})
+            if isinstance(setting, str):
+                values_by_label = text_to_value(setting)
+            else:  # a dict, or an object that has one in `by_name`
+                values_by_label = getattr(setting, "by_name", setting)
+            point[name] = {str(label): value for label, value in values_by_label.items()}
             point[name] |= {label: choice.parts[name] for label, choice in players if name in choice.parts}
 
         labels_with_tactics = {label for label, choice in players if "tactics" in choice.parts}
@@ -160,7 +169,7 @@ class Players:
         # therefore made honest explicitly, unless they have their own conduct.
         honest = {seat.label: Honest() for seat in seats if seat.role_in_model in point["conduct"]}
         conduct_by_label = dict(sorted((honest | point["conduct"]).items()))
-        if not conduct_by_label:
+        if not conduct_by_label:  # all parties are honest, which is stated for one of them
             first_label, _ = players[0]
             conduct_by_label = {first_label: Honest()}
         return point | {"conduct": Named.given(conduct_by_label)}
@@ -170,7 +179,8 @@ class Players:
         seed = int(derive_seeds(self.stages.seed_of(stage), np.array([replicate]))[0])
         if seed not in self._seats_by_seed:
             seats = self._draw_seats(seed)
-            if self._seats_by_seed and self.roles != [seat.role for seat in seats]:
+            is_first_draw = not self._seats_by_seed  # this draw defines `self.roles`
+            if not is_first_draw and self.roles != [seat.role for seat in seats]:
                 raise InputError(
                     "the number of parties in a role differs between runs; fix the network and the roles, or pool all "
                     f"parties with menu={{'{PARTY}': [...]}}"
@@ -198,7 +208,8 @@ class Players:
         return sorted(seats, key=lambda seat: seat.role)
 
     def _choose_game_role(self, role: str) -> str:
-        """Return a party's role in the game. The order of moves is a role only if the menu names it."""
+        """Return the role in the game for a party's role in the model."""
+        # `ORDER_OF_MOVES` has "first" and "second", which say who opens. They count only if the menu names one of them.
         if role in ORDER_OF_MOVES and self._menu_keys.isdisjoint(ORDER_OF_MOVES):
             role = ""
         if role in self._menu_keys:
@@ -213,7 +224,14 @@ def _list_model_roles(model: AgreementModel) -> list[str]:
     assert isinstance(model, DealingModel)
     if len(model.node_roles):
         return [str(role or "") for role in model.node_roles]
+
+    # Without declared roles, the role of a party is its side, such as "buyer".
+    no_roles = [""] * model.network.n
     rows = pd.DataFrame(model.party_columns())
-    sides: Any = rows.groupby("party")["side"].unique() if "side" in rows else []
-    is_fixed = len(sides) == model.network.n and all(len(party_sides) == 1 for party_sides in sides)
-    return [str(party_sides[0]) for party_sides in sides] if is_fixed else [""] * model.network.n
+    if "side" not in rows:
+        return no_roles
+    sides_by_party: Any = rows.groupby("party")["side"].unique()
+    has_all_parties = len(sides_by_party) == model.network.n
+    if has_all_parties and all(len(sides) == 1 for sides in sides_by_party):
+        return [str(sides[0]) for sides in sides_by_party]
+    return no_roles
