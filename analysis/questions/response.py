@@ -65,12 +65,33 @@ __all__ = [
     "with_steps",
 ]
 
-_AT_STEP = re.compile(r"(.+)@(\d+)")
-# Texts in quotes are matched only to skip them. Names with a dot, a dash or a blank need backquotes.
-_IN_CONDITION = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(\w+@[\w.-]*)""")
-_NAME = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|([\w@]+)""")
-_NUMBER = re.compile(r"(?<![\w.@])\d+\.?\d*(?:e[-+]?\d+)?")
-_NEVER = 1e18  # longer than any run
+_AT_STEP = re.compile(r"(?P<column>.+)@(?P<step>\d+)")  # such as "disagreement@4"
+# In a condition, a name with a dot, a dash or a blank needs backquotes.
+_NAME_AT_STEP = re.compile(
+    r"""
+    '[^']*' | "[^"]*"           # a text in quotes, which is matched only to skip it
+    | `(?P<quoted>[^`]*)`       # any name in backquotes
+    | (?P<bare>\w+@[\w.-]*)     # a name with @
+    """,
+    re.VERBOSE,
+)
+_NAME = re.compile(
+    r"""
+    '[^']*' | "[^"]*"           # a text in quotes, which is matched only to skip it
+    | `(?P<quoted>[^`]*)`       # any name in backquotes
+    | (?P<bare>[\w@]+)          # any word
+    """,
+    re.VERBOSE,
+)
+_NUMBER = re.compile(
+    r"""
+    (?<![\w.@])                 # not inside a name or another number
+    \d+\.?\d*                   # digits, perhaps with decimals
+    (?:e[-+]?\d+)?              # perhaps an exponent
+    """,
+    re.VERBOSE,
+)
+_NEVER = 1e18  # a duration that is longer than any run
 _EMPTY_REPORTER = Column("float64", "1", "a reporter that has returned only None")
 
 
@@ -121,47 +142,51 @@ class Response(NamedTuple):
         >>> Response.of(Averaging, "validity").is_share, Response.of(Averaging, "steps").is_share
         (True, False)
         """
-        known = {
+        responses = {
             claim.name: cls(claim.name, "1", is_share=True, is_property=True) for claim in model.properties
         }
-        known["steps"] = cls("steps", "steps", is_whole=True)
+        responses["steps"] = cls("steps", "steps", is_whole=True)
         for outcome, column in model.outcomes.items():
             if column.dtype in ("bool", "int64", "float64"):
-                known[outcome] = cls(
+                responses[outcome] = cls(
                     outcome,
                     column.unit,
-                    column.dtype == "bool",
+                    is_share=column.dtype == "bool",
                     is_whole=column.dtype == "int64",
                     is_padded=is_declared_share(outcome, column),
                 )
         if name is None:
-            raise InputError(f"the response is missing; choose one of {', '.join(sorted(known))}")
-        if name not in known and trial is not None:
-            known = cls._in(trial(), name) | known
-        if name not in known:
-            raise UnknownNameError("response", name, known)
-        return known[name]
+            raise InputError(f"the response is missing; choose one of {', '.join(sorted(responses))}")
+        if name not in responses and trial is not None:
+            responses = cls._find_in_result(trial(), name) | responses
+        if name not in responses:
+            raise UnknownNameError("response", name, responses)
+        return responses[name]
 
     @classmethod
-    def _in(cls, result: "Result", wanted: str) -> dict[str, Self]:
-        """Return the responses among the results of some runs. An empty column may have numbers in other runs."""
+    def _find_in_result(cls, result: "Result", wanted: str) -> dict[str, Self]:
+        """Return the responses that some runs have, by name. An empty column counts, as other runs may fill it."""
+        # Negotiations have further names for some results. `TRADE_NAMES` has the original column of each such name.
         runs = add_needed_trade_names(result.runs, [wanted])
-        columns = dict(result.columns["runs"])
-        for name in runs.columns.difference(result.runs.columns):
-            columns[name] = columns.get(TRADE_NAMES[name], _EMPTY_REPORTER)
+        declarations = dict(result.columns["runs"])
+        for added_name in runs.columns.difference(result.runs.columns):
+            declarations[added_name] = declarations.get(TRADE_NAMES[added_name], _EMPTY_REPORTER)
 
+        # The results of a run begin at the column "status". An issue such as "price" has the column "issue_price".
+        stored_names = {name: name for name in runs.loc[:, "status":].columns}
+        stored_names |= issues(runs.columns)
         responses = {}
-        names = {name: name for name in runs.loc[:, "status":].columns} | issues(runs.columns)
-        for name, stored in names.items():
-            values, column = runs[stored], columns.get(stored, _EMPTY_REPORTER)
+        for name, stored_name in stored_names.items():
+            values = runs[stored_name]
+            column = declarations.get(stored_name, _EMPTY_REPORTER)
             is_text = column.dtype == "str" or (values.notna().any() and not is_numeric_dtype(values))
             if not is_text and name not in (*NO_OUTCOMES, "seconds"):
                 responses[name] = cls(
                     name,
                     column.unit,
-                    is_bool_dtype(values),
+                    is_share=is_bool_dtype(values),
                     is_whole=is_integer_dtype(values),
-                    is_padded=has_declared_share(runs, stored),
+                    is_padded=has_declared_share(runs, stored_name),
                 )
         return responses
 
@@ -189,8 +214,10 @@ class Response(NamedTuple):
             return float(low), float(high)
         if self.is_padded:
             return compute_padded_interval(pd.Series(known), SHARE)
-        least, most = mean_interval(known)
-        return (0.0 if least < 0 and self.is_whole and known.min() >= 0 else least), most
+        lower_end, upper_end = mean_interval(known)
+        if lower_end < 0 and self.is_whole and known.min() >= 0:  # the mean of a count cannot be negative
+            lower_end = 0.0
+        return lower_end, upper_end
 
     def compute_change_interval(
         self, values: NDArray[np.float64], baseline: NDArray[np.float64]
@@ -216,6 +243,7 @@ def outcomes_of(model: type[AgreementModel]) -> list[str]:
 def list_derived_responses(model: type[AgreementModel]) -> list[str]:
     """Return the headline results that are derived from a model's columns and have a value in every run."""
     stored = schema(model)["runs"]
+    # A headline is a main result of the model. `UNRESERVED` has derived quantities whose names a reporter can take.
     names = [name for name in model.headlines if name in UNRESERVED and name not in stored]
     return [name for name in names if quantities[name].fits_columns(stored)]
 
@@ -234,7 +262,7 @@ def check_statistic(model: type[AgreementModel], name: str) -> None:
 
     The columns of Mesa models are known only after the first run, so only the form of their names is checked.
     """
-    column = name.rpartition("@")[0]
+    column, _, _ = name.rpartition("@")
     if not _AT_STEP.fullmatch(name):
         raise InputError(
             f"{quote_value(name)} needs a column before the @ and the number of a step after it, such as "
@@ -250,7 +278,8 @@ def needed_record(names: Iterable[str]) -> tuple[str, ...]:
     >>> needed_record(["final_mean"]), needed_record(["final_mean", "disagreement@4"])
     ((), ('steps',))
     """
-    return ("steps",) if any(_AT_STEP.fullmatch(name) or _at_steps(name) for name in names) else ()
+    needs_steps = any(_AT_STEP.fullmatch(name) or _list_names_at_steps(name) for name in names)
+    return ("steps",) if needs_steps else ()
 
 
 def statistic_values(result: "Result", names: Iterable[str]) -> pd.DataFrame:
@@ -280,15 +309,16 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
     runs = result.runs
     if not is_ok(runs).any():  # the frames of a Mesa model have no outcomes then
         return Outcome(pd.Series(np.nan, index=runs.index))
-    if at := _AT_STEP.fullmatch(name):
+    if match := _AT_STEP.fullmatch(name):
+        column = match["column"]
         steps = result.steps
-        if at[1] not in steps or not is_numeric_dtype(steps[at[1]]):
-            known = steps.select_dtypes(["number", "bool"]).columns.drop(["run", "step"], errors="ignore")
-            raise UnknownNameError("column of the steps", at[1], known)
-        values = read_values_at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
+        if column not in steps or not is_numeric_dtype(steps[column]):
+            numeric = steps.select_dtypes(["number", "bool"]).columns.drop(["run", "step"], errors="ignore")
+            raise UnknownNameError("column of the steps", column, numeric)
+        values = read_values_at_steps(steps, runs, column, [int(match["step"])]).iloc[:, 0]
         return Outcome(values, gaps={"missing": values.isna() & is_ok(runs)})
     runs = add_needed_trade_names(runs, [name])
-    name = issues(runs.columns).get(name, name)
+    name = issues(runs.columns).get(name, name)  # an issue such as "price" has the column "issue_price"
     outcome_values(runs, name)  # this refuses unknown names and texts
     return read_outcome(runs, name)
 
@@ -299,7 +329,9 @@ def counts_deadlocks(runs: pd.DataFrame, response: str) -> bool:
     Versions up to 0.7 left such runs out, so their searches took another path from there on. The later sweeps of a
     search therefore need other names than those that its folder may already have.
     """
-    if response not in ("agreement", "agreement_held", "tolerated") or with_failed_negotiations(runs) is runs:
+    if response not in ("agreement", "agreement_held", "tolerated"):
+        return False
+    if with_failed_negotiations(runs) is runs:  # the runs of other models are returned unchanged
         return False
     stored = read_outcome(runs, response, keep_stored_verdicts=True)
     return not stored.values.equals(read_outcome(runs, response).values)
@@ -316,17 +348,17 @@ def is_condition(response: str) -> bool:
 
 def with_steps(result: "Result", response: str) -> pd.DataFrame:
     """Return the frame of runs, with a column for each value at a step that a condition names."""
-    values = statistic_values(result, _at_steps(response))
+    values = statistic_values(result, _list_names_at_steps(response))
     return result.runs.join(values.astype("Float64"), on="run")
 
 
-def _at_steps(condition: str) -> list[str]:
+def _list_names_at_steps(condition: str) -> list[str]:
     """Return the names with @ in a condition.
 
-    >>> _at_steps("range@4 < `range@0` / 2 and error != 'a@1'")
+    >>> _list_names_at_steps("range@4 < `range@0` / 2 and error != 'a@1'")
     ['range@4', 'range@0']
     """
-    names = (match[1] or match[2] or "" for match in _IN_CONDITION.finditer(condition))
+    names = (match["quoted"] or match["bare"] or "" for match in _NAME_AT_STEP.finditer(condition))
     return list(dict.fromkeys(name for name in names if "@" in name))
 
 
@@ -372,19 +404,23 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     if not is_ok(runs).any() and "model_seed" in runs.columns:
         return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
     runs = add_needed_trade_names(runs, list_names(response))
-    if _is_named(runs, response):
+    if _is_plain_name(runs, response):
         return read_outcome(runs, response)
     is_true = _evaluate_condition(runs, response)
+
+    # A run is inconclusive if a later end of a duration changes the truth, or if it was stopped before a named step.
+    is_inconclusive = pd.Series(False, index=runs.index)
+    for extended_runs in _extend_unfinished_durations(runs, response):
+        truth_changes = _evaluate_condition(extended_runs, response) != is_true
+        is_inconclusive |= marks(truth_changes)  # `marks` turns missing values into False
+    if _list_names_at_steps(response):
+        is_inconclusive |= is_true.isna() & is_stopped(runs)
+
     ok = is_ok(runs)
-    is_open = pd.Series(False, index=runs.index)
-    for later in _extend_unfinished_durations(runs, response):
-        is_open |= marks(_evaluate_condition(later, response) != is_true)
-    if _at_steps(response):
-        is_open |= is_true.isna() & is_stopped(runs)
-    values = is_true.astype(float).where(ok & ~is_open)
-    return Outcome(
-        values, True, {"inconclusive": ok & is_open, "missing": ok & ~is_open & is_true.isna()}, (0, 1)
-    )
+    is_conclusive = ok & ~is_inconclusive
+    values = is_true.astype(float).where(is_conclusive)
+    gaps = {"inconclusive": ok & is_inconclusive, "missing": is_conclusive & is_true.isna()}
+    return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 
 
 def mark_refuted_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
@@ -394,13 +430,16 @@ def mark_refuted_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
     >>> mark_refuted_runs(runs, "synced and time <= 3").tolist()
     [True, False]
     """
-    if _is_named(runs, response):
+    if _is_plain_name(runs, response):
         return pd.Series(False, index=runs.index)
     return marks(~_evaluate_condition(runs, response, keeps_gaps=True))
 
 
-def _is_named(runs: pd.DataFrame, response: str) -> bool:
-    """Return whether a response is a column or a quantity, and no condition. Raise InputError if it is no share."""
+def _is_plain_name(runs: pd.DataFrame, response: str) -> bool:
+    """Return whether a response is the name of a result that is true or false. Otherwise, it is read as a condition.
+
+    Such a result is a column, or a quantity that is derived from columns. Raise InputError for any other column.
+    """
     if response not in runs.columns:
         quantity = quantities.get(response)
         return quantity is not None and quantity.is_share and set(quantity.needs) <= set(runs.columns)
@@ -408,7 +447,8 @@ def _is_named(runs: pd.DataFrame, response: str) -> bool:
         return True
     values = runs[response]
     has_no_type = values.dtype == object and len(values) > 0 and values.isna().all()  # only None so far
-    if f"{response}_step" not in runs.columns and not (is_bool_dtype(values) or has_no_type):
+    is_property = f"{response}_step" in runs.columns  # each property has such a second column
+    if not (is_property or is_bool_dtype(values) or has_no_type):
         raise InputError(
             f"the response {quote_value(response)} is not true or false; write a comparison, such as '{response} > ...'"
         )
@@ -421,24 +461,29 @@ def _extend_unfinished_durations(runs: pd.DataFrame, condition: str) -> Iterator
     A comparison with a number changes its truth only at this number, so a few later ends stand for all.
     """
     numbers = [float(text) for text in _NUMBER.findall(condition)]
-    for name in set(re.findall(r"\w+", condition)).intersection(runs.columns):
-        unfinished = is_unfinished(runs, name)
+    later_ends = (*numbers, *(number + 1 for number in numbers), _NEVER)
+    words = set(re.findall(r"\w+", condition))
+    for name in words.intersection(runs.columns):
+        unfinished = is_unfinished(runs, name)  # None if the column is no duration
         if unfinished is not None and unfinished.any():
-            so_far = runs[name].astype("Float64")
-            for end in (*numbers, *(number + 1 for number in numbers), _NEVER):
-                yield runs.assign(**{name: so_far.mask(unfinished & marks(so_far < end), end)})
+            duration_so_far = runs[name].astype("Float64")
+            for end in later_ends:
+                is_extended = unfinished & marks(duration_so_far < end)
+                yield runs.assign(**{name: duration_so_far.mask(is_extended, end)})
 
 
 def _evaluate_condition(runs: pd.DataFrame, response: str, *, keeps_gaps: bool = False) -> "pd.Series[Any]":
     """Return whether a condition is true in each run."""
-    levels = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}
-    condition = _IN_CONDITION.sub(lambda match: f"`{match[2]}`" if match[2] else match[0], response)
-    places = dict.fromkeys(levels, np.arange(len(runs)))
+    # `evaluate_condition` takes the values of each name, and the indices at which to read them. All rows are read.
+    columns = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}
+    rows = dict.fromkeys(columns, np.arange(len(runs)))
+    # A name with @ gets backquotes, and everything else stays as it is.
+    condition = _NAME_AT_STEP.sub(lambda match: f"`{match['bare']}`" if match["bare"] else match[0], response)
     try:
-        is_true = evaluate_condition(condition, levels, places, keeps_gaps=keeps_gaps)
+        is_true = evaluate_condition(condition, columns, rows, keeps_gaps=keeps_gaps)
     except Exception as error:  # the type depends on the mistake
-        known = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
-        properties = f"a property ({', '.join(known)}) or " if known else ""
+        property_names = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
+        properties = f"a property ({', '.join(property_names)}) or " if property_names else ""
         raise InputError(
             f"the response {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())}); "
             f"use {properties}a condition on columns of the results, such as 'steps < 100'"
@@ -456,16 +501,20 @@ def check_response(plan: "Plan", response: str) -> None:
 
     The columns of Mesa models are known only after the first run, so this function accepts every response of them.
     """
-    named = _at_steps(response)
-    for name in named:
+    names_at_steps = _list_names_at_steps(response)
+    for name in names_at_steps:
         check_statistic(plan.model, name)
-    if not issubclass(plan.model, MesaModel):
-        columns = schema(plan.model, plan.design.levels)["runs"]
-        dtypes = {name: column.dtype for name, column in columns.items()}
-        named += [name for name in list_names(response) if depends_on_domain(name, dtypes)]
-        named += select_possible_changes(plan.model, list_names(response))
-        dtypes |= dict.fromkeys(named, "Float64")
-        runs = pd.DataFrame({name: pd.Series(dtype=dtype) for name, dtype in dtypes.items()})
-        if not _is_named(runs, response):
-            derived = dict.fromkeys(list_derived_responses(plan.model), np.nan)
-            _evaluate_condition(runs.assign(**derived), response)
+    if issubclass(plan.model, MesaModel):
+        return
+
+    # Try the response on an empty frame of runs. It has the declared columns, and those that only runs would add.
+    columns = schema(plan.model, plan.design.levels)["runs"]
+    dtypes = {name: column.dtype for name, column in columns.items()}
+    names = list_names(response)
+    domain_results = [name for name in names if depends_on_domain(name, dtypes)]
+    changes = select_possible_changes(plan.model, names)
+    dtypes |= dict.fromkeys([*names_at_steps, *domain_results, *changes], "Float64")
+    runs = pd.DataFrame({name: pd.Series(dtype=dtype) for name, dtype in dtypes.items()})
+    if not _is_plain_name(runs, response):
+        derived = dict.fromkeys(list_derived_responses(plan.model), np.nan)
+        _evaluate_condition(runs.assign(**derived), response)

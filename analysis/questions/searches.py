@@ -30,7 +30,8 @@ from .tally import count_undecided, marks_of, tally_of
 
 __all__ = ["Search", "are_numbers", "run_searches", "searches_of"]
 
-_GROWTH = 10  # a round has a tenth of all runs so far, so that a long search needs few rounds
+# A round has about a tenth as many runs as all earlier rounds together, so that a long search needs few rounds.
+_GROWTH = 10
 
 
 @dataclass
@@ -66,10 +67,14 @@ def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> li
             "choose a factor with numbers"
         )
 
-    level_indices = design.find_level_indices(np.arange(len(design)))
+    # For each factor, `level_indices` has the index of its level at each point of the design.
+    all_points = np.arange(len(design))
+    level_indices = design.find_level_indices(all_points)
+    values = np.array(levels, dtype=float)[level_indices[factor]]  # the searched factor's value at each point
+
+    # Each group has the numbers of the points at which all other factors are equal.
     other_factors = pd.DataFrame({name: indices for name, indices in level_indices.items() if name != factor})
-    values = np.array(levels, dtype=float)[level_indices[factor]]
-    groups: Iterable[Any] = [np.arange(len(design))]
+    groups: Iterable[Any] = [all_points]
     if len(other_factors.columns):
         groups = other_factors.groupby(list(other_factors.columns), sort=False).indices.values()
 
@@ -104,8 +109,9 @@ def run_searches(
     run_count = 0
     round_number = 0
     suffix = ""
+    # A change, such as `honest_change`, compares each run with the same run without traitors.
     changes = select_possible_changes(plan.model, list_names(response))
-    no_traitors = _find_levels_without_traitors(plan)
+    levels_without_traitors = _find_levels_without_traitors(plan)
     while True:
         unsettled = [search for search in searches if not search.crossing.is_settled]
         active = unsettled[: budget - run_count]  # each active search needs at least one run
@@ -114,14 +120,17 @@ def run_searches(
         wanted_replicates = max(run_count // (_GROWTH * len(searches)), 1)
         affordable_replicates = (budget - run_count) // len(active)
         replicates = min(wanted_replicates, affordable_replicates)
-        levels = [search.crossing.choose() for search in active]
-        pairs = zip(active, levels, strict=True)
-        points = [plan.design.point(search.points[level]) for search, level in pairs]
-        if changes and no_traitors:  # a change compares each run with the same run without traitors
-            points += [point | no_traitors for point in points]
 
-        # Earlier versions chose other levels after a run without a result, or after a deadlock. The suffixes give such
-        # rounds new names, so that the old rounds can stay in the folder.
+        level_indices = [search.crossing.choose() for search in active]
+        points = [
+            plan.design.point(search.points[index])
+            for search, index in zip(active, level_indices, strict=True)
+        ]
+        if changes and levels_without_traitors:
+            points += [point | levels_without_traitors for point in points]
+
+        # A folder can have rounds from earlier versions of accord, which chose other levels after a run without a
+        # result, or after a negotiation without a deal. The rounds after such a run therefore get other names.
         name = f"{round_number:03}{suffix}"
         if any(search.crossing.skipped.any() for search in searches):
             name += "-decided"
@@ -136,13 +145,13 @@ def run_searches(
             progress=False,
             **options,
         )
-        if not no_traitors and set(changes).intersection(list_changes(result.runs)):
+        if not levels_without_traitors and set(changes).intersection(list_changes(result.runs)):
             raise InputError(
                 f"the response {quote_value(response)} needs runs without traitors, which the search can add only if "
                 "their number is a factor; add it to the factors, as in traitors=2"
             )
-        result = result.only(range(len(active) * replicates))
-        _add_outcomes(result, response, active, levels, replicates)
+        result = result.only(range(len(active) * replicates))  # drops the added runs without traitors
+        _add_outcomes(result, response, active, level_indices, replicates)
         if counts_deadlocks(result.runs, response):
             suffix = "-deadlocks"
         run_count += len(active) * replicates
@@ -152,18 +161,16 @@ def run_searches(
 
 def _find_levels_without_traitors(plan: Plan) -> dict[str, int]:
     """Return the level 0 for each factor that gives the number of traitors."""
-    counts = ("traitors", SHARE) if has_traitor_share(plan.model.Scenario) else ("traitors",)
-    return {factor: 0 for factor in counts if factor in plan.design.levels}
+    count_factors = ("traitors", SHARE) if has_traitor_share(plan.model.Scenario) else ("traitors",)
+    return {factor: 0 for factor in count_factors if factor in plan.design.levels}
 
 
 def _add_outcomes(
-    result: Result, response: str, searches: Sequence[Search], levels: Sequence[int], replicates: int
+    result: Result, response: str, searches: Sequence[Search], level_indices: Sequence[int], replicates: int
 ) -> None:
     """Add the outcomes of a round to the searches. Each search has `replicates` consecutive runs at its level."""
     outcome = success_of(with_steps(result, response), response)
-    flags = marks_of(
-        result.runs, outcome
-    )  # a row of flags for each run, such as "ok", "failed" and "untested"
+    flags = marks_of(result.runs, outcome)  # flags for each run, such as "ok", "failed" and "untested"
     is_first_round = not any(search.tally for search in searches)
     # A first round without any result ends the search, unless runs were undecided: other levels may decide them.
     if is_first_round and outcome.values.isna().all() and not count_undecided(tally_of(flags)):
@@ -174,7 +181,7 @@ def _add_outcomes(
             "choose another response or other settings"
         )
 
-    for index, (search, level) in enumerate(zip(searches, levels, strict=True)):
+    for index, (search, level) in enumerate(zip(searches, level_indices, strict=True)):
         rows = slice(index * replicates, (index + 1) * replicates)
         tally = tally_of(flags.iloc[rows])
         search.tally += tally

@@ -140,38 +140,28 @@ def sensitivity(
         raise InputError("no parameter varies; give at least one a range, such as traitors=0..6")
     estimator = _choose_method(method, varying.values())
     samples = estimator.samples if samples is None else samples
-    is_integer = isinstance(samples, int | np.integer) and not isinstance(samples, bool)
-    if not is_integer or samples < estimator.least:
-        raise InputError(
-            f"samples={quote_value(samples)} must be a whole number of at least {estimator.least} for {method}"
-        )
+    _check_samples(samples, estimator.least, method)
 
     # Every factor starts with its first value. The sampled columns later replace it for the factors that vary.
     first_values = {factor: [span.values[0]] for factor, span in ranges.items()}
-    continuous_ranges = {factor: span.numbers for factor, span in ranges.items()}
-    # this checks the other arguments before the ranges are sampled
-    plan = Plan.of(
-        model_class, round_sample(model_class, first_values, continuous_ranges), replicates, seed, ()
-    )
-    if names := select_possible_changes(model_class, list_names(response)):
-        first_run = _simulate_first_run(model_class, plan.design, response)
-        refuse_changes(names, list_changes(first_run.runs), "sensitivity")
-    if is_condition(response):
-        check_response(plan, response)
-    else:
-        _check_response(model_class, plan.design, response)
+    continuous_ranges = {factor: span.numbers for factor, span in ranges.items()}  # None for listed values
 
-    _check_number_of_runs(estimator, len(varying), samples, plan.replicates)
+    def build_design(sampled_columns: Mapping[str, list[Any]]) -> Design:
+        """Return the design with these values of the varying factors, rounded to values that the model runs."""
+        return round_sample(model_class, {**first_values, **sampled_columns}, continuous_ranges)
 
-    rng = np.random.default_rng(plan.seed)
+    # A plan with a single point checks the other arguments before the ranges are sampled.
+    first_plan = Plan.of(model_class, build_design({}), replicates, seed, ())
+    _check_response(model_class, first_plan, response)
+    _check_number_of_runs(estimator, len(varying), samples, first_plan.replicates)
+
+    # The method chooses points in the unit cube, and each range turns its coordinate into a value.
+    rng = np.random.default_rng(first_plan.seed)
     points = estimator.points(len(varying), int(samples), rng)
     columns = {factor: span.at(points[:, index]) for index, (factor, span) in enumerate(varying.items())}
     distinct_columns, point_numbers = _find_distinct_points(columns)
     record = needed_record([response])
-    design = replace(
-        round_sample(model_class, first_values | distinct_columns, continuous_ranges),
-        named=select_factors_with_named_levels(factors),
-    )
+    design = replace(build_design(distinct_columns), named=select_factors_with_named_levels(factors))
     plan = build_plan(model_class, design, replicates, seed, record)
     if out is None:
         out = Path("results") / file_name("-".join([get_public_name(model_class), method, *record]))
@@ -192,22 +182,16 @@ def sensitivity(
             for factor, column in distinct_columns.items()
         }
         with without_notes(), catch_warnings(action="ignore"):
-            # `seed ^ 1` flips the last bit, so the trial has other random numbers than the analysis.
-            trial_plan = build_plan(
-                model_class,
-                round_sample(model_class, first_values | levels, continuous_ranges),
-                trial_replicates,
-                plan.seed ^ 1,
-                record,
-            )
+            trial_seed = plan.seed ^ 1  # with its last bit flipped, the seed gives other random numbers
+            trial_plan = build_plan(model_class, build_design(levels), trial_replicates, trial_seed, record)
             trial = run_plan(trial_plan, workers=1, out=None, time_limit=time_limit, progress=False)
-        return np.asarray(_read_outcome(trial, response).values, dtype=np.float64).reshape(
-            -1, trial_replicates
-        )
+        values = np.asarray(_read_outcome(trial, response).values, dtype=np.float64)
+        return values.reshape(-1, trial_replicates)
 
     cautions = warn_of_single_draw(plan, distinct_responses, run_trial)
     responses = distinct_responses[point_numbers]
     if estimator.needs_values:
+        # Many coordinates select the same listed value. Each is replaced by the exact coordinate of its value.
         points = np.column_stack(
             [span.nearest(points[:, index]) for index, span in enumerate(varying.values())]
         )
@@ -219,10 +203,19 @@ def sensitivity(
     return answer
 
 
+def _check_samples(samples: int, least: int, method_name: str) -> None:
+    is_integer = isinstance(samples, int | np.integer) and not isinstance(samples, bool)
+    if not is_integer or samples < least:
+        raise InputError(
+            f"samples={quote_value(samples)} must be a whole number of at least {least} for {method_name}"
+        )
+
+
 def _check_number_of_runs(method: Method, parameter_count: int, samples: int, replicates: int) -> None:
     """Raise InputError if the samples need more runs than a sweep can have."""
     smallest_design = method.points(parameter_count, method.least, np.random.default_rng(0))
-    runs_per_sample = len(smallest_design) // method.least * replicates
+    points_per_sample = len(smallest_design) // method.least
+    runs_per_sample = points_per_sample * replicates
     if int(samples) * runs_per_sample > MOST_RUNS:
         raise InputError(
             f"samples={quote_value(samples)}: each sample needs {runs_per_sample:,} runs, and a sweep has at "
@@ -247,29 +240,45 @@ def _find_distinct_points(columns: Mapping[str, list[Any]]) -> tuple[dict[str, l
     ({'rule': ['linear', 'w-msr'], 'traitors': [1, 1]}, array([0, 1, 0]))
     """
     number_by_key: dict[tuple[str, ...], int] = {}
-    keys = zip(*(map(str, levels_to_labels(column)) for column in columns.values()), strict=True)
-    numbers = np.array([number_by_key.setdefault(key, len(number_by_key)) for key in keys])
+    label_columns = [map(str, levels_to_labels(column)) for column in columns.values()]
+    keys = list(zip(*label_columns, strict=True))  # a point is identified by the labels of its values
+    for key in keys:
+        if key not in number_by_key:
+            number_by_key[key] = len(number_by_key)
+    numbers = np.array([number_by_key[key] for key in keys])
     _, first_rows = np.unique(numbers, return_index=True)
     return {factor: [column[row] for row in first_rows] for factor, column in columns.items()}, numbers
 
 
-def _check_response(model: type[AgreementModel], design: Design, response: str) -> None:
-    """Raise InputError if the runs will not have the response."""
+def _check_response(model: type[AgreementModel], plan: Plan, response: str) -> None:
+    """Raise InputError if the runs of a plan will not have the response."""
+    # A change, such as `honest_change`, needs runs without traitors. Only a run shows whether a name is a change.
+    possible_changes = select_possible_changes(model, list_names(response))
+    if possible_changes:
+        first_run = _simulate_first_run(model, plan.design, response)
+        refuse_changes(possible_changes, list_changes(first_run.runs), "sensitivity")
+    if is_condition(response):
+        check_response(plan, response)
+    else:
+        _check_column(model, plan.design, response)
+
+
+def _check_column(model: type[AgreementModel], design: Design, response: str) -> None:
+    """Raise InputError unless a response names a usable column of the runs, or a column of the steps at a step."""
     if "@" in response:
         check_statistic(model, response)
-        if issubclass(model, MesaModel):
+        if issubclass(model, MesaModel):  # it declares no columns, so the value is read from a first run
             statistic_values(_simulate_first_run(model, design, response), [response])
         return
     declared = schema(model, design.levels)["runs"]
     properties = [promise.name for promise in model.properties]
-    numeric = {name for name, column in declared.items() if column.dtype != "str"}
-    usable = [name for name in declared if name in {*numeric, *properties}]
+    usable = [name for name, column in declared.items() if column.dtype != "str" or name in properties]
     usable += list_derived_responses(model)
     if depends_on_domain(response, declared) or (response not in declared and issubclass(model, MesaModel)):
         # The declarations do not have such a column, so a first run must show whether it exists.
         runs = add_needed_trade_names(_simulate_first_run(model, design, response).runs, [response])
         usable = [name for name in runs.columns if pd.api.types.is_numeric_dtype(runs[name])]
-    responses = [name for name in usable if name not in {*NO_OUTCOMES, *design.levels}]
+    responses = [name for name in usable if name not in NO_OUTCOMES and name not in design.levels]
     if response not in responses:
         raise UnknownNameError(f"response of {get_public_name(model)}", response, responses)
 
@@ -294,7 +303,7 @@ def _read_outcome(result: Result, response: str) -> Outcome:
 def _read_responses(result: Result, response: str) -> tuple[NDArray[np.float64], Counter[str]]:
     """Return the response of each run, (points, replicates), and the tally of the runs.
 
-    A run that did not decide the response gets the mean of its point, which therefore stays as it is.
+    A run that did not decide the response gets the mean of the other runs at its point, so this mean does not change.
     """
     runs = result.runs
     outcome = _read_outcome(result, response)

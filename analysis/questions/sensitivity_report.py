@@ -33,7 +33,9 @@ from .tally import count_undecided, describe_tally
 
 __all__ = ["Sensitivity"]
 
-_SIGNS = str.maketrans({"<": " below ", ">": " above ", "!": " not ", "=": " is "})  # for the names of files
+# In the name of a file, these words replace the signs of a condition.
+_SIGNS = str.maketrans({"<": " below ", ">": " above ", "!": " not ", "=": " is "})
+_INDEX_SPACING = 0.24  # vertical distance between the indices of one parameter in the figure, in rows
 _MAX_NAMES = 4  # an answer names at most so many parameters in a list
 _NOISY = 0.05  # a greater share of noise in the means visibly changes the indices
 
@@ -92,7 +94,6 @@ class Sensitivity:
     @property
     def report(self) -> Report:
         """The path of the report. The table and the figure are in the folders `tables` and `figures` next to it."""
-        words = re.sub(r"[^-.\w]+", "-", self.response.translate(_SIGNS))
         cautions = [*self.cautions, *self._list_sweep_cautions(), describe_tally(self.tally)]
         first_screen = FirstScreen(
             f"Which parameter matters for {format_code(self.response)}?",
@@ -103,11 +104,14 @@ class Sensitivity:
             notes=[self.noise_in_words],
             circumstances=describe_circumstances(self.result.without_absolute_paths()),
         )
-        # Different responses can lead to the same file name, so the names of reports on other questions are avoided.
+        # "steps < 100" becomes "steps-below-100": all but letters, digits, "_", "-" and "." turn into dashes.
+        response_words = re.sub(r"[^-.\w]+", "-", self.response.translate(_SIGNS))
+        # Different responses can lead to the same words, so the names of reports on other questions are avoided.
         reports = self.result.folder.glob("sensitivity-*.md")
         title = f"# {first_screen.question}".encode()
         taken_names = [path.stem for path in reports if not path.read_bytes().startswith(title)]
-        report = Report(self.result.folder / f"{file_name(f'sensitivity-{words}', taken_names)}.md")
+        stem = file_name(f"sensitivity-{response_words}", taken_names)
+        report = Report(self.result.folder / f"{stem}.md")
         report.first_screen = first_screen
         return report
 
@@ -122,8 +126,8 @@ class Sensitivity:
 
     def _list_sweep_cautions(self) -> list[str]:
         """Return the cautions of the sweep, apart from those that the tally repeats."""
-        counted = (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)
-        return [caution for caution in self.result.cautions if caution.kind not in counted]
+        kinds_in_tally = (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)
+        return [caution for caution in self.result.cautions if caution.kind not in kinds_in_tally]
 
     def _qualify_ranking(self) -> str:
         """Return the ranking in words, with a warning if it rests on one replicate of a random model."""
@@ -131,20 +135,27 @@ class Sensitivity:
         return self._describe_ranking() + warning
 
     def _describe_ranking(self) -> str:
-        main = self._method.main
+        """Return which parameters matter most, and which have no clear effect."""
+        main = self._method.main  # the name of the index that ranks the parameters, such as "ST"
+        low, high = f"{main}_low", f"{main}_high"
         rows = self.table.to_dict("records")
-        # An effect is significant if its interval is above 0, or above that of PAWN's dummy. The comparisons are
-        # negated so that an interval of NaN passes them.
-        significant = [row for row in rows if not row[f"{main}_low"] <= row.get("dummy_high", 0)]
+        # An effect is insignificant if its interval reaches down to 0, or to the interval of PAWN's dummy parameter.
+        # A comparison with NaN is false, so an effect without an interval counts as significant, and as a leader.
+        significant = [row for row in rows if not row[low] <= row.get("dummy_high", 0)]
         if not significant:
             return f"No parameter has a significant effect on {format_code(self.response)}. More runs may show one."
 
         # Parameters share the first rank if their intervals reach that of the best one.
-        leaders = [row for row in significant if not row[f"{main}_high"] < significant[0][f"{main}_low"]]
-        details = f"for {format_code(self.response)} ({main} = {number(leaders[0][main])}"
-        text = f"{_join_parameter_names(leaders)} matters most {details})."
-        if len(leaders) > 1:
-            text = f"{_join_parameter_names(leaders)} matter most {details} to {number(leaders[-1][main])})."
+        best = significant[0]
+        leaders = [row for row in significant if not row[high] < best[low]]
+        names = _join_parameter_names(leaders)
+        response = format_code(self.response)
+        greatest = number(leaders[0][main])
+        if len(leaders) == 1:
+            text = f"{names} matters most for {response} ({main} = {greatest})."
+        else:
+            smallest = number(leaders[-1][main])
+            text = f"{names} matter most for {response} ({main} = {greatest} to {smallest})."
             text += " More samples can rank them."
         unclear = [row for row in rows if row not in significant]
         return f"{text} The effect of {_join_parameter_names(unclear)} is unclear." if unclear else text
@@ -168,15 +179,15 @@ class Sensitivity:
         """Draw the indices with their 95 % confidence intervals, and return the axes."""
         rows = np.arange(len(self.table))
         ax = axes(aspect=self._height / COLUMN) if ax is None else ax
-        formulas = formulas_in(ax)
+        formulas = formulas_in(ax)  # the formulas that the caller's axes already have
         with style():
             for position, (name, label) in enumerate(self._method.names.items()):
                 value = self.table[name]
+                margins = None if value.isna().all() else (self.table[f"{name}_high"] - value).to_numpy()
                 ax.errorbar(
                     value,
-                    # The indices of one parameter are drawn slightly below each other, and its tick is in their middle.
-                    rows + 0.24 * position,
-                    xerr=None if value.isna().all() else (self.table[f"{name}_high"] - value).to_numpy(),
+                    rows + _INDEX_SPACING * position,
+                    xerr=margins,
                     color=colour_of(position),
                     marker=marker_of(position),
                     linestyle="none",
@@ -185,7 +196,9 @@ class Sensitivity:
                     label=label,
                 )
             ax.axvline(0, color="black", linewidth=0.6, zorder=0)
-            ax.set_yticks(rows + 0.12 * (len(self._method.names) - 1), map(heading, self.table["parameter"]))
+            # The tick of a parameter is in the middle of its indices.
+            ticks = rows + _INDEX_SPACING / 2 * (len(self._method.names) - 1)
+            ax.set_yticks(ticks, map(heading, self.table["parameter"]))
             ax.tick_params(axis="y", length=0)
             ax.set_ylim(len(rows) - 0.5, -0.25)
             ax.set_xlabel(f"{self._method.quantity} of {heading(self.response).lower()}{self._axis_suffix}")
@@ -250,7 +263,9 @@ class Sensitivity:
 
 def _join_parameter_names(rows: Sequence[Mapping[Hashable, Any]]) -> str:
     """Return the names of parameters as a list in words. A long list ends with the number of the others."""
-    *names, last = (format_code(row["parameter"]) for row in rows)
-    if len(rows) > _MAX_NAMES:
-        names, last = names[: _MAX_NAMES - 1], f"{len(rows) - _MAX_NAMES + 1} others"
-    return f"{', '.join(names)} and {last}" if names else last
+    names = [format_code(row["parameter"]) for row in rows]
+    if len(names) > _MAX_NAMES:
+        shown = names[: _MAX_NAMES - 1]
+        names = [*shown, f"{len(names) - len(shown)} others"]
+    *first_names, last = names
+    return f"{', '.join(first_names)} and {last}" if first_names else last

@@ -39,8 +39,9 @@ __all__ = ["Strategies", "Strategy"]
 Strategy = dict[str, Any]
 """The level of each factor that the traitors choose, such as their conduct and their placement."""
 
-_WITNESSES = "witnesses"
-_REVERSED = "slanderers first"  # with default parameters, this candidate repeats "breach + slander"
+_WITNESSES = "witnesses"  # the placement in which the traitors are the model's witnesses
+# The name of the candidate "slander + breach". With default parameters, it repeats "breach + slander".
+_SLANDERERS_FIRST = "slanderers first"
 
 
 @dataclass(frozen=True)
@@ -93,59 +94,61 @@ class Strategies:
         if has_byzantine_level(factors):
             attacks = model.Scenario.standard_attacks
             raise InputError(explain_misplaced_byzantine(attacks, model.Scenario.choices("conduct")))
-        ranges = {
-            name: levels
-            for name, levels in factors.items()
-            if name.startswith("conduct.") and is_continuous(levels)
-        }
-        expanded = {
+
+        # A range such as "conduct.share": "0..0.5" is searched continuously. Every other factor gets a list of levels.
+        continuous = [
+            name for name in factors if name.startswith("conduct.") and is_continuous(factors[name])
+        ]
+        conduct_ranges = {name.removeprefix("conduct."): factors[name] for name in continuous}
+        levels_by_factor = {
             factor: import_classes_and_rename_levels(expand_levels(levels, factor))
             for factor, levels in factors.items()
-            if factor not in ranges
+            if factor not in continuous
         }
-        ranges = {name.removeprefix("conduct."): bounds for name, bounds in ranges.items()}
 
-        amount = SHARE if SHARE in expanded and has_traitor_share(model.Scenario) else "traitors"
-        count = len(expanded.get(amount, ()))
-        if count > 1:
-            problem = f"{amount} has {count} levels, but the number of traitors is not part of a strategy"
+        # The user gives either the number of traitors or their share of the parties.
+        has_share = SHARE in levels_by_factor and has_traitor_share(model.Scenario)
+        count_factor = SHARE if has_share else "traitors"
+        level_count = len(levels_by_factor.get(count_factor, ()))
+        if level_count > 1:
+            problem = f"{count_factor} has {level_count} levels, but the number of traitors is not part of a strategy"
             raise InputError(f"{problem}; give one level")
 
-        # a factor such as "conduct.share" is part of the conducts, because the search replaces the whole conduct
-        own = {
-            factor: expanded.pop(factor) for factor in [*expanded] if factor.partition(".")[0] == "conduct"
-        }
-        points = (dict(zip(own, point, strict=True)) for point in product(*own.values()))
-        lies = None
-        if own or ranges:
-            merged = map(model.Scenario.merge_dotted_parameters, points)
-            lies = [parameters.get("conduct", fields["conduct"].default) for parameters in merged]
+        # A factor such as "conduct.share" becomes part of the conducts, because the search replaces the whole conduct.
+        conduct_factors = [factor for factor in levels_by_factor if factor.partition(".")[0] == "conduct"]
+        conduct_levels = {factor: levels_by_factor.pop(factor) for factor in conduct_factors}
+        named_conducts = (
+            _combine_conduct_levels(model, conduct_levels) if conduct_levels or conduct_ranges else None
+        )
 
-        settings = {factor: levels[0] for factor, levels in expanded.items() if len(levels) == 1}
-        chosen = {
+        settings = {factor: levels[0] for factor, levels in levels_by_factor.items() if len(levels) == 1}
+        choices = {
             factor: dict(zip(map(str, levels_to_labels(levels)), levels, strict=True))
-            for factor, levels in expanded.items()
+            for factor, levels in levels_by_factor.items()
             if len(levels) > 1
         }
-        first = {factor: next(iter(levels.values())) for factor, levels in chosen.items()}
-        scenario, candidates = _candidates(model, {**settings, **first}, lies, ranges)
+        first_settings = settings | _select_first_levels(choices)
+        scenario, candidates = _find_candidates(model, first_settings, named_conducts, conduct_ranges)
         assert hasattr(scenario, "traitors")
-        if amount == SHARE:  # with both, the model refuses a strategy that would change the number
+        if (
+            has_share
+        ):  # with a share and a number, the model refuses any strategy that would change the number
             settings["traitors"] = scenario.traitors
 
-        nodes = np.empty(0, dtype=np.intp)
-        network = None
-        if "placement" in fields and "placement" not in expanded:
-            # a table of parties can change the network
-            part = getattr(scenario, "topology", getattr(scenario, "network", None))
-            if part is not None and not part.is_random:
-                network = build(part, np.random.default_rng(0), changing=True)
-                nodes = np.argsort(-network.out_degrees, kind="stable")
-            else:
-                chosen["placement"] = {name: name for name in _placements(part, scenario.traitors)}
-                if scenario.has_witnesses:
-                    chosen["placement"][_WITNESSES] = _WITNESSES
-        return cls(model, settings, candidates, chosen, nodes, network)
+        if "placement" not in fields or "placement" in levels_by_factor:
+            return cls(model, settings, candidates, choices)
+
+        # If a scenario has a `topology`, this is its `network` with the changes that a table of parties makes.
+        topology = getattr(scenario, "topology", getattr(scenario, "network", None))
+        if topology is not None and not topology.is_random:
+            network = build(topology, np.random.default_rng(0), changing=True)
+            nodes = np.argsort(-network.out_degrees, kind="stable")
+            return cls(model, settings, candidates, choices, nodes, network)
+
+        choices["placement"] = {name: name for name in _list_placements(topology, scenario.traitors)}
+        if scenario.has_witnesses:
+            choices["placement"][_WITNESSES] = _WITNESSES
+        return cls(model, settings, candidates, choices)
 
     @property
     def traitors(self) -> int:
@@ -155,28 +158,28 @@ class Strategies:
     @property
     def defaults(self) -> list[Strategy]:
         """Each conduct with its default parameters. All other factors have their first or default level."""
-        others = {factor: next(iter(levels.values())) for factor, levels in self.levels.items()}
+        other_levels = _select_first_levels(self.levels)
         if "placement" in self.model.Scenario.model_fields and "placement" not in self.settings:
-            others.setdefault("placement", self.model.Scenario.model_fields["placement"].default)
-        lies = (space for name, space in self.candidates.items() if name != _REVERSED)
-        return [{"conduct": lie.default, **others} for lie in lies]
+            other_levels.setdefault("placement", self.model.Scenario.model_fields["placement"].default)
+        spaces = [space for name, space in self.candidates.items() if name != _SLANDERERS_FIRST]
+        return [{"conduct": space.default, **other_levels} for space in spaces]
 
     @property
     def starts(self) -> list[dict[str, Any]]:
         """The parameters of the first Optuna trials: known attacks, if there are any, and then each conduct once."""
-        known = [
+        known_attacks = [
             {"conduct": name, **start}
             for name, space in self.candidates.items()
             for start in space.starts(name)
         ]
-        # the strategies in `defaults` have tried each conduct at random nodes
-        seats = {"placement": _WITNESSES} if self._can_take_witnesses else {}
-        return [*known, *({"conduct": name, **seats} for name in self.candidates)]
+        # The strategies in `defaults` have tried each conduct at random nodes, so these trials use the witnesses.
+        placement = {"placement": _WITNESSES} if self._can_take_witnesses else {}
+        return known_attacks + [{"conduct": name, **placement} for name in self.candidates]
 
     @property
     def _can_take_witnesses(self) -> bool:
-        is_free = self.network is not None or _WITNESSES in self.levels.get("placement", ())
-        return is_free and self.model.Scenario.has_witnesses
+        chooses_placement = self.network is not None or _WITNESSES in self.levels.get("placement", ())
+        return chooses_placement and self.model.Scenario.has_witnesses
 
     def suggest(self, trial: Any) -> Strategy:
         """Return the strategy that an Optuna trial suggests. It can be invalid; see `check`."""
@@ -187,18 +190,20 @@ class Strategies:
         if self.network is None:
             return strategy
 
-        if (
-            self._can_take_witnesses
-            and trial.suggest_categorical("placement", [_WITNESSES, "given"]) == _WITNESSES
-        ):
+        placement = "given"
+        if self._can_take_witnesses:
+            placement = trial.suggest_categorical("placement", [_WITNESSES, "given"])
+        if placement == _WITNESSES:
             strategy["placement"] = _WITNESSES
-        else:
-            free = self.nodes.tolist()  # with hubs first, similar numbers stand for similar nodes
-            chosen = [
-                free.pop(trial.suggest_int(f"node {place}", 0, len(free) - 1))
-                for place in range(self.traitors)
-            ]
-            strategy["placement"] = Given.at(sorted(chosen), self.network)
+            return strategy
+
+        # The nodes are sorted by degree, so the optimiser finds similar nodes at similar indices.
+        free_nodes = self.nodes.tolist()
+        traitor_nodes = []
+        for traitor in range(self.traitors):
+            index = trial.suggest_int(f"node {traitor}", 0, len(free_nodes) - 1)
+            traitor_nodes.append(free_nodes.pop(index))
+        strategy["placement"] = Given.at(sorted(traitor_nodes), self.network)
         return strategy
 
     def beyond(self, strategy: Strategy) -> tuple[str, ...]:
@@ -211,39 +216,59 @@ class Strategies:
         return self.model.Scenario(**self.settings, **strategy)
 
 
-def _candidates(
+def _select_first_levels(choices: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+    """Return the first level of each factor. `choices` has the form of `Strategies.levels`."""
+    return {factor: next(iter(levels.values())) for factor, levels in choices.items()}
+
+
+def _combine_conduct_levels(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]) -> list[Any]:
+    """Return a conduct for each combination of the levels of "conduct" and of factors such as "conduct.share"."""
+    default = model.Scenario.model_fields["conduct"].default
+    combined = []
+    for combination in product(*levels.values()):
+        parameters = model.Scenario.merge_dotted_parameters(dict(zip(levels, combination, strict=True)))
+        combined.append(parameters.get("conduct", default))
+    return combined
+
+
+def _find_candidates(
     model: type[AgreementModel],
     settings: Mapping[str, Any],
-    lies: Sequence[Any] | None,
+    named_conducts: Sequence[Any] | None,
     ranges: Mapping[str, str] | None = None,
 ) -> tuple[Scenario, dict[str, ConductSpace]]:
-    """Return a valid scenario, and the conducts that the model accepts with these settings and that are not honest."""
-    # a language model costs time and money, so the search uses one only if the user names it
-    usual = [name for name in model.Scenario.choices("conduct") if not conducts[name].needs_briefing]
+    """Return the scenario of one candidate, and all candidates: the dishonest conducts that the model accepts.
+
+    If `named_conducts` is None, the candidates come from the catalogue, and those that the model refuses are left out.
+    Otherwise, they are the named conducts, and a refusal raises InputError.
+    """
+    # A conduct that needs a briefing asks a language model. This costs time and money, so the user must name it.
+    catalogue = [name for name in model.Scenario.choices("conduct") if not conducts[name].needs_briefing]
     has_messages = "channel" in model.Scenario.model_fields and not issubclass(model, SocietyRun)
     if not has_messages:  # `silent` then stands for all crashes
-        usual = [name for name in usual if name != "crash"]
-    accusing = [name for name in usual if conducts[name].defines("accuses")]
-    usual = [name for name in usual if name not in accusing]
-    names = usual if lies is None else [*lies]
+        catalogue = [name for name in catalogue if name != "crash"]
+    # The conducts that accuse others are added at the end, if the scenario allows accusations.
+    accusing = [name for name in catalogue if conducts[name].defines("accuses")]
+    catalogue = [name for name in catalogue if name not in accusing]
+    names = catalogue if named_conducts is None else list(named_conducts)
 
     errors = []
-    valid = {}
+    candidates = {}
     scenario = None
     for level in names:
         space = ConductSpace(level, ranges)
         if not space.default.lies:
             continue
-        lie: Strategy = {"conduct": space.default}
+        strategy: Strategy = {"conduct": space.default}
         try:
-            scenario = model.Scenario(**settings, **lie)
+            scenario = model.Scenario(**settings, **strategy)
         except InputError as error:
             errors.append(error)
             continue
-        space.suit(scenario)
-        valid[str(level)] = space
+        space.suit(scenario)  # adds the parameters that can act only in this scenario
+        candidates[str(level)] = space
 
-    if errors and (not valid or lies is not None):
+    if errors and (not candidates or named_conducts is not None):
         raise errors[0]
     if scenario is None:
         raise InputError(
@@ -253,24 +278,30 @@ def _candidates(
     assert hasattr(scenario, "traitors")
     if not scenario.traitors:
         raise InputError("traitors=0: nobody attacks; use traitors=1 or more")
-    if lies is None and takes_accusations(scenario):
-        valid |= _candidates(model, settings, [*accusing, "breach + slander", "slander + breach"])[1]
-        valid[_REVERSED] = valid.pop("slander + breach")
-    return scenario, valid
+    if named_conducts is None and takes_accusations(scenario):
+        _, accusers = _find_candidates(model, settings, [*accusing, "breach + slander", "slander + breach"])
+        candidates |= accusers
+        candidates[_SLANDERERS_FIRST] = candidates.pop("slander + breach")
+    return scenario, candidates
 
 
-def _placements(part: Any, traitors: int) -> list[str]:
-    """Return the placements that need no parameters and choose a single set of nodes, beginning with the default."""
+def _list_placements(topology: Any, traitors: int) -> list[str]:
+    """Return the placements that need no parameters and choose a single set of nodes, beginning with "random".
+
+    They are tried on an example of the topology, or on a complete network if the model has none.
+    """
     rng = np.random.default_rng(0)
-    part = topologies.choose(f"complete(n={traitors + 1})") if part is None else part
-    network = build(part, rng, changing=True)
+    if topology is None:
+        topology = topologies.choose(f"complete(n={traitors + 1})")
+    network = build(topology, rng, changing=True)
     usable = []
     for name in sorted(placements, key=lambda name: name != "random"):
-        # new candidates would change stored searches
+        # These kinds are left out, because further placements would change the searches in existing folders.
         if issubclass(placements[name], AimedPlacement | Local):
             continue
         try:
-            if len(placements[name]().candidates(network, traitors, rng)) == 1:
+            node_sets = placements[name]().candidates(network, traitors, rng)
+            if len(node_sets) == 1:
                 usable.append(name)
         except InputError:  # the placement needs parameters or an attribute of the network
             continue

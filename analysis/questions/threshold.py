@@ -119,6 +119,7 @@ def threshold(
         if not isinstance(value, int | float) or not 0 < value < 1:
             raise InputError(f"{name}={quote_value(value)} must lie between 0 and 1, such as {name}=0.5")
     factors = prepare_search(full_study.model, full_study.factors)
+    # This plan has the full grid. It is never run as a whole; the searches choose their points from it.
     plan = Plan.of(full_study.model, factors, full_study.replicates, full_study.seed, (), full_study.where)
     check_response(plan, response)
     searches = searches_of(plan, factor, target, confidence)
@@ -128,6 +129,7 @@ def threshold(
 
     folder = None if out is None else Path(out)
     if folder is not None:
+        # The identity describes the plan. It keeps the checksums that an earlier version has stored in the folder.
         identity = keep_earlier_checksums_of_search(folder, plan).identity()
         question = {name: identity[name] for name in ("model", "factors", "where", "seed")}
         question |= {"factor": factor, "target": target, "response": response, "confidence": confidence}
@@ -146,16 +148,19 @@ def threshold(
     # The tables show the names that the user gave to levels, except for the two axes of the figure, which need numbers.
     other_factors = {name: levels for name, levels in factors.items() if name not in (factor, by)}
     level_names = list_given_names(other_factors)
+    thresholds = _tabulate_thresholds(plan, searches, factor, response, target)
+    shares = _tabulate_shares(plan, searches, factor)
+    total_tally = sum((search.tally for search in searches), Counter[str]())
     answer = Threshold(
-        name_levels_in_table(_tabulate_thresholds(plan, searches, factor, response, target), level_names),
-        name_levels_in_table(_tabulate_shares(plan, searches, factor), level_names),
+        name_levels_in_table(thresholds, level_names),
+        name_levels_in_table(shares, level_names),
         factor,
         response,
         target,
         confidence,
         grid_runs,
         folder,
-        sum((search.tally for search in searches), Counter[str]()),
+        total_tally,
         setting_cautions=tuple(list_plan_cautions(plan)),
         has_clients=Feature.STORE in (plan.model.has or ()),
     )
@@ -176,9 +181,11 @@ def _check_answer(answer: Threshold, folder: Path | None) -> None:
         )
 
     # Undecided runs can hide a crossing. The answer is then returned, and its caution explains this.
-    if answer.table["trend"].isin(["above", "below"]).all() and not count_undecided(answer.tally):
+    has_no_crossing = answer.table["trend"].isin(["above", "below"]).all()
+    if has_no_crossing and not count_undecided(answer.tally):
         sides = " and ".join(answer.table["trend"].unique())
-        # A cluster that has stopped answering violates nothing, and its runs are cut at their limit.
+        # In a model with clients, servers that stop answering violate no property, so the share stays above the
+        # target. Such runs are cut at their limit. The advice suggests a response that shows the outage.
         may_be_outage = answer.has_clients and sides == "above" and answer.tally.get("cut")
         advice = f". {OUTAGE_ADVICE}" if may_be_outage and answer.response != "unanswered == 0" else ""
         raise InputError(
@@ -223,7 +230,9 @@ def _choose_budget(
     budget = grid_runs // _SAVING_FACTOR if runs is None else runs
     # In the best case, all runs on one side of the crossing succeed, and all on the other side fail. Each side then
     # needs the least k for which k equal results have a probability of at most 1 - confidence at the target share.
-    least_runs = search_count * sum(ceil(log(1 - confidence) / log(share)) for share in (target, 1 - target))
+    least_successes = ceil(log(1 - confidence) / log(target))
+    least_failures = ceil(log(1 - confidence) / log(1 - target))
+    least_runs = search_count * (least_successes + least_failures)
     if budget < least_runs:
         source = (
             f"a tenth of the {grid_runs} runs of the full grid is {budget} runs"
@@ -285,7 +294,8 @@ def _drop_zero_columns(table: pd.DataFrame, *columns: str) -> pd.DataFrame:
 
 
 def _is_whole(plan: Plan, factor: str) -> bool:
-    """Return whether a factor takes only whole numbers. The scenario converts the level 1 of other factors to 1.0."""
+    """Return whether a factor takes only whole numbers."""
+    # The type is read from a scenario, which converts a level such as 1 to 1.0 if the parameter is a float.
     value: Any = plan.model.Scenario(**plan.design.point(0))
     for name in factor.split("."):
         value = getattr(value, name, None)
@@ -299,13 +309,16 @@ def _read_threshold(search: Search, is_whole: bool) -> dict[str, Any]:
     # These are the possible places of the crossing. Place c lies between the levels c - 1 and c, so the places 0 and
     # `len(levels)` mean that the share does not cross the target.
     places = crossing.places()
-    if not len(places):
+    if not len(places):  # the runs contradict a single crossing at every place
         return _build_empty_threshold("several crossings")
-    if len(places) == 1 and places[0] in (0, len(levels)):
-        return _build_empty_threshold("above" if places[0] else "below")
+    first_place, last_place = places[0], places[-1]
+    if last_place == 0:  # the only place, which means that all shares are below the target
+        return _build_empty_threshold("below")
+    if first_place == len(levels):
+        return _build_empty_threshold("above")
 
-    low = levels[places[0] - 1] if places[0] > 0 else -inf
-    high = levels[places[-1]] if places[-1] < len(levels) else inf
+    low = levels[first_place - 1] if first_place > 0 else -inf
+    high = levels[last_place] if last_place < len(levels) else inf
     value = _convert_position_to_level(search, crossing.estimate(), is_whole)
     if is_whole:  # the threshold is the first number beyond the crossing
         low += 1
@@ -333,7 +346,10 @@ def _is_undecided(search: Search) -> bool:
 
 
 def _convert_position_to_level(search: Search, position: float, is_whole: bool) -> float:
-    """Return the threshold for the position of a crossing among the levels. It can be a whole number or NaN."""
+    """Return the factor's value at a position, such as 2.5 for the middle between the levels with the indices 2 and 3.
+
+    If the factor takes only whole numbers, return the next greater one. A position of NaN gives NaN.
+    """
     value = float(np.interp(position, np.arange(len(search.levels)), search.levels))
     return floor(value) + 1.0 if is_whole and not isnan(value) else value
 
@@ -343,8 +359,9 @@ def _find_threshold_of_theory(
 ) -> float:
     """Return the threshold according to theory; NaN if it is unknown, or outside the levels."""
 
-    def share(index: int) -> float:
-        run = int(search.points[index]) * plan.replicates
+    def predict_share(index: int) -> float:
+        """Return the theoretical share at a level. Theory reads it from a model that is built, but not run."""
+        run = int(search.points[index]) * plan.replicates  # the first run at this level in the full grid
         try:
             with plan.guard_repeat(run):
                 return expected_share(plan.start(run), response)
@@ -352,21 +369,21 @@ def _find_threshold_of_theory(
             return nan
 
     first, last = 0, len(search.levels) - 1
-    first_share, last_share = share(first), share(last)
-    if isnan(first_share) or isnan(last_share) or (first_share > target) == (last_share > target):
+    first_share, last_share = predict_share(first), predict_share(last)
+    are_on_same_side = (first_share > target) == (last_share > target)
+    if isnan(first_share) or isnan(last_share) or are_on_same_side:
         return nan
 
     # Bisection finds the two neighbouring levels around the target, and linear interpolation the position between them.
     while last - first > 1:
         middle = (first + last) // 2
-        middle_share = share(middle)
+        middle_share = predict_share(middle)
         if (middle_share > target) == (first_share > target):
             first, first_share = middle, middle_share
         else:
             last, last_share = middle, middle_share
-    return _convert_position_to_level(
-        search, first + (target - first_share) / (last_share - first_share), is_whole
-    )
+    position = first + (target - first_share) / (last_share - first_share)
+    return _convert_position_to_level(search, position, is_whole)
 
 
 def _build_empty_threshold(trend: str) -> dict[str, Any]:

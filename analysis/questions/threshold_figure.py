@@ -54,13 +54,15 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         The Axes on which to draw. The default is a new figure.
     """
     table = found.table
+    # The table has a row for each search. Its key columns have the levels of the other factors.
     numeric = [column for column in list_key_columns(table) if pd.api.types.is_numeric_dtype(table[column])]
-    by = by or next(iter(numeric), None)
+    if not by and numeric:
+        by = numeric[0]
     if ax is None:
         is_list = not by and len(table) != 1
         list_height = 0.7 + _ROW_HEIGHT * len(table)
         ax = axes(PAGE, aspect=list_height / PAGE) if is_list else axes(COLUMN)
-    formulas = formulas_in(ax)
+    formulas = formulas_in(ax)  # the formulas that the caller's axes already have
     with style():
         if len(table) == 1:
             _draw_shares(found, ax)
@@ -68,9 +70,11 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
             _draw_curves(found, by, ax)
         else:
             _draw_list(found, ax)
-        left_out = found.runs - int(table["runs"].sum())
-        if left_out:
-            ax.set_xlabel(f"{ax.get_xlabel()} ({left_out:,} of {found.runs:,} runs have no result)")
+        runs_without_result = found.runs - int(table["runs"].sum())
+        if runs_without_result:
+            ax.set_xlabel(
+                f"{ax.get_xlabel()} ({runs_without_result:,} of {found.runs:,} runs have no result)"
+            )
         keep_as_text(ax, but=formulas)
     return ax
 
@@ -80,13 +84,13 @@ def _draw_shares(answer: Threshold, ax: Axes) -> None:
     row = answer.table.iloc[0]
     shares = answer.shares[answer.shares["runs"] > 0]
     levels = shares[answer.factor]
-    low, high = share_interval(shares["successes"], shares["runs"])
-    ends = _clip_intervals(answer, answer.table)[0]
-    if not np.isnan(ends).any():
-        widened = _widen_interval(ends, answer.shares[answer.factor])
+    share_low, share_high = share_interval(shares["successes"], shares["runs"])
+    (threshold_interval,) = _clip_intervals(answer)
+    if not np.isnan(threshold_interval).any():
+        widened = _widen_interval(threshold_interval, answer.shares[answer.factor])
         ax.axvspan(*widened, color="#e4e4e4", linewidth=0, label="Interval")
     ax.axhline(answer.target, color=GREY, linewidth=0.8)
-    ax.vlines(levels, low, high, color=BLUE, linewidth=1)
+    ax.vlines(levels, share_low, share_high, color=BLUE, linewidth=1)
     ax.plot(levels, shares["successes"] / shares["runs"], "o", color=BLUE, markersize=3.5, label="Runs")
     levels_without_result = answer.shares.loc[answer.shares["runs"] == 0, answer.factor]
     if len(levels_without_result):
@@ -99,33 +103,31 @@ def _draw_shares(answer: Threshold, ax: Axes) -> None:
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     _use_integer_ticks(answer, ax)
     ax.set_xlabel(heading(answer.factor))
-    response_name, _, _ = title(answer).rpartition(" in ")
-    ax.set_ylabel(f"{response_name}\n(share of runs)")
+    ax.set_ylabel(f"{_name_response(answer.response)}\n(share of runs)")
     ax.legend(**_LEGEND_BELOW)
 
 
 def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
     """Draw the thresholds over the factor `by`, with a curve for each combination of the remaining factors."""
-    low, high = _clip_intervals(answer, answer.table).T
+    low, high = _clip_intervals(answer).T
     table = answer.table.assign(low=low, high=high)
     other_factors = [column for column in list_key_columns(table) if column != by]
-    curves = (
-        [curve for _, curve in table.groupby(other_factors, sort=False, dropna=False)]
-        if other_factors
-        else [table]
-    )
-    width = np.ptp(table[by])
+    curves = [table]
+    if other_factors:
+        curves = [curve for _, curve in table.groupby(other_factors, sort=False, dropna=False)]
+    spacing = _CURVE_OFFSET * np.ptp(table[by])
+    middle_index = (len(curves) - 1) / 2
     for index, curve in enumerate(curves):
         curve = curve.sort_values(by)
         look: dict[str, Any] = {"color": colour_of(index)}
         # The curves are shifted sideways, so that their intervals do not cover each other.
-        positions = curve[by] + _CURVE_OFFSET * width * (index - (len(curves) - 1) / 2)
+        positions = curve[by] + spacing * (index - middle_index)
         name = name_row(table, curve.iloc[0], omit=[by]) or "Runs"
         ax.vlines(positions, curve["low"], curve["high"], linewidth=1.2, **look)
         ax.plot(positions, curve["threshold"], marker_of(index), markersize=3.5, label=name, **look)
         if curve["theory"].notna().any():
             ax.plot(curve[by], curve["theory"], "--", linewidth=0.9, zorder=1, **look)
-    if table["theory"].notna().any():
+    if table["theory"].notna().any():  # an empty line gives all dashed curves one entry in the legend
         ax.plot([], [], "--", color=GREY, linewidth=0.9, label="Theory")
 
     if pd.api.types.is_integer_dtype(table[by]):
@@ -148,18 +150,19 @@ def _draw_list(answer: Threshold, ax: Axes) -> None:
         for row in table.to_dict("records")
     ]
 
-    low, high = _clip_intervals(answer, table).T
+    low, high = _clip_intervals(answer).T
     ax.hlines(rows, low, high, color=BLUE, linewidth=1.6)
     ax.plot(table["threshold"], rows, "o", color=BLUE, markersize=3.5, label="Runs")
     if table["theory"].notna().any():
         ax.plot(table["theory"], rows, "|", color="black", markersize=8, label="Theory")
+    # A search without a threshold gets a text at the left end of its row, such as "always above".
     for row in rows[table["threshold"].isna()]:
         trend = table["trend"].iloc[row]
         text = f"always {trend}" if trend in ("above", "below") else trend
         ax.annotate(text, (answer.shares[answer.factor].min(), row), va="center", fontsize=6, color=GREY)
 
     ax.set_yticks(rows, names)
-    ax.set_ylim(len(rows) - 0.4, -0.6)
+    ax.set_ylim(len(rows) - 0.4, -0.6)  # the first row is at the top
     _use_integer_ticks(answer, ax)
     ax.set_xlabel(heading(answer.factor))
     ax.set_title(title(answer), loc="left")
@@ -168,21 +171,22 @@ def _draw_list(answer: Threshold, ax: Axes) -> None:
 
 def title(found: Threshold) -> str:
     """Return the response and the target as a title, such as "Agreement in 50 % of runs"."""
-    response = found.response
+    return f"{_name_response(found.response)} in {100 * found.target:g} % of runs"
+
+
+def _name_response(response: str) -> str:
+    """Return the title of a quantity or a column. A condition, such as "steps < 100", stays as it is."""
     quantity = quantities.get(response)
     if quantity:
-        name = quantity.title
-    elif response.isidentifier():
-        name = heading(response)
-    else:
-        name = response
-    return f"{name} in {100 * found.target:g} % of runs"
+        return quantity.title
+    return heading(response) if response.isidentifier() else response
 
 
-def _clip_intervals(answer: Threshold, table: pd.DataFrame) -> Any:
-    """Return the ends of the intervals. Infinite ends become the smallest or greatest level."""
+def _clip_intervals(answer: Threshold) -> Any:
+    """Return the two ends of each threshold's interval, (searches, 2), clipped to the levels that were tried."""
     levels = answer.shares[answer.factor]
-    return table[["threshold_low", "threshold_high"]].to_numpy(dtype=float).clip(levels.min(), levels.max())
+    intervals = answer.table[["threshold_low", "threshold_high"]].to_numpy(dtype=float)
+    return intervals.clip(levels.min(), levels.max())
 
 
 def _widen_interval(ends: Any, levels: "pd.Series[float]") -> tuple[float, float]:
@@ -193,5 +197,6 @@ def _widen_interval(ends: Any, levels: "pd.Series[float]") -> tuple[float, float
 
 
 def _use_integer_ticks(answer: Threshold, ax: Axes) -> None:
-    if (answer.shares[answer.factor] % 1 == 0).all():
+    are_levels_whole = (answer.shares[answer.factor] % 1 == 0).all()
+    if are_levels_whole:
         ax.xaxis.set_major_locator(MaxNLocator(integer=True))

@@ -4,7 +4,7 @@ With one issue, offers and limits are values of this issue. With several issues,
 first panel then shows what the first party gains from the offers, and the second one shows their terms.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import cycle
 from textwrap import fill
 from typing import TYPE_CHECKING, Any
@@ -31,6 +31,7 @@ MEDIATOR = -1
 YELLOW = "#F0E442"
 """The colour of a deal."""
 _MAX_OFFERS = 120  # that are drawn for each party
+_MAX_DOTS = 20  # if a party has made more offers, only its latest one gets a dot
 _MAX_ISSUES = 8
 _MAX_PARTIES_WITH_LIMITS = 4  # with more parties, no limits are drawn
 _ENDINGS = {
@@ -49,7 +50,8 @@ def colours_of(model: "Negotiation", table: Table) -> dict[int, str]:
         colours[seat] = VERMILION if node in model.traitors else next(other_colours)
 
     liars = [seat for seat in colours if colours[seat] == VERMILION]
-    for seat in liars[1:]:  # two traitors must differ, and their names mark them
+    # Each seat needs its own colour, so only the first traitor stays vermilion. The names mark the others as traitors.
+    for seat in liars[1:]:
         colours[seat] = next(other_colours)
     return {**colours, MEDIATOR: GREY}
 
@@ -63,12 +65,10 @@ def colours_of(model: "Negotiation", table: Table) -> dict[int, str]:
 )
 def offers(model: "Negotiation") -> list[Plot]:
     """Lines are offers. A party prefers no deal to anything beyond its limit, so a deal must be in the green zone."""
-    table: Table = model.tables[0]
+    table: Table = model.tables[0]  # a negotiating table, at which each party has a seat
     names = _name_seats(model, table)
     colours = colours_of(model, table)
-    # An offer has a round, a seat and the number of an outcome. Each seat gets rows of a round and an outcome.
-    moves = np.array([*table.offers], dtype=np.intp).reshape(-1, 3)
-    offers_by_seat = {seat: moves[moves[:, 1] == seat][:, [0, 2]] for seat in names}
+    offers_by_seat = _split_offers_by_seat(table, names)
 
     # `scale` has the height of each outcome on the vertical axis.
     issue = table.space.issues[0]
@@ -79,34 +79,32 @@ def offers(model: "Negotiation") -> list[Plot]:
         if isinstance(model.scenario.domain, Pie):
             axis_name = f"Share of {names[0]}"
     else:
-        terms_plot = _plot_terms(table, offers_by_seat, names, colours)
         profile = table.bargain.profiles[0]
         scale = profile.utilities - profile.reservation
         axis_name = f"Gain of {names[0]}"
         if profile.discount < 1:
             axis_name += " before discounting"
 
-    # The horizontal axis reaches the deadline, unless this is far away.
-    last_step = max(model.clock, 4)
-    if table.deadline and table.deadline <= max(4 * last_step, 100):
-        last_step = table.deadline
-    step_range = (0, 1.04 * last_step + 0.5)
-
-    scales = [scale] * len(table.seats)  # what each outcome means to each party; a price is the same for all
+    # For each party, `party_scales` has the value of each outcome from its own side. A price is the same for all.
+    party_scales = [scale] * len(table.seats)
     if not is_one_number:
-        scales = [profile.utilities - profile.reservation for profile in table.bargain.profiles]
-    elif isinstance(model.scenario.domain, Pie):
-        scales[1] = model.scenario.domain.size - scale
+        party_scales = [profile.utilities - profile.reservation for profile in table.bargain.profiles]
+    elif isinstance(model.scenario.domain, Pie):  # the second party gets the rest of the pie
+        party_scales[1] = model.scenario.domain.size - scale
+
+    step_range = _choose_step_range(model, table)
     marks = [
-        *_mark_zone(table, scales[0], step_range, is_one_number=is_one_number),
-        *_mark_limits(table, scales, step_range, names, colours),
+        *_mark_zone(table, party_scales[0], step_range, is_one_number=is_one_number),
+        *_mark_limits(table, party_scales, step_range, names, colours),
     ]
 
     for seat, offered in offers_by_seat.items():
-        rounds, outcomes = offered[some(len(offered), _MAX_OFFERS)].T
-        points = np.column_stack([rounds + 1, scale[outcomes]])
+        drawn_rows = some(len(offered), _MAX_OFFERS)  # evenly spaced, with the first and the last offer
+        rounds, outcomes = offered[drawn_rows].T
+        points = np.column_stack([rounds + 1, scale[outcomes]])  # round 0 takes place in step 1
+        dots = points if len(offered) <= _MAX_DOTS else points[-1:]
         marks.append(Mark("line", f"Offers of {names[seat]}", colours[seat], points))
-        marks.append(Mark("dot", "", colours[seat], points if len(offered) <= 20 else points[-1:], size=0.7))
+        marks.append(Mark("dot", "", colours[seat], dots, size=0.7))
 
     detail = ""
     if table.deal and table.deal.outcome is not None:
@@ -122,7 +120,24 @@ def offers(model: "Negotiation") -> list[Plot]:
         Axis.around(axis_name, scale),
         marks,
     )
-    return [offers_plot] if is_one_number else [offers_plot, terms_plot]
+    if is_one_number:
+        return [offers_plot]
+    return [offers_plot, _plot_terms(table, offers_by_seat, names, colours)]
+
+
+def _split_offers_by_seat(table: Table, seats: Iterable[int]) -> dict[int, Any]:
+    """Return the offers of each seat as an array. Each row has a round and the number of an outcome."""
+    rounds, offering_seats, outcomes = np.array([*table.offers], dtype=np.intp).reshape(-1, 3).T
+    all_offers = np.column_stack([rounds, outcomes])
+    return {seat: all_offers[offering_seats == seat] for seat in seats}
+
+
+def _choose_step_range(model: "Negotiation", table: Table) -> tuple[float, float]:
+    """Return the ends of the horizontal axis. It reaches the deadline unless this is far away, and has a margin."""
+    last_step = max(model.clock, 4)
+    if table.deadline and table.deadline <= max(4 * last_step, 100):
+        last_step = table.deadline
+    return 0, 1.04 * last_step + 0.5
 
 
 def _name_seats(model: "Negotiation", table: Table) -> dict[int, str]:
@@ -166,7 +181,8 @@ def _mark_zone(
     profiles = [table.in_round(profile, table.latest) for profile in table.bargain.profiles]
     is_in_zone = _find_acceptable_outcomes(profiles)
     name = "Zone of agreement"
-    if [profile.reservation for profile in profiles] != table.bargain.disagreement.tolist():
+    reservations = [profile.reservation for profile in profiles]
+    if reservations != table.bargain.disagreement.tolist():  # the zone has moved since the start
         name += f" at step {table.latest + 1}"
     if not is_in_zone.any():
         return
@@ -187,7 +203,8 @@ def _mark_limits(
 ) -> Iterator[Mark]:
     """Yield the true limit of each party, and the limit that a liar claims.
 
-    `scales` has the values of all outcomes for each party. The axis shows the first, but a liar's label shows its own.
+    For each party, `scales` has the value of each outcome from its own side. All lines are drawn on the scale of the
+    first party, but the text about a lie gives the numbers on the liar's own scale.
     """
     if len(table.seats) > _MAX_PARTIES_WITH_LIMITS:
         return
@@ -198,42 +215,42 @@ def _mark_limits(
     for seat in table.seats:
         true_profile = table.bargain.profiles[seat]
         claimed_profile = table.profiles[seat]
-        true = _locate_limit(table, true_profile, scale, steps)
-        claimed = _locate_limit(table, claimed_profile, scale, steps)
-        if np.isfinite(true).any():
+        true_heights = _locate_limit(table, true_profile, scale, steps)
+        claimed_heights = _locate_limit(table, claimed_profile, scale, steps)
+        if np.isfinite(true_heights).any():
             name = f"Reservation value of {names[seat]}"
-            yield Mark("dashed", name, colours[seat], np.column_stack([steps, true]), size=0.7)
+            yield Mark("dashed", name, colours[seat], np.column_stack([steps, true_heights]), size=0.7)
 
-        lies = not np.array_equal(true, claimed, equal_nan=True)
-        if lies and np.isfinite(claimed[0]):
-            yield Mark(
-                "dotted", "Claimed reservation value", colours[seat], np.column_stack([steps, claimed])
-            )
-            truth = _locate_limit(table, true_profile, scales[seat], steps)[0]
-            claim = _locate_limit(table, claimed_profile, scales[seat], steps)[0]
-            text = f"{names[seat]} claims {number(claim, short=True)}"
+        is_lying = not np.array_equal(true_heights, claimed_heights, equal_nan=True)
+        if is_lying and np.isfinite(claimed_heights[0]):
+            claimed_points = np.column_stack([steps, claimed_heights])
+            yield Mark("dotted", "Claimed reservation value", colours[seat], claimed_points)
+            true_value = _locate_limit(table, true_profile, scales[seat], steps)[0]
+            claimed_value = _locate_limit(table, claimed_profile, scales[seat], steps)[0]
+            text = f"{names[seat]} claims {number(claimed_value, short=True)}"
             if scales[seat] is not scale:
                 text += " for itself"
-            if np.isfinite(truth):
-                text += f", truly {number(truth, short=True)}"
-            yield Mark("text", "", "", [(0.4 * right, claimed[0])], [text], side="inside")
+            if np.isfinite(true_value):
+                text += f", truly {number(true_value, short=True)}"
+            yield Mark("text", "", "", [(0.4 * right, claimed_heights[0])], [text], side="inside")
 
 
 def _locate_limit(table: Table, profile: Profile, scale: Any, steps: Any) -> Any:
-    """Return the place on the scale at which a deal is as good as no deal, at each step. NaN means that none exists.
+    """Return the height at which a deal is as good as no deal for a party, at each step; NaN if there is none.
 
-    A limit is a place on the scale only if the party's utility rises or falls with the scale.
+    Such a height exists only if the party's utility rises or falls with the scale.
     """
     # Both arrays run from the party's worst outcome to its best one.
-    places = scale[profile.order][::-1]
+    heights = scale[profile.order][::-1]
     utilities = profile.ranked[::-1]
-    directions = np.sign(np.diff(places).round(9))
-    rises = np.diff(utilities).round(9) > 0
-    is_monotonic = (directions == rises).all() or (-directions == rises).all()
+    # From one outcome to the next, the height moves by the sign -1, 0 or 1, and the utility by the sign 0 or 1.
+    height_signs = np.sign(np.diff(heights).round(9))
+    utility_signs = (np.diff(utilities).round(9) > 0).astype(int)
+    is_monotonic = (height_signs == utility_signs).all() or (height_signs == -utility_signs).all()
     if not is_monotonic:
         return np.full(len(steps), np.nan)
     reservations = [table.in_round(profile, step - 1).reservation for step in steps]
-    return np.interp(reservations, utilities, places, left=np.nan, right=np.nan).round(9)
+    return np.interp(reservations, utilities, heights, left=np.nan, right=np.nan).round(9)
 
 
 def _plot_terms(table: Table, offers_by_seat: Any, names: Any, colours: Any) -> Plot:
@@ -248,28 +265,29 @@ def _plot_terms(table: Table, offers_by_seat: Any, names: Any, colours: Any) -> 
         values = [issue.value(level) for issue, level in zip(issues, levels, strict=True)]
         return points, [shortened(number(value, short=True), 14) for value in values]
 
+    # Each issue has a grey track from 0 to 1. A point of NaN interrupts the line between two tracks.
     tracks = [point for row in range(len(issues)) for point in ((0, row), (1, row), (np.nan, np.nan))]
     marks = [Mark("line", "", "#c8c8c8", tracks)]
-    outcome = table.deal.outcome if table.deal else None
+    deal_outcome = table.deal.outcome if table.deal else None
     for seat, offered in offers_by_seat.items():
         if not len(offered):
             continue
         # After a deal, the first offers show how far each party has moved. Until then, the latest ones are shown.
-        _, offered_outcome = offered[-1] if outcome is None else offered[0]
+        _, offered_outcome = offered[-1] if deal_outcome is None else offered[0]
         points, texts = locate(int(offered_outcome))
-        if seat not in (0, 1, MEDIATOR):
+        if seat not in (0, 1, MEDIATOR):  # further parties get dots without texts
             texts = []
         # The texts of the first party and of the deal are both above the row, so a text close to the deal is omitted.
-        if outcome is not None and seat == 0:
-            deal_points, _ = locate(outcome)
+        if deal_outcome is not None and seat == 0:
+            deal_points, _ = locate(deal_outcome)
             distances = np.abs(np.subtract(points, deal_points))[:, 0]
             texts = np.where(distances > 0.25, texts, "").tolist()
         side: Any = "top" if seat == 0 else "bottom"
         marks.append(Mark("dot", "", colours[seat], points, texts, size=1.4 if seat == 0 else 1, side=side))
 
     title = "The latest offers"
-    if outcome is not None:
-        points, texts = locate(outcome)
+    if deal_outcome is not None:
+        points, texts = locate(deal_outcome)
         marks.append(_mark_deal(table, points)._replace(texts=texts))
         title = "The first offers and the terms of the deal"
     if len(issues) < len(shape):
