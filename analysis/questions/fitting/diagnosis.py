@@ -36,6 +36,7 @@ _EXCESS = 1.5  # least ratio between the scatter of groups and that of runs that
 
 def table_of(setting: Setting, draws: Floats) -> pd.DataFrame:
     """Return the median and the 95 % interval of each free parameter, for places that are drawn from the posterior."""
+    # The three rows have the median, the lower end and the upper end. Each parameter has a column.
     quantiles = np.quantile(draws, (0.5, *_ENDS), axis=0).reshape(3, -1)
     rows = []
     for (name, span), places in zip(setting.free.items(), quantiles.T, strict=True):
@@ -58,15 +59,17 @@ def check_of(
     rng: np.random.Generator,
 ) -> pd.DataFrame:
     """Return the observed and the predicted mean of each statistic, for each condition."""
+    # The axes of `simulated` are the conditions, the points of all waves, the replicates and the statistics.
     simulated = np.concatenate([wave.values for wave in found.waves], axis=1)
     places = found.setting.nearest(draws)
     likelihoods = found.likelihoods
-    # The next arrays have a column for each row of the result.
+    # The next arrays have an entry for each observed mean, in the order of the rows that the loop below builds.
     marginals = (likelihood.marginals(places) for likelihood in likelihoods)
     means = np.hstack([mean.mean(axis=0) for mean, _ in marginals])
     samples = (likelihood.draws(places, rng) for likelihood in likelihoods)
     ends = np.hstack([np.quantile(sample, _ENDS, axis=0) for sample in samples])
-    counts, observed = np.hstack([[likelihood.counts, likelihood.observed] for likelihood in likelihoods])
+    counts = np.hstack([likelihood.counts for likelihood in likelihoods])
+    observed = np.hstack([likelihood.observed for likelihood in likelihoods])
 
     rows: list[dict[str, Any]] = []
     for condition, values in zip(conditions, simulated, strict=True):
@@ -120,20 +123,28 @@ def bias_of(found: Explored, names: Sequence[str]) -> tuple[float, str]:
 
     # This mask has a row for each tested column of the data, and marks the observed means that belong to it.
     is_member = np.array(columns)[:, None] == column_of_mean
-    best = found.setting.nearest(found.posterior.best[None])
-    sums, variances = np.zeros((2, len(columns)))
+    best = _find_best_place(found)
 
+    # For each column, add up the errors of its means, each in units of its standard deviation.
+    sums = np.zeros(len(columns))
+    variances = np.zeros(len(columns))
+    first_mean = 0  # each likelihood covers the next few observed means
     for likelihood in found.likelihoods:
-        (mean,), (variance,) = likelihood.marginals(best)
-        # Each likelihood covers the next `len(mean)` observed means, which are then removed from the mask.
-        weights = is_member[:, : len(mean)] / np.sqrt(variance)
-        is_member = is_member[:, len(mean) :]
+        (mean,), (variance,) = likelihood.marginals(best)  # these have a single row, as there is one place
+        weights = is_member[:, first_mean : first_mean + len(mean)] / np.sqrt(variance)
+        first_mean += len(mean)
         sums += weights @ (likelihood.observed - mean)
         variances += likelihood.sum_variances(best, weights)
 
     # Each column gets a two-sided t test. The least p-value is multiplied by the number of tests (Bonferroni).
     p_values = 2 * stdtr(_FREEDOM, -np.abs(sums) / np.sqrt(variances))
-    return min(float(p_values.min()) * len(columns), 1), columns[int(p_values.argmin())]
+    corrected_p_value = min(float(p_values.min()) * len(columns), 1)
+    return corrected_p_value, columns[int(p_values.argmin())]
+
+
+def _find_best_place(explored: Explored) -> Floats:
+    """Return the posterior's best place, as an array with one row."""
+    return explored.setting.nearest(explored.posterior.best[None])
 
 
 def _get_data_column(statistic: str) -> str:
@@ -148,12 +159,12 @@ def warnings_of(
 
     The arguments `table`, `check` and `settings` are those of `Fit`.
     """
-    fits = settings.set_index("setting")["fits"]
+    fits_by_setting = settings.set_index("setting")["fits"]
+    does_fit = fits_by_setting[found.setting.name]
     rows: list[Any] = check.to_dict("records")
-    does_fit = fits[found.setting.name]
 
     warnings: list[str] = []
-    if not fits.any():  # a setting that fits shows that the units are right
+    if not fits_by_setting.any():  # a setting that fits shows that the units are right
         warnings += _warn_of_wrong_units(rows)
     warnings += _warn_of_parameters(found, table, draws) if does_fit else _explain_misfit(found, rows)
     warnings += _warn_of_excess_scatter(found, rows, draws)
@@ -180,7 +191,7 @@ def _warn_of_gaps(explored: Explored) -> Iterator[str]:
 def _name_statistic(row: Mapping[str, Any]) -> str:
     """Return the statistic of a row of the check, with its conditions."""
     columns = list(row)
-    conditions = columns[: columns.index("statistic")]
+    conditions = columns[: columns.index("statistic")]  # `check_of` puts the conditions first
     where = ", ".join(f"{name}={row[name]}" for name in conditions)
     return f"{row['statistic']} ({where})" if where else str(row["statistic"])
 
@@ -192,9 +203,12 @@ def _warn_of_wrong_units(rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
         observed, low, high = row["observed"], row["simulated_low"], row["simulated_high"]
         # A mean just outside the simulated values is only a misfit. It suggests another unit if it is over three times
         # the largest of them, or under a fifth of the smallest.
-        too_large = _ROUNDING * abs(observed) < 3 * max(abs(low), abs(high)) < abs(observed)
-        have_same_sign = low * high > 0
-        too_small = have_same_sign and 0 < 5 * abs(observed) < min(abs(low), abs(high))
+        magnitude = abs(observed)
+        upper_limit = 3 * max(abs(low), abs(high))
+        runs_are_nonzero = upper_limit > _ROUNDING * magnitude
+        too_large = runs_are_nonzero and magnitude > upper_limit
+        runs_have_one_sign = low * high > 0
+        too_small = runs_have_one_sign and 0 < 5 * magnitude < min(abs(low), abs(high))
         name = row["statistic"].partition("[")[0]  # the answers of a panel share their unit
         if (too_large or too_small) and name not in reported:
             reported.add(name)
@@ -208,7 +222,8 @@ def _warn_of_wrong_units(rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
 def _find_closest_place(explored: Explored) -> tuple[Floats, Floats, Floats]:
     """Return the place whose means are closest to the data, these means, and their distances from the data.
 
-    Far from the data, the likelihood favours places at which runs differ much. Here, all places have the same scale.
+    The likelihood cannot find this place: far from the data, it favours the places with the greatest variance. The
+    squared distances of a statistic are therefore divided by the same variance at all places, its median.
     """
     places = explored.setting.nearest(explored.posterior.places)
     means = []
@@ -217,26 +232,26 @@ def _find_closest_place(explored: Explored) -> tuple[Floats, Floats, Floats]:
         mean, variance = likelihood.marginals(places)
         means.append(mean)
         distances.append((mean - likelihood.observed) ** 2 / np.median(variance, axis=0))
-    best = np.hstack(distances).sum(axis=1).argmin()
-    return places[best], np.hstack(means)[best], np.hstack(distances)[best]
+    all_distances = np.hstack(distances)  # (places, observed means)
+    closest = all_distances.sum(axis=1).argmin()
+    return places[closest], np.hstack(means)[closest], all_distances[closest]
 
 
 def _explain_misfit(explored: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     """Yield the warnings about a setting that does not fit: its worst statistic, and ranges that may be too narrow."""
     place, means, distances = _find_closest_place(explored)
-    worst_row = rows[int(distances.argmax())]
-    closest_mean = np.clip(means[distances.argmax()], worst_row["simulated_low"], worst_row["simulated_high"])
+    worst = int(distances.argmax())
+    worst_row = rows[worst]
+    closest_mean = np.clip(means[worst], worst_row["simulated_low"], worst_row["simulated_high"])
     verdict = (
         "No value of the parameters reproduces the data, so their intervals are not reliable."
         if explored.setting.free
         else "This setting does not reproduce the data."
     )
-    p_bias, column = bias_of(explored, [worst_row["statistic"] for worst_row in rows])
+    p_bias, column = bias_of(explored, [row["statistic"] for row in rows])
     if p_bias < UNBIASED:
         errors = [
-            checked["observed"] - checked["predicted"]
-            for checked in rows
-            if _get_data_column(checked["statistic"]) == column
+            row["observed"] - row["predicted"] for row in rows if _get_data_column(row["statistic"]) == column
         ]
         side, sign = ("above", 1) if sum(errors) > 0 else ("below", -1)
         verdict += (
@@ -267,17 +282,15 @@ def _warn_of_parameters(explored: Explored, table: pd.DataFrame, draws: Floats) 
     """Yield a warning for each parameter that the data do not determine, or that may be at an end of its range."""
     free = explored.setting.free
     correlations = pd.DataFrame(draws, columns=list(free)).corr(method="spearman")
-    best = explored.setting.nearest(explored.posterior.best[None])[0]
+    (best,) = _find_best_place(explored)
     for index, (name, span) in enumerate(free.items()):
         row = table.iloc[index]
         if row["determined"] < UNDETERMINED:
-            with_others = correlations[name].drop(name).abs()
-            partner = (
-                f" It trades off with {with_others.idxmax()}." if with_others.max() >= _TRADE_OFF else ""
-            )
+            strengths = correlations[name].drop(name).abs()  # of the correlations with the other parameters
+            trade_off = f" It trades off with {strengths.idxmax()}." if strengths.max() >= _TRADE_OFF else ""
             yield (
                 f"The data do not determine {name}: its interval covers {100 * (1 - row['determined']):.0f} % of its "
-                f"range.{partner} Add other statistics or more groups, or give it a fixed value."
+                f"range.{trade_off} Add other statistics or more groups, or give it a fixed value."
             )
         else:
             sentences = [*_warn_of_best_at_end(name, span, best[index])]
@@ -289,6 +302,7 @@ def _warn_of_parameters(explored: Explored, table: pd.DataFrame, draws: Floats) 
 
 def _warn_of_plausible_ends(name: str, span: Range, draws: Floats) -> Iterator[str]:
     """Yield a warning for each end of a range that is almost as likely as the best value."""
+    # The first and the last bin are the two ends of the range.
     counts, _ = np.histogram(draws, bins=round(1 / _EDGE), range=(0, 1))
     for count, side, value in (
         (counts[0], "above", span.values[0]),
@@ -306,10 +320,11 @@ def _warn_of_excess_scatter(
 ) -> Iterator[str]:
     """Yield a warning if the observed groups differ clearly more from each other than the runs do."""
     places = explored.setting.nearest(draws[:100])
-    factors = np.concatenate([likelihood.excess(places) for likelihood in explored.likelihoods])
-    if factors.max() > _EXCESS:
+    # For each observed mean, this is the scatter of the groups divided by that of the runs.
+    ratios = np.concatenate([likelihood.excess(places) for likelihood in explored.likelihoods])
+    if ratios.max() > _EXCESS:
         yield (
             "The groups differ more than the runs of the model, "
-            f"most of all in {_name_statistic(rows[int(factors.argmax())])}. "
+            f"most of all in {_name_statistic(rows[int(ratios.argmax())])}. "
             "The model does not explain these differences. The intervals are wider because of them."
         )

@@ -37,10 +37,12 @@ def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table
     """
     rows = table.to_dict("records")
     names = [row["parameter"] for row in rows]
-    size = max(len(names), 1)
+    size = max(len(names), 1)  # the number of rows and of columns in the grid of panels
+    # All lengths are in inches. The figure is at least as wide as a printed column, and at most as wide as a page.
     width = min(max(COLUMN, 1.7 * size), PAGE)
+    height = 2.4 if size == 1 else 0.9 * width + 0.3
     with style():
-        page = Page(figsize=(width, 2.4 if size == 1 else 0.9 * width + 0.3), layout="constrained")
+        page = Page(figsize=(width, height), layout="constrained")
         if not names:
             page.text(0.5, 0.5, "This setting has no parameter to fit.", ha="center")
             return page
@@ -89,8 +91,11 @@ def _locate_on_axis(values: "pd.Series[Any]", span: Range) -> NDArray[np.float64
 def _compute_bin_edges(span: Range, bins: int = _BINS) -> NDArray[np.float64]:
     """Return the edges of the bins of a range."""
     if span.numbers is None:
+        # Listed values have the positions 0, 1, 2 and so on. The edges lie halfway between these positions.
         count = len(span.values)
-        return np.append(np.arange(0, count, ceil(count / bins)), count) - 0.5
+        values_per_bin = ceil(count / bins)
+        bin_starts = np.arange(0, count, values_per_bin)
+        return np.append(bin_starts, count) - 0.5
     low, high = span.values
     if not span.numbers.is_log:
         return np.linspace(low, high, bins + 1)
@@ -137,11 +142,13 @@ def _draw_one_parameter(
     edges = _compute_bin_edges(span, bin_count)
 
     # The prior is the histogram of values that are spread evenly over the range.
-    prior_values = span.at((np.arange(4000) + 0.5) / 4000)
+    even_quantiles = (np.arange(4000) + 0.5) / 4000
+    prior_values = span.at(even_quantiles)
     prior_positions = _locate_on_axis(pd.Series(prior_values, dtype=object), span)
-    prior, posterior = (
-        np.histogram(sample, edges)[0] / len(sample) for sample in (prior_positions, positions)
-    )
+    prior_counts, _ = np.histogram(prior_positions, edges)
+    posterior_counts, _ = np.histogram(positions, edges)
+    prior = prior_counts / len(prior_positions)
+    posterior = posterior_counts / len(positions)
     ax.stairs(prior, edges, fill=True, color=_PALE)
     ax.stairs(posterior, edges, fill=True, color=BLUE, alpha=0.85)
     ax.stairs(prior, edges, color=GREY, linewidth=0.5, baseline=None)
@@ -152,6 +159,7 @@ def _draw_one_parameter(
         if span.numbers is None:  # turn the values into positions in the list
             order = np.argsort(span.values)
             interval = list(np.interp(interval, np.array(span.values)[order], order))
+        # A line shows the interval, and only its second point, the median, gets a dot.
         ax.plot(interval, [top] * 3, color=BLACK, marker="o", markersize=3, markevery=[1], clip_on=False)
     ax.set(ylim=(0, 1.05 * top), yticks=[])
     ax.spines["left"].set_visible(False)
@@ -170,7 +178,7 @@ def check_figure(check: pd.DataFrame, observed: Observed) -> Figure:
     panels = _split_into_panels(check, varying)
     groups = observed.frame.assign(_condition=_label_conditions(observed.frame, varying))
 
-    grid_columns = min(len(panels), 2 if len(panels) == 4 else 3)
+    grid_columns = 2 if len(panels) == 4 else min(len(panels), 3)
     grid_rows = ceil(len(panels) / grid_columns)
     with style():
         page = Page(
@@ -179,12 +187,15 @@ def check_figure(check: pd.DataFrame, observed: Observed) -> Figure:
         for index, rows in enumerate(panels):
             ax = page.add_subplot(grid_rows, grid_columns, index + 1)
             _draw_comparison(ax, rows, groups, varying)
-        handles = {
-            text: handle
-            for ax in page.axes
-            for handle, text in zip(*ax.get_legend_handles_labels(), strict=True)
-        }
-        page.legend(handles.values(), handles, loc="outside upper center", ncols=3 if grid_columns > 1 else 2)
+
+        # The panels share one legend, in which each label appears once.
+        handles: dict[str, Any] = {}
+        for ax in page.axes:
+            panel_handles, labels = ax.get_legend_handles_labels()
+            handles.update(dict(zip(labels, panel_handles, strict=True)))
+        page.legend(
+            handles.values(), handles.keys(), loc="outside upper center", ncols=3 if grid_columns > 1 else 2
+        )
         keep_as_text(page)
     return page
 
@@ -195,10 +206,11 @@ def _split_into_panels(check: pd.DataFrame, conditions: list[str]) -> list[pd.Da
     The statistic "range@4" has the `_column` "range" and the `_step` 4. `_condition` has the levels of the conditions
     as a text. `_panel` has the same text for a statistic with a step, and is otherwise empty.
     """
-    column_and_step = check["statistic"].str.extract(r"^(.*?)(?:@(\d+))?$")
+    # The part "@4" is optional, and the step is NaN without it.
+    name_parts = check["statistic"].str.extract(r"^(?P<column>.*?)(?:@(?P<step>\d+))?$")
     check = check.assign(
-        _column=column_and_step[0],
-        _step=column_and_step[1].astype(float),
+        _column=name_parts["column"],
+        _step=name_parts["step"].astype(float),
         _condition=_label_conditions(check, conditions),
     )
     check["_panel"] = check["_condition"].where(check["_step"].notna(), "")
@@ -211,43 +223,47 @@ def _split_into_panels(check: pd.DataFrame, conditions: list[str]) -> list[pd.Da
 
 def persons_figure(persons: pd.DataFrame) -> Figure:
     """Draw each answer in `Fit.persons` against the model's prediction, and against the person's first answer."""
+    # the title and the label of the horizontal axis, by the column that predicts the answers
     predictors = {
         "predicted": ("Fitted model", "Predicted opinion"),
         "first": ("Nobody changes", "Opinion in the first wave"),
     }
     values = persons[["observed", *predictors]]
-    ends = values.min().min(), values.max().max()
+    ends = values.min().min(), values.max().max()  # of the diagonal, on which predictions are exact
     with style():
         page = Page(figsize=(0.8 * PAGE, 0.43 * PAGE), layout="constrained")
         axes = page.subplots(1, 2, sharex=True, sharey=True)
-        for ax, (column, (title, axis_label)), error in zip(
-            axes, predictors.items(), errors_of(persons), strict=True
-        ):
+        for ax, column, error in zip(axes, predictors, errors_of(persons), strict=True):
+            title, axis_label = predictors[column]
             # Equal answers share a dot. Its area grows with their number, up to 25 times the basic area of 10.
             counts = persons[[column, "observed"]].value_counts()
-            areas = 10 * counts.to_numpy() / max(counts.to_numpy().max(initial=1) / 25, 1)
+            answers_per_basic_area = max(counts.to_numpy().max(initial=1) / 25, 1)
+            areas = 10 * counts.to_numpy() / answers_per_basic_area
             ax.plot(ends, ends, color=GREY, linewidth=0.6)
             predictions, answers = counts.index.to_frame().to_numpy().T
             ax.scatter(predictions, answers, s=areas, color=BLUE, alpha=0.6, linewidths=0)
             # The error is NaN if no answer has an earlier one in the first wave.
-            ax.set(xlabel=axis_label, title=f"{title}: error {error:.3g}" if error >= 0 else title)
+            ax.set(xlabel=axis_label, title=title if np.isnan(error) else f"{title}: error {error:.3g}")
         axes[0].set_ylabel("Observed opinion")
     return page
 
 
 def _label_conditions(frame: pd.DataFrame, conditions: list[str]) -> list[str]:
     """Return the condition of each row as a text."""
-    levels = [[number(level_to_label(level)) for level in frame[name].tolist()] for name in conditions]
-    return [", ".join(labels) for labels in zip(*levels, strict=True)] or [""] * len(frame)
+    if not conditions:
+        return [""] * len(frame)
+    label_columns = [[number(level_to_label(level)) for level in frame[name].tolist()] for name in conditions]
+    return [", ".join(labels) for labels in zip(*label_columns, strict=True)]
 
 
 def _draw_comparison(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditions: list[str]) -> None:
     """Draw one panel of predicted and observed values. `rows` comes from `_split_into_panels`."""
     first_row = rows.iloc[0]
-    names = ", ".join(conditions)
-    if rows["_step"].notna().all():
+    condition_names = ", ".join(conditions)
+    has_steps = rows["_step"].notna().all()
+    if has_steps:
         positions = rows["_step"].to_numpy()
-        title = f"{names} = {shortened(first_row['_panel'], 30)}" if first_row["_panel"] else ""
+        title = f"{condition_names} = {shortened(first_row['_panel'], 30)}" if first_row["_panel"] else ""
         ax.set(xlabel="Step", title=title)
         ax.xaxis.set_major_locator(MaxNLocator(6, integer=True, min_n_ticks=1))
         if len(positions) <= 6:
@@ -255,9 +271,12 @@ def _draw_comparison(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditi
     else:
         positions = np.arange(len(rows), dtype=float)
         texts = [shortened(condition, 20) for condition in rows["_condition"]]
-        ax.set_xticks(positions if conditions else [], texts if conditions else [])
-        ax.set_xlabel(names)
-        if sum(map(len, texts)) > 24:
+        if conditions:
+            ax.set_xticks(positions, texts)
+        else:
+            ax.set_xticks([], [])
+        ax.set_xlabel(condition_names)
+        if sum(map(len, texts)) > 24:  # long labels are slanted, so that they do not overlap
             ax.set_xticks(positions, texts, rotation=40, ha="right")
 
     gap = max(np.ptp(positions), 2) / 25  # between the observed and the predicted values

@@ -33,6 +33,7 @@ from ....experiments.executors.progress import open_progress_bar
 from ....experiments.frames.gain_changes import list_changes, refuse_changes
 from ....experiments.result import Result
 from ....experiments.user_code.loading import load_model
+from ....models.agreement import AgreementModel
 from ..repeated_sweeps import claim, notes_once, overwritable, resumable
 from ..response import needed_record, statistic_outcome, statistic_values
 from ..tally import marks_of, tally_of
@@ -154,9 +155,8 @@ def fit(
         "own": own_statistics.names if own_statistics else (),
     }
     with reading(data, sheet):
-        panel = read_panel(
-            data, model_class, parameters, **reader_options
-        )  # None unless the data are a panel
+        # A panel has the answers of single persons. For any other data, `read_panel` returns None.
+        panel = read_panel(data, model_class, parameters, **reader_options)
         observed = panel or read_observed(data, model_class, accepted=accepted, **reader_options)
     if panel and accepted is not None:
         raise InputError(f"accepted={quote_value(accepted)} has no effect on a panel of opinions; omit it")
@@ -164,21 +164,26 @@ def fit(
     conditions = _group_by_conditions(observed)
     if observed.panel is None:
         _check_number_of_statistics(conditions)
+    # The first setting has the `parameters`, and each further one has the changes of an entry of `against`.
     settings = settings_of(model_class, parameters, against, conditions[0].parameters)
     built_in = _list_built_in_statistics(observed, own_statistics)
 
-    def measure(result: Result) -> pd.DataFrame:
+    def measure_statistics(result: Result) -> pd.DataFrame:
+        """Return the value of each statistic in each run."""
         if observed.panel is not None:
             return panel_values(result, observed.panel)
-        refuse_changes(built_in, list_changes(result.runs), "fit")  # in a society, only runs show them
+        # A fit cannot use a change, such as `honest_change`. For a user's model, only runs show which names these are.
+        refuse_changes(built_in, list_changes(result.runs), "fit")
         values = statistic_values(result, built_in)
         return pd.concat([values, own_statistics.values(result)], axis=1) if own_statistics else values
 
-    def count(result: Result) -> dict[str, Counter[str]]:
+    def tally_runs(result: Result) -> dict[str, Counter[str]]:
+        """Return for each built-in statistic how many runs were ok, failed, were cut or lack a value."""
         if observed.panel is not None:
             return {}
         return {name: tally_of(marks_of(result.runs, statistic_outcome(result, name))) for name in built_in}
 
+    # `record` names the details that the runs must store, such as their steps.
     if observed.panel is None:
         own_record = own_statistics.record if own_statistics else ()
         record = tuple(dict.fromkeys([*needed_record(built_in), *own_record]))
@@ -191,35 +196,43 @@ def fit(
         conditions=conditions,
         names=observed.statistics,
         record=record,
-        measure=measure,
+        measure=measure_statistics,
         runs=runs,
         seed=seed,
         folder=folder,
         workers=workers,
         time_limit=time_limit,
-        count=count,
+        count=tally_runs,
         error=error,
     )
 
     for setting in settings:
         waves.check(setting)
     if folder is not None:
-        ranges = {f"the parameter {name}": str(span) for name, span in settings[0].ranges.items()}
-        # This records the question in the folder, and refuses a folder that belongs to another question.
-        claim(
-            folder,
-            {
-                "model": get_public_name(model_class),
-                "parameters": sorted(parameters),
-                **ranges,
-                "seed": int(seed),
-            },
-        )
+        _claim_folder(folder, model_class, parameters, settings[0], seed)
 
-    explored, run_count = _explore_settings(settings, waves, progress)
-    comparison = _compare_settings(explored, waves)
-    first, *rivals = (_build_fit(search, waves, observed, comparison) for search in explored)
+    explorations, run_count = _explore_settings(settings, waves, progress)
+    comparison = _compare_settings(explorations, waves)
+    first, *rivals = (_build_fit(exploration, waves, observed, comparison) for exploration in explorations)
     return replace(first, runs=run_count, rivals=tuple(rivals))
+
+
+def _claim_folder(
+    folder: Path,
+    model_class: type[AgreementModel],
+    parameters: Mapping[str, Any],
+    setting: Setting,
+    seed: int,
+) -> None:
+    """Record the question in the folder. Raise InputError if the folder belongs to another question."""
+    ranges = {f"the parameter {name}": str(span) for name, span in setting.ranges.items()}
+    question = {
+        "model": get_public_name(model_class),
+        "parameters": sorted(parameters),
+        **ranges,
+        "seed": int(seed),
+    }
+    claim(folder, question)
 
 
 def _check_error(error: float | None) -> None:
@@ -233,7 +246,7 @@ def _check_error(error: float | None) -> None:
 
 
 def _list_built_in_statistics(observed: Observed, own_statistics: OwnStatistics | None) -> list[str]:
-    """Return the observed statistics that the user's function does not compute. Raise InputError if that is all."""
+    """Return the observed statistics that the user's function does not compute. It must compute at least one."""
     own_names = own_statistics.names if own_statistics else ()
     built_in = [name for name in observed.statistics if name not in own_names]
     if own_statistics and len(built_in) == len(observed.statistics):
@@ -260,8 +273,8 @@ def _explore_settings(
             run_counts.append(run_count)
             show_progress({"ok": sum(run_counts)})
 
-        explored = [waves.explore(setting, report_wave) for setting in settings]
-    return explored, sum(run_counts)
+        explorations = [waves.explore(setting, report_wave) for setting in settings]
+    return explorations, sum(run_counts)
 
 
 def _check_number_of_statistics(conditions: Sequence[Condition]) -> None:
@@ -282,20 +295,22 @@ def _group_by_conditions(observed: Observed) -> list[Condition]:
     # Each row is a group. Groups without any observed value are left out.
     rows_by_levels: dict[str, list[int]] = {}
     for row in np.flatnonzero(np.isfinite(values).any(axis=1)):
-        rows_by_levels.setdefault(repr(levels[row]), []).append(int(row))
+        key = repr(levels[row])  # a dict cannot be a key itself
+        rows_by_levels.setdefault(key, []).append(int(row))
     return [Condition(levels[group_rows[0]], values[group_rows]) for group_rows in rows_by_levels.values()]
 
 
-def _compare_settings(explored: Sequence[Explored], waves: Waves) -> pd.DataFrame:
+def _compare_settings(explorations: Sequence[Explored], waves: Waves) -> pd.DataFrame:
     """Return the probability of each setting, and whether it fits."""
-    p_values = np.array([p_value(search) for search in explored])
+    p_values = np.array([p_value(explored) for explored in explorations])
+    # This list has the statistic of each observed mean. `known` marks the statistics that a condition has.
     names = [name for condition in waves.conditions for name in compress(waves.names, condition.known)]
-    biases = [bias_of(search, names) for search in explored]
+    biases = [bias_of(explored, names) for explored in explorations]
     p_biases = np.array([p_bias for p_bias, _ in biases])
     return pd.DataFrame(
         {
-            "setting": [search.setting.name for search in explored],
-            "probability": softmax([search.posterior.evidence for search in explored]),
+            "setting": [explored.setting.name for explored in explorations],
+            "probability": softmax([explored.posterior.evidence for explored in explorations]),
             "fits": (p_values >= FITS) & (p_biases >= UNBIASED),
             "p_value": p_values,
             "p_bias": p_biases,

@@ -31,11 +31,10 @@ _INDEPENDENT = 0.1  # share of a surface's error that counts as independent of t
 _RESOLUTION = 1e-3  # least standard deviation of a mean, as a share of the spread of all simulated values
 _QUIET = 0.01  # runs hardly differ if their scatter is below this share of the spread of all simulated values
 _RARE = 0.2  # a place loses weight if fewer runs than this share have an observed statistic
-_DOUBT = 0.01  # probability that chance alone makes the groups look more different than they are
+_DOUBT = 0.01  # error probability of the lower confidence limit for the variance between the groups
 _MAX_BATCH_ENTRIES = 500_000  # entries of the covariance matrices that exist at the same time
-_MANY_STATISTICS = (
-    50  # number of statistics from which one triangular system after the other is the faster way
-)
+# With at least this many statistics, it is faster to solve the triangular systems one by one than all at once.
+_MANY_STATISTICS = 50
 
 
 class Prediction(NamedTuple):
@@ -72,8 +71,28 @@ class Likelihood:
     """
 
     def __init__(self, places: Floats, values: Floats, groups: Floats) -> None:
-        self._scatter = scatter = Scatter(places, values)
-        # Fit a surface to each statistic. `noise` is the variance of the mean of each point's runs.
+        self._scatter = Scatter(places, values)  # how much the runs at one point differ by chance
+        self._fit_surfaces(places)
+        self._summarise_groups(groups)
+
+        runs = values.reshape(-1, values.shape[2])  # a row for each run, and a column for each statistic
+        run_variance = self._scatter.variance(places).mean(axis=0)
+        self.spread: Floats = np.nanstd(runs, axis=0)
+        varies = self.spread > 1e-9 * np.nanmax(np.abs(runs), axis=0)  # by more than rounding errors
+        self.is_quiet = varies & (run_variance < (_QUIET * self.spread) ** 2)
+
+        # The rounding of the data counts only if it exceeds the scatter of the runs. The groups then have nearly equal
+        # values, which are rounded in the same way, so this variance is not divided by the number of groups.
+        is_whole = (np.nan_to_num(runs) % 1 == 0).all(axis=0)
+        rounding = np.where(is_whole, 0.0, rounding_of(groups))
+        visible_rounding = np.where(rounding > run_variance, rounding, 0.0)
+        self._resolution = _compute_resolution(runs, groups, self.counts) + visible_rounding
+        self.error: Floats = np.zeros(len(self.counts))
+
+    def _fit_surfaces(self, places: Floats) -> None:
+        """Fit a surface to each statistic. It is a smooth estimate of the mean between the simulated points."""
+        scatter = self._scatter
+        # `noise` is the variance of the mean of each point's runs, (points, statistics).
         noise = scatter.variance(places) / np.maximum(scatter.counts, 1)
         self._surfaces = []
         errors = np.zeros(noise.shape)
@@ -81,32 +100,23 @@ class Likelihood:
             surface = Surface(places[has_runs], scatter.means[has_runs, column], noise[has_runs, column])
             self._surfaces.append(surface)
             errors[has_runs, column] = surface.errors
-        # the surfaces come from the same runs, so they err in the same direction
-        independent = _INDEPENDENT * np.eye(len(noise.T))
+        # The surfaces come from the same runs, so their errors are correlated.
+        independent = _INDEPENDENT * np.eye(len(self._surfaces))
         self._surface_correlation = (1 - _INDEPENDENT) * correlation(errors.T @ errors) + independent
 
+    def _summarise_groups(self, groups: Floats) -> None:
+        """Compute the observed means, and how the groups vary around them."""
         is_filled = np.isfinite(groups).astype(float)
         self.counts = is_filled.sum(axis=0)
         self.observed: Floats = np.nanmean(groups, axis=0)
         # two means are correlated only through the groups that have both statistics
-        self._overlap = is_filled.T @ is_filled / np.outer(self.counts, self.counts)
+        shared_groups = is_filled.T @ is_filled  # their number, for each pair of statistics
+        self._overlap = shared_groups / np.outer(self.counts, self.counts)
         deviations = np.nan_to_num(groups - self.observed)
         self._group_correlation = correlation(deviations.T @ deviations)
         self.squares: Floats = (deviations**2).sum(axis=0)
         # the lower confidence limit of the variance between the groups, from the chi-squared distribution
         self._least_group_variance = self.squares / chdtri(np.maximum(self.counts - 1, 1), _DOUBT)
-
-        runs = values.reshape(-1, values.shape[2])
-        run_variance = scatter.variance(places).mean(axis=0)
-        self.spread: Floats = np.nanstd(runs, axis=0)
-        is_whole = (np.nan_to_num(runs) % 1 == 0).all(axis=0)
-        varies = self.spread > 1e-9 * np.nanmax(np.abs(runs), axis=0)
-        self.is_quiet = varies & (run_variance < (_QUIET * self.spread) ** 2)
-        # equal values are rounded in the same way, so more groups do not reduce this error
-        rounding = np.where(is_whole, 0.0, rounding_of(groups))
-        visible_rounding = np.where(rounding > run_variance, rounding, 0.0)
-        self._resolution = _compute_resolution(runs, groups, self.counts) + visible_rounding
-        self.error: Floats = np.zeros(len(self.counts))
 
     @property
     def _unexplained_variance(self) -> Floats:
@@ -120,9 +130,8 @@ class Likelihood:
     def marginals(self, places: Floats) -> tuple[Floats, Floats]:
         """Return the mean and the variance of each observed mean, (places, statistics), without their correlations."""
         mean, surface_variance = self._evaluate_surfaces(places)
-        sampling_variance = (
-            np.maximum(self._scatter.variance(places), self._unexplained_variance) / self.counts
-        )
+        group_variance = np.maximum(self._scatter.variance(places), self._unexplained_variance)
+        sampling_variance = group_variance / self.counts
         return mean, sampling_variance + surface_variance + self._resolution + self.error
 
     def draws(self, places: Floats, rng: np.random.Generator) -> Floats:
@@ -131,7 +140,8 @@ class Likelihood:
         samples = rng.standard_normal((len(places), len(self.observed)))
         widths = np.sqrt(FREEDOM / rng.chisquare(FREEDOM, (len(places), 1)))
         for batch, mean, cholesky in self._factorise_in_batches(places):
-            samples[batch] = mean + (cholesky @ samples[batch, :, None])[..., 0] * widths[batch]
+            correlated = (cholesky @ samples[batch, :, None])[..., 0]  # a matrix times a vector at each place
+            samples[batch] = mean + correlated * widths[batch]
         return samples
 
     def log(self, places: Floats) -> Floats:
@@ -144,11 +154,14 @@ class Likelihood:
             - gammaln(FREEDOM / 2)
             - statistic_count / 2 * np.log(FREEDOM * np.pi)
         )
-        # a surface also has values where the runs lack the statistic, such as a price where nobody trades
+        exponent = (FREEDOM + statistic_count) / 2
+        log_density: Floats = constant - half_log_det - exponent * np.log1p(distance / FREEDOM)
+
+        # A surface also has values where the runs lack the statistic, such as a price where nobody trades. Such places
+        # lose weight. The presence of a statistic is the share of runs that have it.
         least_presence = self._scatter.presence(places).min(axis=1)
         weight = np.clip(least_presence / _RARE, 1e-12, 1)
-        log: Floats = constant - half_log_det - (FREEDOM + statistic_count) / 2 * np.log1p(distance / FREEDOM)
-        return np.asarray(log + np.log(weight))
+        return np.asarray(log_density + np.log(weight))
 
     def misfit(self, places: Floats) -> Floats:
         """Return the distance of the data at some places, on the scale of a chi-squared distribution."""
@@ -163,12 +176,16 @@ class Likelihood:
         """Return the variance of weighted sums of the means at one place. `weights` is (sums, statistics)."""
         # Equal values are rounded in the same direction, so the errors of resolution count as fully correlated. The
         # covariance already has their variances, and this term adds their products.
-        rounding = (weights @ np.sqrt(self._resolution)) ** 2 - weights**2 @ self._resolution
+        cross_terms = (weights @ np.sqrt(self._resolution)) ** 2 - (weights**2) @ self._resolution
         covariance = self.predict(place).covariance[0]
-        return np.asarray((weights @ covariance * weights).sum(axis=1) + rounding)
+        variances = ((weights @ covariance) * weights).sum(axis=1)  # w C w for each row w of the weights
+        return np.asarray(variances + cross_terms)
 
     def excess(self, places: Floats) -> Floats:
-        """Return by which factor the groups differ at least more than the runs at some places, (statistics,)."""
+        """Return the standard deviation of the groups divided by that of the runs at some places, (statistics,).
+
+        The ratio is a lower confidence limit, and leaves out the error of measurement.
+        """
         variance = self._scatter.variance(places).mean(axis=0) + self._resolution
         factor: Floats = np.sqrt(self._unexplained_variance / variance)
         return factor
@@ -195,25 +212,27 @@ class Likelihood:
         batch_size = max(_MAX_BATCH_ENTRIES // self._scatter.entries, 1)
         for start in range(0, len(places), batch_size):
             batch = slice(start, start + batch_size)
-            covariance = self._build_prediction(
-                places[batch], mean[batch], surface_variance[batch]
-            ).covariance
+            _, covariance = self._build_prediction(places[batch], mean[batch], surface_variance[batch])
             yield batch, mean[batch], np.asarray(np.linalg.cholesky(covariance), dtype=np.float64)
 
     def _evaluate_surfaces(self, places: Floats) -> tuple[Floats, Floats]:
         """Return the values of the surfaces, and the variances of their errors, (places, statistics)."""
-        mean, surface_variance = np.array([surface.at(places) for surface in self._surfaces]).transpose(
-            1, 2, 0
-        )
+        # The axes are the statistics, the pair of a mean and a variance, and the places.
+        by_statistic = np.array([surface.at(places) for surface in self._surfaces])
+        mean, surface_variance = by_statistic.transpose(1, 2, 0)
         return mean, surface_variance
 
     def _build_prediction(self, places: Floats, mean: Floats, surface_variance: Floats) -> Prediction:
-        """Return the prediction for the values of the surfaces. Its covariance has the five parts listed above."""
+        """Return the prediction for the values of the surfaces. The module's docstring lists the five parts."""
+        # Parts 1 and 3: the covariance of single groups. The factor `_overlap` turns it into that of their means.
         covariance = self._scatter.covariance(places)
-        excess = np.maximum(self._unexplained_variance - np.diagonal(covariance, axis1=1, axis2=2), 0)
+        run_variance = np.diagonal(covariance, axis1=1, axis2=2)
+        excess = np.maximum(self._unexplained_variance - run_variance, 0)
         if excess.any():
             covariance += _build_covariance(excess, self._group_correlation)
         covariance *= self._overlap
+
+        # Parts 2, 4 and 5: the error of the surfaces, the resolution, and the error of measurement.
         covariance += _build_covariance(surface_variance, self._surface_correlation)
         diagonal = np.arange(len(self.observed))
         covariance[:, diagonal, diagonal] += self._resolution + self.error
@@ -231,7 +250,8 @@ def rounding_of(values: Floats) -> Floats:
     steps = np.zeros(values.shape[1])
     for step in 10.0 ** np.arange(-9, 1):
         is_multiple = (np.abs(values / step - np.round(values / step)) < 1e-6).all(axis=0)
-        steps[is_multiple & (values.max(axis=0) >= 9.999 * step)] = step
+        leaves_two_digits = values.max(axis=0) >= 9.999 * step  # ten steps, apart from rounding errors
+        steps[is_multiple & leaves_two_digits] = step
     return steps**2 / 12  # the variance of an error that is uniform over one step
 
 
@@ -246,9 +266,11 @@ def _compute_resolution(runs: Floats, groups: Floats, counts: Floats) -> Floats:
     spread = np.nanstd(runs, axis=0)
     magnitude = np.nanmax(np.abs(np.vstack([runs, groups])), axis=0)
     # A constant statistic has no spread, so its magnitude serves as its unit, or 1 if it is always zero.
-    unit = np.where(spread > 1e-9 * magnitude, spread, np.where(magnitude > 0, magnitude, 1))
-    # The mean of n whole numbers moves in steps of 1/n. With the variance of such a step, the density is proportional
-    # to a probability, and a setting that always gives the observed number does not win by an arbitrary factor.
+    unit_if_constant = np.where(magnitude > 0, magnitude, 1)
+    unit = np.where(spread > 1e-9 * magnitude, spread, unit_if_constant)
+    # The mean of n whole numbers moves in steps of 1/n. A normal density with the variance 1 / (2 pi n²) has the
+    # height n, which puts the probability 1 on one step. A setting that always gives the observed number can
+    # therefore not win by an arbitrary factor.
     is_whole = (np.nan_to_num(np.vstack([runs, groups])) % 1 == 0).all(axis=0)
     step_variance = np.where(is_whole, 1 / (2 * np.pi * counts**2), 0.0)
     least: Floats = (_RESOLUTION * unit) ** 2 + step_variance

@@ -58,7 +58,13 @@ _TRUTH_VALUES = {"true": 1.0, "yes": 1.0, "held": 1.0, "false": 0.0, "no": 0.0, 
 _UNDECIDED = ("inconclusive", "not tested")
 # the columns in which laboratory software identifies a person
 _SUBJECT = re.compile(
-    r"subject|participant(?:\.(?:code|id_in_session))?|player|(?:player\.)?id_in_group", re.IGNORECASE
+    r"""
+    subject
+    | participant(?:\.(?:code|id_in_session))?   # alone, or with ".code" or ".id_in_session"
+    | player
+    | (?:player\.)?id_in_group                   # with or without "player."
+    """,
+    re.IGNORECASE | re.VERBOSE,
 )
 
 
@@ -157,15 +163,20 @@ def read_observed(
     )
 
     source = table.file.name
+    # `cells` has the texts of each used column, by the name that the column has in the fit.
     cells, notes = cells_of(table, known_names, ignore, parameters, is_open=issubclass(model, MesaModel))
     if is_negotiation:
         run_outcomes += [name for name in cells if re.fullmatch("issue_[^@]+", name)]
-    is_long = "step" in cells
+    is_long = "step" in cells  # a long table has a row for each group and step
+    # In the deals of a market, a column of quantities is no statistic, but gives the weight of each price.
     is_weighted = is_market and {"price", "quantity"} <= {*cells} and "quantity" not in known_names
     quantities = cells.pop("quantity") if is_weighted else None
-    changing_outcomes = step_outcomes if is_long else []
+
+    # A column with the name of a parameter is a condition, unless it is one of the user's own statistics or an outcome
+    # of the steps in a long table. The remaining columns have measured values.
+    overriding_names = [*own, *step_outcomes] if is_long else own
     conditions = [name for name in cells if name.partition(".")[0] in parameters]
-    conditions = [name for name in conditions if name not in (*own, *changing_outcomes)]
+    conditions = [name for name in conditions if name not in overriding_names]
     measured = [name for name in cells if name not in ("session", "group", "step", *conditions)]
 
     has_repetitions = (
@@ -178,9 +189,11 @@ def read_observed(
     advice = how_to_choose([*cells], [*run_outcomes, *step_outcomes, *conditions])
     with files.at(source):
         for name in measured:
-            if name not in run_outcomes and not (is_long and name in step_outcomes):
+            is_declared = name in run_outcomes or (is_long and name in step_outcomes)
+            if not is_declared:
                 _check_column(model, name, run_outcomes, step_outcomes, advice)
     if issubclass(model, MesaModel):
+        # A Mesa model declares no reporters, so in a long table each unknown column is read as one of the steps.
         undeclared = [name for name in measured if name not in run_outcomes]
         step_outcomes = [name for name in undeclared if "@" not in name]
 
@@ -193,34 +206,47 @@ def read_observed(
         notes = _reword_for_rounds(notes, len({group for group, _, _ in samples}))
     if is_weighted:
         notes = (*notes, "prices are weighted by quantity")
-    most_rows = max(map(len, samples.values()), default=1)
-    if most_rows > 1:
-        note = (
-            f"up to {most_rows} rows of one group{'' if has_repetitions else ' and step'} count as their mean"
-        )
-        if "group" not in cells and "session" not in cells:
-            note += " (without a column group, equal conditions make one group)"
-        notes = (*notes, note)
+    has_group_names = "group" in cells or "session" in cells
+    notes += _describe_averaging(samples, has_repetitions=has_repetitions, has_group_names=has_group_names)
 
-    statistics = sorted(sort_keys, key=sort_keys.__getitem__)
-    filled_columns = {index for index, _ in sort_keys.values()}
-    empty_columns = [name for index, name in enumerate(measured) if index not in filled_columns]
+    statistics = sorted(sort_keys, key=lambda statistic: sort_keys[statistic])
     if not statistics:
         examples = [*run_outcomes[-2:], *(f"{name}@4" for name in step_outcomes[:1])]
-        hints = "".join(f"; {note}" for note in notes if "keep=" in note)
+        hints = "".join(f"; {note}" for note in notes if "keep=" in note)  # notes on rows that were left out
         raise InputError(
             f"{source} has no observed values; give one row for each group, and columns such as "
             f"{', '.join(examples)}{hints}"
         )
-    if empty_columns:
-        raise InputError(
-            f"{source}: the column {quote_value(empty_columns[0])} is empty; {how_to_ignore(empty_columns[0])}"
-        )
+    _check_columns_have_values(source, measured, sort_keys)
 
     frame = _build_frame(groups, conditions, statistics)
     if notes:
         getLogger(__name__).warning("notes on %s: %s", source, "; ".join(notes))
     return Observed(frame, tuple(statistics), tuple(conditions), source, notes)
+
+
+def _describe_averaging(
+    samples: _Samples, *, has_repetitions: bool, has_group_names: bool
+) -> tuple[str, ...]:
+    """Return a note if several rows count as their mean, and otherwise no note."""
+    most_rows = max(map(len, samples.values()), default=1)
+    if most_rows <= 1:
+        return ()
+    unit = "one group" if has_repetitions else "one group and step"
+    note = f"up to {most_rows} rows of {unit} count as their mean"
+    if not has_group_names:
+        note += " (without a column group, equal conditions make one group)"
+    return (note,)
+
+
+def _check_columns_have_values(
+    source: str, measured: list[str], sort_keys: dict[str, tuple[int, int]]
+) -> None:
+    """Raise InputError if a measured column gave no statistic. `sort_keys` comes from `_read_rows`."""
+    filled_indices = {index for index, _ in sort_keys.values()}
+    for index, name in enumerate(measured):
+        if index not in filled_indices:
+            raise InputError(f"{source}: the column {quote_value(name)} is empty; {how_to_ignore(name)}")
 
 
 def _turn_rounds_into_groups(cells: dict[str, list[str]]) -> None:
@@ -294,9 +320,13 @@ def _reword_for_rounds(notes: tuple[str, ...], group_count: int) -> tuple[str, .
     groups_text = plural(group_count, "group")
     reworded = []
     for note in notes:
-        if not note.endswith(" has the steps"):
-            with_rounds = re.sub("^step is ", "round is ", note)
-            reworded.append(re.sub(r"^(read .*, )[\d,]+ groups?", rf"\g<1>{groups_text}", with_rounds))
+        if note.endswith(" has the steps"):
+            continue
+        with_rounds = re.sub("^step is ", "round is ", note)
+        # A note of the form "read ..., 12 groups" gets the new number of groups.
+        reworded.append(
+            re.sub(r"^(?P<start>read .*, )[\d,]+ groups?", rf"\g<start>{groups_text}", with_rounds)
+        )
     return (
         *reworded,
         "each round is a new negotiation, and counts as a group (step=COLUMN makes the rounds steps of one)",
@@ -308,18 +338,21 @@ def _has_repetitions(
     table: Export, measured: list[str], run_outcomes: list[str], step_outcomes: list[str]
 ) -> bool:
     """Return whether the periods of a table of negotiations are repetitions, as in a laboratory, and not steps."""
+    # These are the file's own names for the column "step". If the reader has chosen no such column, all names count.
     period_columns = table.sources.get("step", table.columns)
     if "step" in table.requested or "step" in period_columns:  # the user or the file calls them steps
         return False
-    if not {*measured} <= {*run_outcomes}:
+    if any(name not in run_outcomes for name in measured):
         return False
     # A column can be an outcome both of runs and of steps. Periods with the name "round" then count as steps.
-    return {*measured}.isdisjoint(step_outcomes) or "round" not in map(str.lower, period_columns)
+    has_step_outcome = any(name in step_outcomes for name in measured)
+    is_called_round = "round" in map(str.lower, period_columns)
+    return not (has_step_outcome and is_called_round)
 
 
 def _parse_quantity(text: str) -> float:
     quantity = number_in("quantity", text)
-    if not quantity >= 0:
+    if math.isnan(quantity) or quantity < 0:
         raise InputError(f"quantity is {quote_value(text)}; give the number of units of each deal")
     return quantity
 
@@ -330,12 +363,14 @@ def cells_of(
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
     # The reader may already have left out a column that the user wants to ignore. Its name is then no mistake.
     used = [*table.columns, *(column for source in table.sources.values() for column in source)]
-    dropped = {*map(str.lower, table.original)} - {*map(str.lower, used)}
+    dropped = {name.lower() for name in table.original} - {name.lower() for name in used}
     columns = _drop_ignored_columns(table.columns, [name for name in ignore if name.lower() not in dropped])
 
-    # `table.tested` has the columns that the condition `where` names. One such as lab or wave only chooses the rows.
-    for name in {*columns} & ({*table.tested} - {*known}):
-        is_measured = (is_open or PERIOD.fullmatch(name)) and len({*table.entries(name)}) > 1
+    # `table.tested` has the columns that the condition `where` names. An unknown one, such as "lab", usually serves
+    # only to choose the rows, and is removed.
+    for name in set(columns) & (set(table.tested) - set(known)):
+        may_be_data = is_open or PERIOD.fullmatch(name)
+        is_measured = may_be_data and len(set(table.entries(name))) > 1
         time_columns = [column for column in columns if _is_time(column)]
         # The only column of time stays, because the rows of one period are no result of the whole run.
         is_step = time_columns == [name] and not is_open
@@ -352,6 +387,8 @@ def cells_of(
 
     unknown = [name for name in columns if name not in known]
     unused = [name for name in unknown if is_unused(name)]
+
+    # `new_names` has the name in the fit for each used column of the table. `PERIOD` matches names such as "Period".
     new_names = {name: name for name in columns if name not in unused}
     period_column = None
     if "step" not in columns and not is_open:
@@ -359,7 +396,8 @@ def cells_of(
     if period_column is not None:
         new_names[period_column] = "step"
     # The column index has the names that R gives to the rows. Without groups and steps, they name the groups.
-    if "index" in unused and not {"group", "step"} & {*new_names.values()}:
+    has_groups_or_steps = "group" in new_names.values() or "step" in new_names.values()
+    if "index" in unused and not has_groups_or_steps:
         unused.remove("index")
         new_names["index"] = "group"
 
@@ -368,7 +406,8 @@ def cells_of(
         if name in ("session", "group"):
             cells[name] = table.entries(column)
         else:
-            cells[name] = table.numbers(column, money=name.partition(".")[0] not in parameters)
+            may_be_money = name.partition(".")[0] not in parameters
+            cells[name] = table.numbers(column, money=may_be_money)  # still texts, in a uniform notation
 
     group_columns = [column for column, name in new_names.items() if name == "group"]
     notes_on_groups = table.notes_on_names(*group_columns)
@@ -385,17 +424,19 @@ def _is_time(column: str) -> bool:
 def _drop_ignored_columns(columns: list[str], ignore: list[str]) -> list[str]:
     """Return the columns that are not ignored. A name also stands for all repeated columns with this name."""
     # Repeated columns have names such as "price (2)".
-    forms = {column: {column.lower(), re.sub(r" \(\d+\)$", "", column.lower())} for column in columns}
+    spellings_by_column = {
+        column: {column.lower(), re.sub(r" \(\d+\)$", "", column.lower())} for column in columns
+    }
     for name in ignore:
-        if not any(name.lower() in spellings for spellings in forms.values()):
+        if not any(name.lower() in spellings for spellings in spellings_by_column.values()):
             raise UnknownNameError("column to ignore", name, columns)
-    return [column for column in columns if forms[column].isdisjoint(map(str.lower, ignore))]
+    return [column for column in columns if spellings_by_column[column].isdisjoint(map(str.lower, ignore))]
 
 
 def _check_column(
     model: type[AgreementModel], name: str, run_outcomes: list[str], step_outcomes: list[str], advice: str
 ) -> None:
-    """Raise InputError unless a column that the runs do not declare is a value at a step, or belongs to Mesa."""
+    """Raise InputError for an undeclared column, unless it is a value at a step or may be a Mesa model's reporter."""
     if "@" in name:
         check_statistic(model, name)
     elif name in step_outcomes:
@@ -476,7 +517,8 @@ def _add_to_group(groups: dict[Any, dict[str, Any]], group: str, values: dict[st
     """Add values to a group. Raise InputError if it already has another value under one of the names."""
     group_values = groups.setdefault(group, {})
     for name, value in values.items():
-        if group_values.setdefault(name, value) != value:
+        first_value = group_values.setdefault(name, value)
+        if first_value != value:
             raise InputError(
                 f"the group {quote_value(group)} has two values of {name}; "
                 "give each group its own name in the column group"

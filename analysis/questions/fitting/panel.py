@@ -68,6 +68,7 @@ def read_panel(
     >>> read_panel(pd.DataFrame(rows), Averaging, {}).statistics
     ('opinion[a]@2',)
     """
+    # If the model or the user may have a statistic named "opinion", such a column is no sign of a panel.
     if issubclass(model, MesaModel) or "opinion" in (*own, *outcomes_of(model), *model.step_outcomes):
         return None
     fields = list(model.Scenario.model_fields)
@@ -86,11 +87,14 @@ def read_panel(
     with files.at(source):
         _check_columns(model, [name for name in cells if name not in ("session", "group", *conditions)])
 
-    rows, levels = _read_answers(table, cells, conditions)
+    rows, levels_by_group = _read_answers(table, cells, conditions)
     answers = []
     for group, group_rows in rows.groupby("group", sort=False):
-        with files.at(source if len(levels) == 1 else f"{source}, group {quote_value(group)}"):
-            answers.append(_match_answers_to_parties(group_rows, model, parameters, levels[group], notes))
+        location = source if len(levels_by_group) == 1 else f"{source}, group {quote_value(group)}"
+        with files.at(location):  # an error then names this location
+            answers.append(
+                _match_answers_to_parties(group_rows, model, parameters, levels_by_group[group], notes)
+            )
     with files.at(source):
         notes += _check_missing_codes(rows["observed"].dropna())
 
@@ -98,7 +102,8 @@ def read_panel(
     panel["statistic"] = "opinion[" + panel["party"] + "]@" + panel["step"].astype(str)
     values = panel.pivot(index="group", columns="statistic", values="observed")
     statistics = tuple(panel["statistic"].unique())
-    group_levels = pd.DataFrame(list(levels.values()), pd.Index(list(levels), name="group"), dtype=object)
+    group_index = pd.Index(list(levels_by_group), name="group")
+    group_levels = pd.DataFrame(list(levels_by_group.values()), group_index, dtype=object)
     notes = list(dict.fromkeys(notes))
     getLogger(__name__).warning("notes on %s: %s", source, "; ".join(notes))
     frame = group_levels.join(values[list(statistics)])
@@ -137,7 +142,8 @@ def _read_answers(
             wave = step_in(cells["step"][row])
             if not party:
                 raise InputError("the party has no name; give one in every row")
-            if levels.setdefault(group, row_levels) != row_levels:
+            first_levels = levels.setdefault(group, row_levels)
+            if first_levels != row_levels:
                 raise InputError(
                     f"the group {quote_value(group)} has other parameters in an earlier row; use the same"
                 )
@@ -157,10 +163,13 @@ def _read_answers(
 
 
 def _check_missing_codes(answers: "pd.Series[float]") -> Iterator[str]:
-    """Yield a note on usual codes for missing answers. Raise InputError if they are far from a short scale."""
-    usual = answers[~answers.isin(_MISSING_CODES)]
+    """Yield a note if an answer outside the scale of the others looks like a code for a missing answer, such as 99.
+
+    Raise InputError instead if the scale is short, and the code is farther from it than the scale is wide.
+    """
+    ordinary_answers = answers[~answers.isin(_MISSING_CODES)]
     distinct_answers = set(answers)
-    low, high = usual.min(), usual.max()
+    low, high = ordinary_answers.min(), ordinary_answers.max()
     # the scale can include codes, such as -1 and -2 on a scale from -2 to 2
     while low - 1 in distinct_answers:
         low -= 1
@@ -192,10 +201,65 @@ def _match_answers_to_parties(
     This function also changes two arguments. It adds to `levels` the parameters that the group's runs need and the user
     has not set (`max_steps`, `parties` and `initial`), and it appends to `notes`.
     """
+    # These are the parameters that the user or the data have set. "parties.missing" alone gives no table of parties.
     set_fields = {name.partition(".")[0] for name in (*parameters, *levels) if name != "parties.missing"}
     answers = rows.dropna().sort_values("wave", kind="stable")
     waves = answers["wave"].unique().tolist()
     is_first_wave_initial = "initial" not in set_fields
+    wave_at_step_0 = _find_wave_at_step_0(waves, notes, is_first_wave_initial=is_first_wave_initial)
+
+    first_opinions = answers[answers["wave"] == waves[0]].set_index("party")["observed"]
+    names = sorted(rows["party"].unique())
+    last_step = max(waves[-1] - wave_at_step_0, 1)
+    if "max_steps" not in set_fields:
+        levels["max_steps"] = last_step
+    if "parties" not in set_fields:
+        absent = _list_nodes_without_rows(names, model, parameters, levels)
+        if absent:
+            notes.append(f"the nodes {listed(absent)} have no rows")
+        if is_first_wave_initial:
+            levels["initial"] = "attribute(name=opinion)"
+            levels["parties"] = _build_parties([*names, *absent], first_opinions)
+        else:
+            levels["parties"] = _build_parties([*names, *absent], first_opinions=None)
+
+    scenario = _build_scenario(model, parameters, levels)
+    if scenario.max_steps is not None and scenario.max_steps < last_step:
+        raise InputError(
+            f"max_steps={scenario.max_steps} ends the run before the last wave at step {last_step}; omit it"
+        )
+    nodes = scenario.topology.build(np.random.default_rng(0)).node_labels
+    # The panel and the network can spell a number differently, such as "002" and "2".
+    label_of = dict(zip(names, spelled_like(names, nodes), strict=True))
+    if "parties" in set_fields:
+        _check_persons_are_known(label_of, scenario, nodes)
+        if is_first_wave_initial:
+            levels["initial"] = _build_initial_opinions(first_opinions.rename(label_of), nodes)
+
+    # The column "first" has the person's opinion in the first wave. It is NaN in the rows of that wave itself.
+    is_later_wave = answers["wave"] > waves[0]
+    answers = answers.assign(
+        party=answers["party"].map(label_of),
+        step=answers["wave"] - wave_at_step_0,
+        first=answers["party"].map(first_opinions).where(is_later_wave),
+    )
+    left_out = sorted(set(answers["party"]) - set(nodes))
+    if left_out:
+        notes.append(
+            f"the answers of {listed(left_out)} are left out, because the runs do not have these parties"
+        )
+    first_fitted_step = 1 if is_first_wave_initial else 0
+    answers = answers[answers["party"].isin(nodes) & (answers["step"] >= first_fitted_step)]
+    if answers.empty:
+        raise InputError("no party of the runs has an answer to fit; add the answers of later waves")
+    return answers
+
+
+def _find_wave_at_step_0(waves: list[int], notes: list[str], *, is_first_wave_initial: bool) -> int:
+    """Return the number of the wave that is step 0 of the runs, and append a note on the steps of the other waves.
+
+    Raise InputError if no wave is left to fit, or if the last one needs too many steps.
+    """
     fitted_waves = waves[1:] if is_first_wave_initial else waves
     if not fitted_waves:
         raise InputError("no answers are left to fit; give a wave after the one with the initial opinions")
@@ -213,56 +277,18 @@ def _match_answers_to_parties(
     )
     step_notes = [f"the wave {wave} is step {wave - wave_at_step_0}" for wave in fitted_waves]
     notes.append(f"{beginning}, {listed(step_notes, 5)}")
+    return wave_at_step_0
 
-    first_opinions = answers[answers["wave"] == waves[0]].set_index("party")["observed"]
-    names = sorted(rows["party"].unique())
-    last_step = max(waves[-1] - wave_at_step_0, 1)
-    if "max_steps" not in set_fields:
-        levels["max_steps"] = last_step
-    if "parties" not in set_fields:
-        absent = _list_nodes_without_rows(names, model, parameters, levels)
-        if absent:
-            notes.append(f"the nodes {listed(absent)} have no rows")
-        columns: dict[str, Any] = {"party": [*names, *absent]}
-        if is_first_wave_initial:
-            columns["opinion"] = [
-                str(first_opinions[name]) if name in first_opinions else None for name in columns["party"]
-            ]
-            levels["initial"] = "attribute(name=opinion)"
-        roster = Roster.of("the first wave" if is_first_wave_initial else "the panel", columns)
-        # The roster has no file, so it must be kept in memory for the runs to find it.
-        remember_network(roster)
-        levels["parties"] = GivenParties(frame=roster)
 
-    scenario = _build_scenario(model, parameters, levels)
-    if scenario.max_steps is not None and scenario.max_steps < last_step:
-        raise InputError(
-            f"max_steps={scenario.max_steps} ends the run before the last wave at step {last_step}; omit it"
-        )
-    nodes = scenario.topology.build(np.random.default_rng(0)).node_labels
-    # The panel and the network can spell a number differently, such as "002" and "2".
-    label_of = dict(zip(names, spelled_like(names, nodes), strict=True))
-    if "parties" in set_fields:
-        _check_persons_are_known(label_of, scenario, nodes)
-        if is_first_wave_initial:
-            levels["initial"] = _build_initial_opinions(first_opinions.rename(label_of), nodes)
-
-    answers = answers.assign(
-        party=answers["party"].map(label_of),
-        step=answers["wave"] - wave_at_step_0,
-        first=answers["party"].map(first_opinions),
-    )
-    answers["first"] = answers["first"].where(answers["wave"] > waves[0])
-    left_out = sorted(set(answers["party"]) - set(nodes))
-    if left_out:
-        notes.append(
-            f"the answers of {listed(left_out)} are left out, because the runs do not have these parties"
-        )
-    first_fitted_step = 1 if is_first_wave_initial else 0
-    answers = answers[answers["party"].isin(nodes) & (answers["step"] >= first_fitted_step)]
-    if answers.empty:
-        raise InputError("no party of the runs has an answer to fit; add the answers of later waves")
-    return answers
+def _build_parties(names: list[str], first_opinions: "pd.Series[float] | None") -> GivenParties:
+    """Return a table of parties with these names. With `first_opinions`, it also has the column "opinion"."""
+    columns: dict[str, Any] = {"party": names}
+    if first_opinions is not None:
+        columns["opinion"] = [str(first_opinions[name]) if name in first_opinions else None for name in names]
+    roster = Roster.of("the panel" if first_opinions is None else "the first wave", columns)
+    # The roster has no file, so it must be kept in memory for the runs to find it.
+    remember_network(roster)
+    return GivenParties(frame=roster)
 
 
 def _check_persons_are_known(
@@ -284,7 +310,7 @@ def _build_scenario(
 ) -> PartyScenario:
     """Return the parameters of a group's runs, at the lower ends of the ranges."""
     (setting,) = settings_of(model, parameters, (), levels)
-    lower_ends = np.full((1, len(setting.free)), 1e-6)
+    lower_ends = np.full((1, len(setting.free)), 1e-6)  # each range runs from 0 to 1 here
     design = setting.design(model, lower_ends, [levels])
     try:
         scenario = Plan.of(model, design, 1, 0, ()).scenario(0)
@@ -309,11 +335,12 @@ def _list_nodes_without_rows(
     topology = _build_scenario(model, network_parameters, network_levels).network
     network = topology.build(np.random.default_rng(0))
     is_users_network = get_public_name(type(find_innermost_topology(topology))) in ("file", "given")
-    if network.labels is None and not is_users_network:
+    if network.labels is None and not is_users_network:  # a generated network only numbers its nodes
         return []
 
     labels = set(spelled_like(names, network.node_labels))
-    if not labels <= {*network.node_labels}:  # if a name is no node, the join explains the mismatch
+    # If a name is no node, the mismatch is reported later, when the table of parties is joined to the network.
+    if not labels.issubset(network.node_labels):
         return []
     return [label for label in network.node_labels if label not in labels]
 
@@ -343,13 +370,14 @@ def panel_values(result: Result, panel: pd.DataFrame) -> pd.DataFrame:
         was_stopped = is_stopped(runs).to_numpy()
         for row in np.flatnonzero(is_ok(runs)).tolist():
             first_row = first_rows[row]
-            n = runs["nodes"].iloc[row]
+            party_count = runs["nodes"].iloc[row]
             last_step = runs["steps"].iloc[row]
-            labels = pd.Index(parties["label"].iloc[first_row : first_row + n])
+            labels = pd.Index(parties["label"].iloc[first_row : first_row + party_count])
             nodes = labels.get_indexer(pd.Index(statistics["party"]))  # -1 for a person who is not in the run
             # A run that ended by itself keeps its last opinions. One that was stopped has none for later steps.
-            has_value = (nodes >= 0) & ((steps <= last_step) | ~was_stopped[row])
-            party_rows = first_row + np.minimum(steps, last_step) * n + nodes
+            has_step = (steps <= last_step) | ~was_stopped[row]
+            has_value = (nodes >= 0) & has_step
+            party_rows = first_row + np.minimum(steps, last_step) * party_count + nodes
             values[row, has_value] = opinions[party_rows[has_value]]
     return pd.DataFrame(values, pd.Index(runs["run"]), statistics["statistic"].tolist())
 
@@ -366,7 +394,8 @@ def persons_of(check: pd.DataFrame, observed: Observed) -> pd.DataFrame:
 
     key_of_group = join_conditions(frame)
     predicted = check[["statistic", "predicted", "low", "high"]].assign(key=join_conditions(check))
-    rows = observed.panel.assign(key=observed.panel["group"].map(key_of_group)).merge(predicted)
+    answers = observed.panel.assign(key=observed.panel["group"].map(key_of_group))
+    rows = answers.merge(predicted)  # on the columns "statistic" and "key"
     rows = rows.sort_values(["group", "party", "step"], ignore_index=True)
     return rows[["group", "party", "wave", "step", "first", "observed", "predicted", "low", "high"]]
 

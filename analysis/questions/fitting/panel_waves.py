@@ -24,7 +24,9 @@ from .waves import Wave, Waves
 
 __all__ = ["PanelWaves"]
 
-# A wave in this file is a sweep of the fit (see `waves.py`), and not a wave of the survey.
+# A wave in this file is a sweep of the fit (see `waves.py`), and not a wave of the survey. A place is a point of the
+# unit cube, with a coordinate from 0 to 1 for each free parameter. The runs with shifted initial opinions show how
+# errors in the first answers affect the later opinions.
 
 _SHIFTED_RUNS = 4  # number of runs with shifted initial opinions at each point
 _SHIFT = 0.25  # size of a shift, as a share of the standard deviation of the initial opinions
@@ -78,7 +80,10 @@ class PanelWaves(Waves):
                 "use a deterministic rule, network and initial opinions, or fit statistics of whole groups, such as "
                 "disagreement@4"
             )
-        if len(result.failed) or any(name.startswith("initial") for name in setting.free):
+
+        # Shifted runs need fixed initial opinions. These are read from the first trial run of each condition.
+        has_free_initial_opinions = any(name.startswith("initial") for name in setting.free)
+        if len(result.failed) or has_free_initial_opinions:
             return
         initial_rows = result.parties[result.parties["step"] == 0].groupby("run")
         initial_opinions = [
@@ -96,29 +101,27 @@ class PanelWaves(Waves):
         ranges = {name: span for name, span in setting.ranges.items() if name.partition(".")[0] != "initial"}
         rng = np.random.default_rng(self.seed)  # all points get the same shifts, so their effect is smooth
         initial_opinions = self._initial_opinions[setting.name]
-        shift = _SHIFT * float(pd.concat(initial_opinions).std(ddof=0)) or _SHIFT
-        conditions = [
-            _shift_initial_opinions(
-                condition.parameters, opinions, shift * rng.choice([-1, 1], len(opinions))
-            )
-            for condition, opinions in zip(self.conditions, initial_opinions, strict=True)
-            for _ in range(_SHIFTED_RUNS)
-        ]
+        shift = _SHIFT * float(pd.concat(initial_opinions).std(ddof=0))
+        if shift == 0:  # all initial opinions are equal
+            shift = _SHIFT
+        # Each shifted run is a condition of its own, in which each opinion moves up or down at random.
+        conditions = []
+        for condition, opinions in zip(self.conditions, initial_opinions, strict=True):
+            for _ in range(_SHIFTED_RUNS):
+                signs = rng.choice([-1, 1], len(opinions))
+                conditions.append(_shift_initial_opinions(condition.parameters, opinions, shift * signs))
         if not any(name.startswith("network") for name in setting.free):
             ranges, conditions = self._keep_reduced_networks(setting, ranges, conditions)
 
         design = replace(setting, ranges=ranges).design(self.model, wave.places, conditions)
         with without_notes():
-            result, _ = self._run(
-                Plan.of(self.model, design, 1, round_seed(self.seed, number), self.record), number
-            )
-        values = (
-            self.measure(result)
-            .to_numpy(dtype=float)
-            .reshape(len(initial_opinions), _SHIFTED_RUNS, len(places), -1)
-        )
+            plan = Plan.of(self.model, design, 1, round_seed(self.seed, number), self.record)
+            result, _ = self._run(plan, number)
+        values = self.measure(result).to_numpy(dtype=float)
+        # After the swap, the axes are the conditions, the points, the shifted runs and the statistics.
+        shifted_values = values.reshape(len(initial_opinions), _SHIFTED_RUNS, len(places), -1).swapaxes(1, 2)
         return wave._replace(
-            changes=(values.swapaxes(1, 2) - wave.values) / shift,
+            changes=(shifted_values - wave.values) / shift,
             errors=[*wave.errors, *map(str, result.failed["error"])],
         )
 
@@ -148,49 +151,69 @@ class PanelWaves(Waves):
         for model in models:
             assert has_network(model)
             networks.append(GivenNetwork(network=model.network, connected="any"))
-        return omit_network(ranges), [
+        # Each ordinary condition has `_SHIFTED_RUNS` consecutive shifted ones, which share its network.
+        reduced_conditions = [
             {**omit_network(condition), "network": networks[index // _SHIFTED_RUNS]}
             for index, condition in enumerate(conditions)
         ]
+        return omit_network(ranges), reduced_conditions
 
     def _likelihoods(
         self, setting: Setting, waves: list[Wave], places: Floats
     ) -> tuple[list[Any], Measurement]:
         """Return one likelihood for all conditions, because they share the error."""
-        values = []
-        tables = []
-        first_column = 0  # the statistics of all conditions are numbered in one sequence
-        for index, condition in enumerate(self.conditions):
-            is_observed = condition.known
-            values.append(np.concatenate([_select_runs(wave, index, is_observed) for wave in waves]))
-            answers = condition.groups[:, is_observed]
-            group, column = np.nonzero(np.isfinite(answers))
-            # A statistic has a name such as "opinion[Ann]@2", whose text before the step identifies the party.
-            party, _, step = np.char.rpartition(np.array(self.names)[is_observed][column], "@").T
-            rows = {"condition": index, "group": group, "party": party, "step": step}
-            tables.append(
-                pd.DataFrame({**rows, "answer": answers[group, column], "column": first_column + column})
-            )
-            first_column += int(is_observed.sum())
-
-        # This table has a row for each person. For each step, it has the answer and the number of its statistic.
-        table = pd.concat(tables).pivot(index=["condition", "group", "party"], columns="step")
-        all_values = np.concatenate(values, axis=2)
-        columns = table["column"].fillna(0).to_numpy(dtype=np.intp)
-        if not np.isfinite(all_values).all(axis=(1, 2)).any():
+        values_by_condition = [
+            np.concatenate([_select_runs(wave, index, condition.known) for wave in waves])
+            for index, condition in enumerate(self.conditions)
+        ]
+        values = np.concatenate(values_by_condition, axis=2)  # (points, runs, statistics of all conditions)
+        answers, statistic_numbers = self._arrange_answers_by_person()
+        is_point_complete = np.isfinite(values).all(axis=(1, 2))
+        if not is_point_complete.any():
             reason = (
                 f"runs failed ({waves[0].errors[0]})" if waves[0].errors else "the runs hit the step limit"
             )
             raise InputError(
                 f"no point with {setting.name} has all answers, because {reason}; choose other parameters"
             )
-        by_person = table["answer"].to_numpy(dtype=float)
-        likelihood = PanelLikelihood(places, all_values, by_person, columns, self.error)
+        likelihood = PanelLikelihood(places, values, answers, statistic_numbers, self.error)
         return [likelihood], likelihood.measurement
+
+    def _arrange_answers_by_person(self) -> tuple[Floats, NDArray[np.intp]]:
+        """Return the answers and the numbers of their statistics, each (persons, steps).
+
+        The statistics of all conditions are numbered in one sequence. A gap has the answer NaN and the number 0.
+        """
+        tables = []
+        first_number = 0
+        for index, condition in enumerate(self.conditions):
+            is_observed = condition.known
+            answers = condition.groups[:, is_observed]
+            groups, columns = np.nonzero(np.isfinite(answers))  # the row and the column of each answer
+            # A statistic has a name such as "opinion[Ann]@2", whose text before the step identifies the party.
+            statistics = np.array(self.names)[is_observed][columns]
+            parties, _, steps = np.char.rpartition(statistics, "@").T
+            table = {
+                "condition": index,
+                "group": groups,
+                "party": parties,
+                "step": steps,
+                "answer": answers[groups, columns],
+                "number": first_number + columns,
+            }
+            tables.append(pd.DataFrame(table))
+            first_number += int(is_observed.sum())
+
+        by_person = pd.concat(tables).pivot(index=["condition", "group", "party"], columns="step")
+        statistic_numbers = by_person["number"].fillna(0).to_numpy(dtype=np.intp)
+        return by_person["answer"].to_numpy(dtype=float), statistic_numbers
 
 
 def _select_runs(wave: Wave, condition: int, is_observed: NDArray[np.bool_]) -> Floats:
-    """Return the known statistics of one condition, followed by their changes in the shifted runs."""
+    """Return the observed statistics of one condition in the simulation, (points, runs, statistics).
+
+    The first run has the values themselves. Each further one has their changes in a shifted run.
+    """
     arrays = [
         array[condition][..., is_observed] for array in (wave.values, wave.changes) if array is not None
     ]
@@ -202,7 +225,7 @@ def _shift_initial_opinions(
 ) -> dict[str, Any]:
     """Return a condition with shifted initial opinions. Opinions from 0 to 1 stay there, as some rules require it."""
     shifted = opinions + shifts
-    if opinions.between(0, 1).all():
+    if opinions.between(0, 1).all():  # reverse each shift that would leave this interval
         shifted = shifted.where(shifted.between(0, 1), opinions - shifts)
     other_parameters = {
         name: value for name, value in parameters.items() if name.partition(".")[0] != "initial"

@@ -47,8 +47,9 @@ _MAX_POINTS = 200  # with more runs, the points get more replicates, because the
 # Each later wave draws its points with the likelihood raised to one of these powers. A power below 1 widens the
 # posterior, so that the wave also covers its edge.
 _POWERS = (0.25, 0.5)
-_ROUGH_DRAWS = 50  # effective draws of the posterior between the waves
-_PRECISE_DRAWS = 1000  # effective draws of the final posterior
+# The posterior is a weighted sample. These are its effective sizes between the waves and after the last one.
+_ROUGH_DRAWS = 50
+_PRECISE_DRAWS = 1000
 
 
 class Condition(NamedTuple):
@@ -94,7 +95,10 @@ class Wave(NamedTuple):
     @property
     def runs(self) -> int:
         """Number of runs."""
-        return sum(array[..., 0].size for array in (self.values, self.changes) if array is not None)
+        # The last axis has the statistics, so the values of the first statistic count the runs.
+        ordinary_runs = self.values[..., 0].size
+        shifted_runs = 0 if self.changes is None else self.changes[..., 0].size
+        return ordinary_runs + shifted_runs
 
 
 class Explored(NamedTuple):
@@ -156,12 +160,14 @@ class Waves:
                 1 - np.eye(parameter_count),
             ]
         )
-        warn_of_settings(self.plan(setting, corners.clip(1e-6, 1 - 1e-6), 0))
+        # Building the plan raises the error. The places stay just inside the ranges.
+        plan = self.plan(setting, corners.clip(1e-6, 1 - 1e-6), number=0)
+        warn_of_settings(plan)
 
     def plan(self, setting: Setting, places: Floats, number: int) -> Plan:
         """Return the plan of a wave."""
         replicates = self.replicates
-        if not setting.free:  # all points are equal
+        if not setting.free:  # all points would be equal, so one point gets all the runs
             replicates *= len(places)
             places = places[:1]
         design = setting.design(self.model, places, [condition.parameters for condition in self.conditions])
@@ -175,21 +181,19 @@ class Waves:
         # Each later wave gets 30 % of the points, and the first wave gets the rest.
         later_points = 3 * self.points // 10
         first_points = self.points - later_points * len(powers)
-        places = (
-            qmc.Halton(parameter_count, rng=rng).random(first_points)
-            if parameter_count
-            else np.zeros((first_points, 0))
-        )
+        if parameter_count:
+            places = qmc.Halton(parameter_count, rng=rng).random(first_points)  # covers the cube evenly
+        else:
+            places = np.zeros((first_points, 0))
 
-        waves: list[Wave] = []
-        while True:
-            waves.append(self._simulate(setting, places, len(waves)))
+        waves = [self._simulate(setting, places, number=0)]
+        finished(waves[-1].runs)
+        for number, power in enumerate(powers, 1):
+            rough = self._infer_posterior(setting, waves, _ROUGH_DRAWS, rng)
+            places = rough.posterior.draws(later_points, rng, power)
+            waves.append(self._simulate(setting, places, number))
             finished(waves[-1].runs)
-            is_last = len(waves) > len(powers)
-            explored = self._infer_posterior(setting, waves, _PRECISE_DRAWS if is_last else _ROUGH_DRAWS, rng)
-            if is_last:
-                return explored
-            places = explored.posterior.draws(later_points, rng, powers[len(waves) - 1])
+        return self._infer_posterior(setting, waves, _PRECISE_DRAWS, rng)
 
     def _simulate(self, setting: Setting, places: Floats, number: int) -> Wave:
         """Simulate a wave, or read it from its folder."""
@@ -213,6 +217,7 @@ class Waves:
         self, setting: Setting, waves: list[Wave], effective_draws: int, rng: np.random.Generator
     ) -> Explored:
         """Return what the waves so far say about the parameters."""
+        # For a parameter with listed values, `nearest` moves a coordinate to that of the value which it selects.
         places = setting.nearest(np.vstack([wave.places for wave in waves]))
         likelihoods, measurement = self._likelihoods(setting, waves, places)
 
@@ -230,7 +235,9 @@ class Waves:
         simulated = np.concatenate([wave.values for wave in waves], axis=1)
         likelihoods = []
         for condition, values in zip(self.conditions, simulated, strict=True):
-            never_simulated = np.flatnonzero(condition.known & np.isnan(values).all(axis=(0, 1)))
+            # `values` has the shape (points, replicates, statistics). Each observed statistic needs a simulated value.
+            is_always_missing = np.isnan(values).all(axis=(0, 1))
+            never_simulated = np.flatnonzero(condition.known & is_always_missing)
             if len(never_simulated):
                 errors = waves[0].errors
                 reason = f"{len(errors)} runs failed ({errors[0]})" if errors else "the model leaves it empty"
@@ -249,8 +256,8 @@ class Waves:
 def _choose_folder(parent: Path, plan: Plan, number: int) -> Path:
     """Return the folder that already has the wave with this plan and number, or else the path for a new one."""
     identity = plan.identity()
-    # Git can have converted the line ends of the user's files since the wave was simulated. The first variant has the
-    # files as they are now.
+    # The identity has checksums of the user's files. Git can have converted their line ends since the wave was
+    # simulated, so there are variants for the files as they are now, and with the line ends of Unix and of Windows.
     variants = line_end_variants([identity[name] for name in ("factors", "replicates", "record")])
     checksums = [hashlib.sha256(json.dumps(variant).encode()).hexdigest()[:8] for variant in variants]
     folders = [parent / f"{number:03}-{checksum}" for checksum in checksums]
@@ -273,6 +280,7 @@ def _has_sweep(folder: Path, identity: Mapping[str, Any]) -> bool:
         return False
     # The stored identity has passed through JSON, so the wanted one must do the same before they are compared.
     stored, wanted = unify_paths([manifest["identity"], json.loads(json.dumps(identity))])
-    if stored["factors"].keys() != wanted["factors"].keys() or describe_identity_difference(stored, wanted):
+    has_same_factors = stored["factors"].keys() == wanted["factors"].keys()
+    if not has_same_factors or describe_identity_difference(stored, wanted):
         return False
     return not list_edited_user_code_names([stored, wanted])
