@@ -25,6 +25,16 @@ from accord.models.files.safe_names import file_name
 
 __all__ = ["fit"]
 
+_QUOTED_SETTING = re.compile(
+    r"""(?P<prefix>[^'"=]+=)?"""  # an optional "NAME="
+    r"""(?P<quote>['"])(?P<content>.*)(?P=quote)""",  # anything between two equal quotation marks
+    re.DOTALL,
+)
+_TEXT_WITH_COMMA = re.compile(
+    r"(?![\[{])"  # it is no list or mapping
+    r".*(?:[^\W\d].*,|,.*[^\W\d])"  # it has a comma and a letter in either order; [^\W\d] is a letter or "_"
+)
+
 
 def fit(
     model: ModelName,
@@ -103,17 +113,19 @@ def fit(
     accord fit averaging rule=deffuant rule.epsilon=0.1..0.5 rule.mu=0.05..0.5 --data observed.csv
     accord fit market trader=zero-intelligence --against trader=zip --data sessions.csv --ignore date
     """
-    from accord.analysis.questions.fitting.fit import fit as fit_
+    from accord.analysis.questions.fitting.fit import fit as calibrate
     from accord.analysis.questions.fitting.report import write_fit
 
-    data_name = data[0].stem if len(data) == 1 else f"{data[0].stem}-and-{len(data) - 1}-more"
+    # `settings` has the values of --set, and `more` has the settings that were written without it.
     ranges = _read_ranges(settings, more)
-    alternatives = [_read_ranges(_split(changes), None) for changes in against or ()]
+    alternatives = [_read_ranges(_split(changes), more=None) for changes in against or ()]
+
+    data_name = data[0].stem if len(data) == 1 else f"{data[0].stem}-and-{len(data) - 1}-more"
     _, _, model_name = model.rpartition(":")  # of FILE.py:CLASS, only the class
     folder = out or Path("results") / file_name(f"fit-{model_name.lower()}-{data_name}")
     seed = seed or 0
 
-    calibration = fit_(
+    calibration = calibrate(
         model,
         ranges,
         data[0] if len(data) == 1 else data,
@@ -138,8 +150,8 @@ def fit(
 
 
 def _read_ranges(settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
-    """Return the levels of the settings, and import the user's classes that they name."""
-    # with the name of a sampling design, a range such as "0.1..0.5" stays a text
+    """Return the values or the range of each given parameter, and import the user's classes that they name."""
+    # `levels_of` keeps a range such as "0.1..0.5" as a text only for a design that draws samples, such as Sobol's.
     levels = levels_of(settings, more, design="sobol") or {}
     ranges: dict[str, Any] = with_own_parts(levels)
     return ranges
@@ -162,18 +174,19 @@ def _split(text: str) -> list[str]:
     words = [text[match.start() : match.end()] for match in re.finditer(r"\S+", masked)]
     if not words:
         raise InputError("--against is empty; give the changes of the setting, such as --against trader=zip")
-    return [_without_shell_quotes(word) for word in words]
+    return [_remove_shell_quotes(word) for word in words]
 
 
-def _without_shell_quotes(word: str) -> str:
-    """Return a setting without the quotes that a shell would remove. The quotes of a text with commas stay."""
-    # an optional "FACTOR=", and then a text in quotes
-    match = re.fullmatch(r"""([^'"=]+=)?(['"])(.*)\2""", word, re.DOTALL)
+def _remove_shell_quotes(word: str) -> str:
+    """Return a setting without the quotes that a shell would remove if the setting were an argument of its own.
+
+    The quotes of a text with commas stay, because the commas would otherwise separate several values.
+    """
+    match = _QUOTED_SETTING.fullmatch(word)
     if match is None:
         return word
-    factor, _, inside = match.groups()
-    # it is no list or mapping, and has a comma and a letter in either order
-    is_text_with_comma = re.match(r"(?![\[{]).*(?:[^\W\d].*,|,.*[^\W\d])", inside)
-    if factor and is_text_with_comma:
+    prefix = match["prefix"] or ""
+    content = match["content"]
+    if prefix and _TEXT_WITH_COMMA.match(content):
         return word
-    return f"{factor or ''}{inside}"
+    return f"{prefix}{content}"

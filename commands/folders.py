@@ -18,6 +18,9 @@ __all__ = ["bundle", "compare", "merge", "verify"]
 
 _MAX_LISTED_FILES = 10  # files of each kind that `accord verify` lists
 
+# A results folder holds one sweep or one question. A question is what accord attack, incentives, fit or threshold
+# answers, and its folder has a subfolder for each of its sweeps.
+
 
 def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) -> None:
     """Check that all results are complete and unchanged.
@@ -35,7 +38,6 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
     accord verify results/traitors
     """
     from accord.experiments import verify as verify_
-    from accord.experiments.folders.questions import is_question
     from accord.experiments.maintenance.verifying import unchecked_files
 
     faults = verify_(folder)
@@ -43,17 +45,21 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
         typer.echo(str(fault))
     _show_contents(folder)
     if faults:
-        # A question is the folder of accord attack, incentives, fit or threshold, with sweeps in its subfolders.
-        # `fault.sweep` is such a subfolder, or empty if the fault is in the folder itself.
-        for sweep in dict.fromkeys(fault.sweep for fault in faults):
-            if sweep or not is_question(folder):
-                typer.echo(f"next        {format_shell_command('accord', 'resume', folder / sweep)}")
-            else:
-                typer.echo(
-                    "next        delete damaged JSON files, and repeat the command that made this folder"
-                )
+        # `fault.sweep` is the subfolder with the fault, or empty if the fault is in the folder itself.
+        for subfolder in dict.fromkeys(fault.sweep for fault in faults):
+            typer.echo(f"next        {_advise_on_repair(folder, subfolder)}")
         raise typer.Exit(1)
-    typer.echo(f"{'readable' if unchecked_files(folder) else 'verified'}    {folder}")
+    verdict = "readable" if unchecked_files(folder) else "verified"  # unchecked files have no checksums
+    typer.echo(f"{verdict}    {folder}")
+
+
+def _advise_on_repair(folder: Path, subfolder: str) -> str:
+    """Return how to repair a subfolder, or the folder itself if `subfolder` is empty."""
+    from accord.experiments.folders.questions import is_question
+
+    if not subfolder and is_question(folder):
+        return "delete damaged JSON files, and repeat the command that made this folder"
+    return format_shell_command("accord", "resume", folder / subfolder)
 
 
 def _show_contents(folder: Path) -> None:
@@ -63,9 +69,10 @@ def _show_contents(folder: Path) -> None:
     kind_by_name = besides_results(folder)
     for kind in dict.fromkeys(kind_by_name.values()):
         names = [name for name in kind_by_name if kind_by_name[name] == kind]
-        more = [f"and {len(names) - _MAX_LISTED_FILES} more"] if len(names) > _MAX_LISTED_FILES else []
-        for name in [*names[:_MAX_LISTED_FILES], *more]:
+        for name in names[:_MAX_LISTED_FILES]:
             typer.echo(f"{kind:<10}  {name}")
+        if len(names) > _MAX_LISTED_FILES:
+            typer.echo(f"{kind:<10}  and {len(names) - _MAX_LISTED_FILES} more")
 
 
 def merge(
@@ -144,24 +151,20 @@ def compare(
     from accord.analysis.labels import plural
     from accord.analysis.reports.tables import shorten_paths, write_csv
     from accord.experiments import compare as compare_
-    from accord.experiments.user_code.origins import describe_differing_versions
 
     if out is not None:
         check_writable(out)
+    # The table has a row for each column of the results and each setting that differ. It is empty for equal folders.
     table = compare_(first, second, interval=interval)
 
-    results_by_folder = [_open_sweeps(first), _open_sweeps(second)]
-    # A session is one call that computed runs of a sweep. It records the versions of the software.
-    sessions_by_folder = [_list_sessions_with_runs(results) for results in results_by_folder]
-    if all(sessions_by_folder):
-        versions = describe_differing_versions([sessions[-1] for sessions in sessions_by_folder])
-        if len(set(versions)) > 1:
-            typer.echo(f"{'made with':<20}  {versions[0]} | {versions[1]}")
+    first_sweeps = _open_sweeps(first)
+    second_sweeps = _open_sweeps(second)
+    _show_differing_versions(first_sweeps, second_sweeps)
 
-    for label, rows in table.groupby("column", sort=False):
-        for line in _describe_differences(rows, table, first, second):
+    for column, rows in table.groupby("column", sort=False):
+        for index, line in enumerate(_describe_differences(rows, table, first, second)):
+            label = column if index == 0 else ""
             typer.echo(f"{label:<20}  {line}")
-            label = ""  # only the first line names the column
     if out is not None:
         (short_table,) = shorten_paths(table)
         write_csv(short_table, out)
@@ -170,7 +173,7 @@ def compare(
         raise typer.Exit(1)
 
     runs = 0
-    for result in results_by_folder[0]:  # both folders have the same runs
+    for result in first_sweeps:  # both folders have the same runs
         runs += sum(count for status, count in result.counts.items() if status != "missing")
     typer.echo(f"{'equal':<20}  {plural(runs, 'run')}")
 
@@ -184,7 +187,22 @@ def _open_sweeps(folder: Path) -> list["Result"]:
     return [Result.open(folder / name) for name in names]
 
 
+def _show_differing_versions(first_sweeps: list["Result"], second_sweeps: list["Result"]) -> None:
+    """Show the versions of the software that computed the last runs of two folders, if they differ."""
+    from accord.experiments.user_code.origins import describe_differing_versions
+
+    first_sessions = _list_sessions_with_runs(first_sweeps)
+    second_sessions = _list_sessions_with_runs(second_sweeps)
+    if first_sessions and second_sessions:
+        first_versions, second_versions = describe_differing_versions(
+            [first_sessions[-1], second_sessions[-1]]
+        )
+        if first_versions != second_versions:
+            typer.echo(f"{'made with':<20}  {first_versions} | {second_versions}")
+
+
 def _list_sessions_with_runs(results: list["Result"]) -> list[dict[str, Any]]:
+    """Return the records of the calls that computed runs of some sweeps. Each has the versions of the software."""
     sessions = [session for result in results for session in result.sessions]
     return [session for session in sessions if session["runs"]]
 
@@ -203,13 +221,14 @@ def _describe_differences(
         for in_first, in_second in zip(rows["a"], rows["b"], strict=True):
             yield f"{shorten_text(in_first)} | {shorten_text(in_second)}"
         return
-    if column == "run":
+    if column == "run":  # these rows count the runs that only one folder has
         yield _describe_unmatched_runs(rows, first, second)
         return
 
-    if rows["differing"].sum():
+    if rows["differing"].sum():  # the number of matched runs with different values
         yield _describe_differing_runs(rows)
 
+    # A gap is a reason why runs lack a final value. The table can have a count of each gap for each folder.
     for gap in ("untested", "inconclusive", "unfinished"):
         count_a = int(rows[f"{gap}_a"].sum()) if f"{gap}_a" in rows else 0
         count_b = int(rows[f"{gap}_b"].sum()) if f"{gap}_b" in rows else 0
@@ -242,7 +261,8 @@ def _describe_differing_runs(rows: "pd.DataFrame") -> str:
     from accord.analysis.labels import plural
     from accord.experiments.sharing.comparing import SUBFOLDER
 
-    row = rows.iloc[int(rows["largest"].fillna(0).to_numpy().argmax())]
+    largest_differences = rows["largest"].fillna(0).to_numpy()  # between two matched runs, for each setting
+    row = rows.iloc[int(largest_differences.argmax())]
     of_sweep = f" of {row[SUBFOLDER]}" if SUBFOLDER in row else ""
     count = int(rows["differing"].sum())
     return (
@@ -257,7 +277,8 @@ def _describe_largest_difference(rows: "pd.DataFrame", table: "pd.DataFrame") ->
     from accord.analysis.statistics.summary_tables import name_row
     from accord.experiments.sharing.comparing import SUBFOLDER
 
-    row = rows.iloc[int(rows["difference"].abs().to_numpy().argmax())]
+    distances = rows["difference"].abs().to_numpy()
+    row = rows.iloc[int(distances.argmax())]
     line = f"mean {number(row['mean_a'])} | {number(row['mean_b'])}, difference {number(row['difference'])}"
     has_interval = row["low"] == row["low"]  # false for NaN
     if has_interval:

@@ -46,6 +46,10 @@ __all__ = [
 ]
 
 
+# A factor is a parameter of a model, and its levels are the values that the user gives it. In the functions below,
+# `settings` has the values of --set, and `more` has the settings that were written without it.
+
+
 def completing(kind: str) -> Any:
     """Return the function that completes the names of a kind of entry in the shell."""
 
@@ -206,7 +210,7 @@ def levels_of(
     from accord.commands.commas import check_commas
     from accord.experiments.designs.levels import read_levels
 
-    is_range = _choose_range_test(design)
+    read_range = _find_range_reader(design)
     levels: dict[str, Any] = {}
     for setting in [*(settings or []), *(more or [])]:
         factor, equals, text = setting.partition("=")
@@ -217,7 +221,7 @@ def levels_of(
             )
         if factor in levels:
             raise InputError(f"{factor} is set twice; write all its levels in one setting")
-        if is_range(factor, text):
+        if read_range is not None and read_range(factor, text):
             levels[factor] = text
             continue
         levels[factor] = list(read_levels(text, factor))
@@ -232,11 +236,11 @@ def items_of(lists: list[str] | None) -> list[str]:
 
 
 def condition_of(conditions: list[str] | None) -> str | None:
-    """Return the condition that all values of a repeated option hold; None if there are none."""
-    different = [*dict.fromkeys(conditions or ())]
-    if len(different) > 1:
-        return " and ".join(f"({text})" for text in different)
-    return different[0] if different else None
+    """Join the conditions of a repeated option with "and". Return None if there are none."""
+    distinct = list(dict.fromkeys(conditions or ()))
+    if len(distinct) > 1:
+        return " and ".join(f"({text})" for text in distinct)
+    return distinct[0] if distinct else None
 
 
 def budget_of(limits: list[str] | None) -> dict[str, float]:
@@ -262,20 +266,25 @@ def widths_of(until: list[str] | None) -> dict[str, float] | None:
     return widths or None
 
 
-def _choose_range_test(design: Any) -> Callable[[str, str], Any]:
-    """Return a function that tells whether a text is a range from which the design takes a sample."""
+def _find_range_reader(design: Any) -> Callable[[str, str], Any] | None:
+    """Return the function that reads ranges, if the design draws samples from ranges; None for other designs.
+
+    The function takes a factor and a text, and returns None if the text lists levels.
+    """
     if design in (None, "grid", "paired"):
-        return lambda factor, text: False
+        return None
     # `sampling` imports numpy, which is slow, so the designs above avoid this import
     from accord.experiments.designs.sampling import METHODS, read_range
 
-    return read_range if design in METHODS else lambda factor, text: False
+    return read_range if design in METHODS else None
 
 
 def nested_levels_of(
     settings: list[str] | None, more: list[str] | None, design: Any = None
 ) -> tuple[dict[str, Any] | None, dict[str, Any] | None]:
-    """Return the levels of each factor, and by condition those of factors that only some combinations have.
+    """Return the levels of the factors without a condition, and the levels of the other factors by their condition.
+
+    Each of the two results is None if there are no such factors.
 
     >>> nested_levels_of(["traitors=0,1", "conduct=silent if traitors > 0"], None)
     ({'traitors': [0, 1]}, {'traitors > 0': {'conduct': ['silent']}})
@@ -302,15 +311,16 @@ def _split_off_condition(setting: str, factors: list[str]) -> tuple[str, str | N
 
     factor, _, text = setting.partition("=")
     try:
-        if_index = outermost(setting).rfind(" if ")
+        if_index = outermost(setting).rfind(" if ")  # `outermost` masks everything in quotes and brackets
     except InputError:  # the levels or the condition later raise an error with a clearer message
         if_index = setting.rfind(" if ")
-    if if_index < 0 or is_existing_permitted_file(text):
+    if if_index < 0 or is_existing_permitted_file(text):  # the name of a file can contain " if "
         return setting, None
 
     condition = setting[if_index + len(" if ") :].strip()
     # A real condition has a comparison, the word True, or the name of a factor.
-    condition_pattern = "|".join(["[<>=]|True", *(rf"\b{re.escape(name)}\b" for name in factors)])
+    factor_patterns = [rf"\b{re.escape(name)}\b" for name in factors]
+    condition_pattern = "|".join(["[<>=]", "True", *factor_patterns])
     if text and not re.search(condition_pattern, condition):
         raise InputError(
             f"{factor}: the word 'if' begins a condition, but {quote_value(condition)} names no factor; for one text, "
@@ -334,7 +344,8 @@ def single_levels_of(settings: list[str] | None, more: list[str] | None) -> dict
 
 def with_own_parts(levels: Any) -> Any:
     """Import the classes in the user's own files that levels name, such as "mine.py:MyRule"."""
-    # Most levels name neither a file of the user nor a negotiator of NegMAS, and need no imports.
+    # Most levels name neither a file of the user nor a negotiator of the library NegMAS. They need no imports, and are
+    # returned as they are.
     if ".py:" not in repr(levels) and "negmas" not in repr(levels):
         return levels
     from accord.experiments.user_code.own_parts import (
@@ -344,7 +355,8 @@ def with_own_parts(levels: Any) -> Any:
 
     renamed_levels = import_classes_and_rename_levels(levels)
     for factor, choice in renamed_levels.items():
-        import_named_negmas_negotiators(factor, choice if isinstance(choice, list | tuple) else [choice])
+        factor_levels = choice if isinstance(choice, list | tuple) else [choice]
+        import_named_negmas_negotiators(factor, factor_levels)
     return renamed_levels
 
 
@@ -353,21 +365,22 @@ def check_sweep(folder: Path) -> None:
     # A question is what accord attack, incentives, fit or threshold answers. It is stored in search.json.
     if (folder / "search.json").exists():
         sweeps = sorted(manifest.parent for manifest in folder.rglob("manifest.json"))
+        alternative = f", or give one sweep, such as {sweeps[0]}" if sweeps else ""
         raise InputError(
             f"{folder} belongs to accord attack, incentives, fit or threshold; repeat that command to "
-            "continue it and to write its report"
-            + (f", or give one sweep, such as {sweeps[0]}" if sweeps else "")
+            f"continue it and to write its report{alternative}"
         )
 
 
 def check_writable(out: Path) -> None:
-    """Raise InputError if a file cannot be written. The check comes before the search, which can take long."""
+    """Raise InputError if a file cannot be written. Commands check this before they begin any long work."""
     from tempfile import TemporaryFile
 
     from accord.experiments.folders.links import check_destination
 
     check_destination(out)
     try:
+        # Try to create a file in the nearest folder that already exists.
         existing_folder = next(parent for parent in out.absolute().parents if parent.exists())
         with TemporaryFile(dir=existing_folder):
             pass

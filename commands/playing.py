@@ -59,20 +59,23 @@ def play(
     from accord.models.mesa_model import add_open_parameters
 
     levels = single_levels_of(settings, more)
+    # If a Mesa model takes any keyword argument, the user's settings become its parameters.
     model_class = add_open_parameters(load_model(model), levels)
     # accord treats a person as a language model that needs no server
-    if all(part.needs_server for part in find_language_model_parts(model_class.Scenario(**levels))):
+    speakers = find_language_model_parts(model_class.Scenario(**levels))
+    has_person = any(not speaker.needs_server for speaker in speakers)
+    if not has_person:
         raise InputError("no party is a person; use accord play negotiation tactic=person, or rivals=person")
 
     candidates = (Path("results") / f"game-{number}" for number in count(1))
     unused = (candidate for candidate in candidates if not candidate.exists())
     folder = out or next(unused)
-    if folder.exists():  # its records would answer in the person's place
+    if folder.exists():  # the answers that are recorded there would be used in place of the person's
         raise InputError(f"{folder} exists, but each game needs a new folder; give another --out, or omit it")
 
     terminal = Terminal()
     try:
-        with played_by(terminal):
+        with played_by(terminal):  # the game is a sweep with one run, in which the terminal answers
             factors = {name: [level] for name, level in levels.items()}
             record = ("steps", "deals", "offers")
             result = sweep(model, factors, seed=seed or 0, out=folder, record=record, progress=False)
@@ -84,8 +87,9 @@ def play(
 
     # A game that ended with a refused, filtered or invalid answer is not "ok" either, but it can be shown.
     row = result.runs.iloc[0]
-    if row["status"] != "ok" and not status_by_ending(row.to_dict()):
-        raise RunError(f"the game in {folder} failed: {row['error']}{place_in(row['traceback'])}")
+    if row["status"] != "ok" and status_by_ending(row.to_dict()) is None:
+        location = place_in(row["traceback"])  # such as " (mine.py, line 7, in step)"
+        raise RunError(f"the game in {folder} failed: {row['error']}{location}")
     run = result.replay(0)
     assert has_tables(run)
     typer.echo("\n".join(["", *_describe_last_moves(run), "", *describe_results(run), ""]))
@@ -97,6 +101,7 @@ def _describe_last_moves(run: object) -> list[str]:
     from accord.analysis.reports.games import describe_moves, find_persons, name_parties
 
     lines: list[str] = []
+    # A table is one session of negotiation, and a seat is the index of a party in it.
     for table in getattr(run, "tables", ()):
         seats = find_persons(table)
         if seats:
@@ -125,22 +130,15 @@ class Terminal:
         """Return the person's answer to a turn."""
         from accord.agents.language.asking import ask
 
+        # `ask` handles the request like one to a language model, and the function takes the place of the server.
         return ask(turn.request, lambda _: self._ask_person(turn))
 
     def _ask_person(self, turn: "Turn") -> str:
         """Show what is new, and read commands until one of them is a move. Return this move as an answer."""
-        from accord.analysis.reports.games import describe_decision, describe_worth, make_printable
+        from accord.analysis.reports.games import describe_worth, make_printable
 
-        party = (turn.view.transcript, turn.view.seat)
-        if party not in self._seen_moves:
-            typer.echo(f"\n{_format_rules(turn)}\n\n{_format_commands(turn)}")
         moves = _format_moves(turn)
-        has_several_persons = len(self._seen_moves.keys() | {party}) > 1
-        # if several persons share the terminal, the first line of the rules says whose turn it is
-        heading = [make_printable(turn.question.rules.partition("\n")[0])] if has_several_persons else []
-        new_moves = moves[self._seen_moves.get(party, 0) :]
-        typer.echo("\n".join(["", *heading, *new_moves, describe_decision(turn)]))
-        self._seen_moves[party] = len(moves)
+        self._show_news(turn, moves)
 
         while True:
             typed = self._read_line()
@@ -160,6 +158,23 @@ class Terminal:
                         return turn.answer(reply_of(turn, typed))
             except InputError as error:
                 typer.echo(f"Not possible: {make_printable(str(error))}")
+
+    def _show_news(self, turn: "Turn", moves: list[str]) -> None:
+        """Show the rules at a person's first turn, then the moves that the person has not seen, and the decision."""
+        from accord.analysis.reports.games import describe_decision, make_printable
+
+        party = (turn.view.transcript, turn.view.seat)
+        if party not in self._seen_moves:
+            typer.echo(f"\n{_format_rules(turn)}\n\n{_format_commands(turn)}")
+
+        lines = [""]
+        has_several_persons = any(other != party for other in self._seen_moves)
+        if has_several_persons:  # the first line of the rules says whose turn it is
+            first_line, _, _ = turn.question.rules.partition("\n")
+            lines.append(make_printable(first_line))
+        seen_count = self._seen_moves.get(party, 0)
+        typer.echo("\n".join([*lines, *moves[seen_count:], describe_decision(turn)]))
+        self._seen_moves[party] = len(moves)
 
     def _read_line(self) -> str:
         try:
@@ -187,8 +202,12 @@ def reply_of(turn: "Turn", typed: str) -> "Reply":
     word, _, arguments = move.strip().partition(" ")
     if word.lower() in ("o", "offer"):
         return Reply(_read_outcome(turn, arguments), text.strip())
-    # the first letter of an answer is enough
-    answers = {name: answer for answer in Answer for name in (answer.value, answer.value[0])}
+
+    # The other moves are to accept and to leave. Their first letters are enough.
+    answers = {}
+    for answer in Answer:
+        answers[answer.value] = answer
+        answers[answer.value[0]] = answer
     if word.lower() not in answers:
         raise UnknownNameError(
             "command", word, ["offer", "accept", "leave", "worth", "points", "story", "help"]
@@ -201,7 +220,10 @@ def reply_of(turn: "Turn", typed: str) -> "Reply":
 
 
 def _read_outcome(turn: "Turn", typed: str) -> int:
-    """Return the outcome with the typed values. They are in the order of the issues, or have the form ISSUE=VALUE."""
+    """Return the index of the outcome with the typed values, which has one value for each issue, such as the price.
+
+    The values are in the order of the issues, or have the form ISSUE=VALUE.
+    """
     issues = turn.view.space.names
     try:
         words = [word.removesuffix(",") for word in shlex.split(typed)]
@@ -215,10 +237,12 @@ def _read_outcome(turn: "Turn", typed: str) -> int:
             value_by_issue[name] = value
 
     def is_named(word: str) -> bool:
-        return "=" in word and word.partition("=")[0] in value_by_issue
+        name, equals, _ = word.partition("=")
+        return bool(equals) and name in value_by_issue
 
     positional = [word for word in words if not is_named(word)]
 
+    # The second comparison detects an issue that is named twice.
     if len(words) != len(issues) or len(positional) + len(value_by_issue) != len(issues):
         raise InputError(
             f"an offer needs one value for each issue ({', '.join(issues)}), such as: {_format_best_offer(turn)}"
@@ -232,7 +256,7 @@ def _format_best_offer(turn: "Turn") -> str:
     from accord.agents.bargaining.points import shown
 
     space = turn.view.space
-    best_outcome = int(turn.view.profile.order[0])
+    best_outcome = int(turn.view.profile.order[0])  # `order` ranks the outcomes for this party
     levels = zip(space.issues, space.levels(best_outcome), strict=True)
     return "offer " + shlex.join(str(shown(issue, level)) for issue, level in levels)
 

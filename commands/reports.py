@@ -109,35 +109,34 @@ def plot(
             _show_robustness(result, robustness, levels_of(levels, None), workers)
         return
 
+    # A study names the measures and figures of the report. They are entries of catalogues, which are accord's
+    # collections of named objects. `study.but` returns a copy with some changes.
     study = result_report.rebuild_study(result)
-    measures = load_catalogue("measure")
-    measure = measure or []
+    measure_catalogue = load_catalogue("measure")
     # A name that is no measure means a column, which accord may have stored under another name.
-    measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure]
+    measure_names = [
+        name if measure_catalogue.get(name) else find_meant_column(result, name) for name in measure or []
+    ]
 
     # The catalogue entries that the user names replace those of the study. Columns are passed on separately.
     columns: list[str] = []
     asked_entries: list[str] = []
-    for kind, names in (("measure", measure), ("figure", figure)):
+    for kind, names in (("measure", measure_names), ("figure", figure)):
         if names:
             # an unknown name raises an error before anything is drawn
             columns += [name for name in names if _is_column(result, kind, name)]
             entries = tuple(name for name in names if name not in columns)
-            study = study.but(**{f"{kind}s": entries})
+            study = study.but(measures=entries) if kind == "measure" else study.but(figures=entries)
             asked_entries += entries
-    if measure:
+    if measure_names:
         study = study.but(answer=None)  # the study's answer needs the tables of its own measures
 
     with use_interval(interval):
+        selected_levels = levels_of(levels, None)
+        distinct_columns = list(dict.fromkeys(columns))
+        baseline = levels_of(against, None)
         write_report(
-            result,
-            study,
-            out or folder,
-            workers,
-            levels_of(levels, None),
-            asked_entries,
-            [*dict.fromkeys(columns)],
-            levels_of(against, None) or None,
+            result, study, out or folder, workers, selected_levels, asked_entries, distinct_columns, baseline
         )
 
     if not study.measures and not study.figures:
@@ -149,7 +148,10 @@ def plot(
 
 
 def _show_robustness(result: "Result", column: str, only: dict[str, Any] | None, workers: int) -> None:
-    """Show the table of `Result.robustness`, and the call that also takes the arguments that the command lacks."""
+    """Show the table of `Result.robustness`, and then the call in Python, which has more options than the command.
+
+    `only` has the levels of the runs to use, by factor. None selects all runs.
+    """
     selected = result.select(**only) if only else result
     typer.echo(selected.robustness(column, workers=workers))
 
@@ -165,21 +167,21 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.experiments.frames.outcomes import issues
     from accord.experiments.frames.trade_names import add_trade_names
 
-    # These results depend on the model and its settings: reporters, the issues of a deal, and names such as `price`.
+    # Some results depend on the model and its settings: the reporters of a Mesa model, the issues of a deal, and the
+    # columns that `add_trade_names` adds, such as `price`.
     trade_names = add_trade_names(result.runs).columns.difference(result.runs.columns)
-    own_results = {*find_reporters(result), *issues([*result.runs.columns]), *trade_names}
+    model_results = {*find_reporters(result), *issues([*result.runs.columns]), *trade_names}
     try:
-        entry = load_catalogue(kind)[name]
+        entry = load_catalogue(kind)[name]  # an unknown name raises InputError
         is_synonym_and_column = name in load_catalogue(kind).synonyms and name in result.runs.columns
-        if is_synonym_and_column or name in own_results:
+        if is_synonym_and_column or name in model_results:
             # The name is both an entry and a result, such as a market's efficiency. It means the result if the entry
             # does not fit these runs, in which case this call raises InputError.
             evaluate = entry.cases if kind == "figure" else entry.of
             evaluate(result)
-    except InputError:
-        _require_result_name(result, kind, name, own_results)
-    else:
         return False
+    except InputError:  # the name is no usable entry, so it must be a result
+        _require_result_name(result, kind, name, model_results)
 
     if name in result.factors:
         raise InputError(f"{name} is a factor, not a result; to select its levels, use --set {name}=LEVELS")
@@ -187,15 +189,16 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     return True
 
 
-def _require_result_name(result: "Result", kind: str, name: str, own_results: set[str]) -> None:
+def _require_result_name(result: "Result", kind: str, name: str, model_results: set[str]) -> None:
     """Raise an error with suggestions unless a name is a result that the runs have, or that accord can compute."""
     from accord.analysis.reports.suggestions import find_suitable_entries
     from accord.analysis.runs.outcomes import list_numeric_outcomes, list_properties
     from accord.analysis.runs.quantities import quantities
     from accord.analysis.runs.reporters import add_reporter_advice
 
-    stored = {*result.runs.columns, *own_results}
-    computable = [column for column, quantity in quantities.items() if {*quantity.needs} <= stored]
+    stored = {*result.runs.columns, *model_results}
+    # A quantity is a result that accord computes from the columns in its `needs`.
+    computable = [column for column, quantity in quantities.items() if stored.issuperset(quantity.needs)]
     if name in (*stored, *computable):
         return
 
@@ -205,10 +208,10 @@ def _require_result_name(result: "Result", kind: str, name: str, own_results: se
         *list_numeric_outcomes(result),
         *computable,
     }
-    valid_names |= own_results
+    valid_names |= model_results
     # an entry that does not fit these runs is suggested only if no valid name is similar
-    has_similar = find_similar_names(name, valid_names)
-    meant = [] if has_similar else find_similar_names(name, load_catalogue(kind))[:1]
+    similar_valid_names = find_similar_names(name, valid_names)
+    meant = [] if similar_valid_names else find_similar_names(name, load_catalogue(kind))[:1]
     error = UnknownNameError(kind, name, valid_names, meant=meant)
     raise add_reporter_advice(error, result, name) from None
 
@@ -248,13 +251,13 @@ def odd(
     from accord.experiments import Result
     from accord.experiments.user_code.loading import load_model
 
-    levels = with_own_parts(levels_of(settings, more))
+    levels = with_own_parts(levels_of(settings, more))  # this imports the user's classes that the levels name
     if source not in load_catalogue("model") and Path(source).is_dir():
         if levels:
             raise InputError(f"the runs in {source} already have their levels; remove {', '.join(levels)}")
         folder = out or Path(source)
         path = write_odd(Result.open(source, model), folder)
-    elif source in load_catalogue("model") or has_address_colon(source):
+    elif source in load_catalogue("model") or has_address_colon(source):  # as in FILE.py:CLASS
         if model is not None:
             raise InputError(f"--model needs a folder of results, but {source} is a model; remove --model")
         model_class = load_model(source)

@@ -30,9 +30,9 @@ Run = Annotated[Path, typer.Argument(metavar="FOLDER|FILE.json", help="A results
 Number = Annotated[int | None, typer.Argument(metavar="RUN", help="Number of the run in the folder.", min=0)]
 
 LogMessage = tuple[int, str]
-"""A sentence about a run and its record, with its level in a log."""
+"""A level of `logging` and a sentence, such as one that says whether a repeated run ended as recorded."""
 
-_BY_CTRL_C = "by Ctrl-C"
+_BY_CTRL_C = "by Ctrl-C"  # a reason why a search stopped early, as it is printed after "stopped"
 _MAX_SHOWN_DEALS = 10  # number of deals that fit in a terminal
 
 
@@ -95,33 +95,33 @@ def replay(
 
     arguments = [*(settings or []), *(more or [])]
     has_settings = any("=" in argument for argument in arguments)
-    is_new_run = has_settings or _names_model(where)
+    is_new_run = has_settings or _is_model_name(where)
     if seed is not None and not is_new_run:
         raise InputError(f"--seed {seed} needs a model, and {where} has recorded runs; remove --seed")
 
-    messages: list[LogMessage] = []
+    log_messages: list[LogMessage] = []
     finished_run: AgreementModel | None = None
     with Usage() as usage:  # it collects the answers of language models
         try:
             if is_new_run:
                 finished_run = _run_model(where, arguments, seed, model)
             else:
-                finished_run, messages = _repeat_run(where, _read_run_number(arguments), model, code)
+                finished_run, log_messages = _repeat_run(where, _read_run_number(arguments), model, code)
         finally:  # the answers also explain a run that fails
             if usage.answers:
                 from accord.analysis.reports.dialogue import describe_dialogue
 
                 typer.echo("\n".join([*describe_dialogue(usage, finished_run), ""]))
 
-    # A run that follows a recorded schedule has a `script`.
-    skipped = getattr(getattr(finished_run, "script", None), "skipped", 0)
+    script = getattr(finished_run, "script", None)  # only a run that follows a recorded schedule has one
+    skipped = getattr(script, "skipped", 0)
     if skipped:
         typer.echo(
             f"skipped  {skipped} choices of the schedule, because they were impossible when their turn came"
         )
     _show_run(finished_run, out, window)
-    _show_messages(messages)
-    if any(level >= ERROR for level, _ in messages):
+    _show_log_messages(log_messages)
+    if any(level >= ERROR for level, _ in log_messages):
         raise typer.Exit(1)
 
 
@@ -136,8 +136,8 @@ def _read_window(start: float | None, end: float | None) -> tuple[float, float] 
     return first, last
 
 
-def _names_model(where: Path) -> bool:
-    """Return whether an argument is the name or the address of a model, and no folder or file."""
+def _is_model_name(where: Path) -> bool:
+    """Return whether an argument is the name of a model or has the form FILE.py:CLASS, and is no folder or file."""
     return not where.exists() and (str(where) in load_catalogue("model") or has_address_colon(str(where)))
 
 
@@ -189,16 +189,18 @@ def shrink(
     if out.suffix != ".json":
         raise InputError(f"{out}: a run file must end in .json; use {out.with_suffix('.json')}")
 
-    original, messages = _repeat_run(where, run, model, code)
-    _show_messages(messages, WARNING)
+    original, log_messages = _repeat_run(where, run, model, code)
+    _show_log_messages(log_messages, min_level=WARNING)
     check_writable(out)
     original_length = len(Schedule.of(original))
     schedule, stop_reason = _shrink_schedule(original, violated, time_limit)
     shrunk = schedule.replay(original)
     assert has_schedule(shrunk)
+    # With `lasting`, the run goes on after the schedule, with all events that are guaranteed to happen.
     violates_liveness = shrunk.script is not None and shrunk.script.lasting
 
-    line = f"shrunk   from {original_length} to {len(schedule)} events; {schedule.until} is still violated"
+    property_name = schedule.until
+    line = f"shrunk   from {original_length} to {len(schedule)} events; {property_name} is still violated"
     if violates_liveness:
         line += ", even after all events that must happen"
     if stop_reason:
@@ -220,7 +222,8 @@ def _shrink_schedule(original: Any, violated: str | None, time_limit: float | No
     best: Schedule | None = None
     is_terminal = sys.stderr is not None and sys.stderr.isatty()
 
-    def watch(schedule: Schedule) -> None:
+    def note_progress(schedule: Schedule) -> None:
+        """Remember and show the search's best schedule so far, and stop the search after the deadline."""
         nonlocal best
         best = schedule
         if is_terminal:
@@ -229,11 +232,12 @@ def _shrink_schedule(original: Any, violated: str | None, time_limit: float | No
             raise TimeoutError
 
     try:
-        return shrink_(original, violated, watch), ""
+        return shrink_(original, violated, note_progress), ""
     except (KeyboardInterrupt, TimeoutError) as stop:
         if best is None:
             raise
-        return best, "at the time limit" if isinstance(stop, TimeoutError) else _BY_CTRL_C
+        stop_reason = "at the time limit" if isinstance(stop, TimeoutError) else _BY_CTRL_C
+        return best, stop_reason
     finally:
         if is_terminal:
             typer.echo("", err=True)
@@ -263,9 +267,10 @@ def _run_model(
     if model_option is not None:
         raise InputError(f"--model needs a folder of results, but {where} is a model; remove --model")
     levels = single_levels_of(settings, None)
+    # If a Mesa model takes any keyword argument, the user's settings become its parameters.
     model_class = add_open_parameters(load_model(str(where)), levels)
     scenario = model_class.Scenario(**levels)
-    if issubclass(model_class, MessageModel):
+    if issubclass(model_class, MessageModel):  # the chart needs the trace of the messages
         return model_class(scenario, rng=seed or 0, traced=True).run()
     return model_class(scenario, rng=seed or 0).run()
 
@@ -274,8 +279,8 @@ def recorded_run(file: str, settings: Mapping[str, str]) -> "AgreementModel":
     """Return the run of a run file."""
     if settings:
         raise InputError(f"the settings of the run in {file} are recorded; remove {', '.join(settings)}")
-    model, messages = _repeat_run(Path(file), None, None)
-    _show_messages(messages, WARNING)
+    model, log_messages = _repeat_run(Path(file), run=None, model_option=None)
+    _show_log_messages(log_messages, min_level=WARNING)
     return model
 
 
@@ -286,16 +291,19 @@ class RunError(Exception):
 def _repeat_run(
     where: Path, run: int | None, model_option: str | None, code: list[Path] | None = None
 ) -> tuple["AgreementModel", list[LogMessage]]:
-    """Repeat a run. Return its model, and the messages about the run and its record."""
+    """Repeat the run in a run file, or the one with the number `run` in a folder.
+
+    Return its model, and the log messages that say whether it ended as recorded. `model_option` is --model.
+    """
     from accord.experiments import Result, read_run
     from accord.experiments.user_code.loading import forbid_sweeps, load_model
 
-    with forbid_sweeps():
+    with forbid_sweeps():  # importing the user's file must not start a sweep
         model = None if model_option is None else load_model(model_option)
     if where.suffix == ".json":
         if run is not None:
             raise InputError(f"{where} contains one run; remove the run number {run}")
-        with _collect_messages() as messages:
+        with _collect_log_messages() as messages:
             return read_run(where, model, code=code), messages
     if where.is_file():
         raise InputError(f"{where} is neither a folder of results nor a run file; use {where.parent}")
@@ -304,12 +312,12 @@ def _repeat_run(
         raise InputError(
             f"{where} contains {len(result.runs)} runs; add a run number, such as {_suggest_run_number(result)}"
         )
-    with _collect_messages() as messages:
+    with _collect_log_messages() as messages:
         return result.replay(run, model), messages
 
 
 @contextmanager
-def _collect_messages() -> Iterator[list[LogMessage]]:
+def _collect_log_messages() -> Iterator[list[LogMessage]]:
     """Collect the messages about a run that the block repeats. If the run fails, show them and raise a RunError."""
     from accord.experiments import VersionWarning
     from accord.experiments.executors.block import one_line
@@ -318,11 +326,11 @@ def _collect_messages() -> Iterator[list[LogMessage]]:
     show_other_warning = warnings.showwarning
     messages: list[LogMessage] = []
 
-    def collect_warning(message: Warning | str, category: type[Warning], *where: Any) -> None:
+    def collect_warning(message: Warning | str, category: type[Warning], *location: Any) -> None:
         if issubclass(category, VersionWarning):
             messages.append((WARNING, str(message)))
         else:
-            show_other_warning(message, category, *where)
+            show_other_warning(message, category, *location)
 
     def collect_record(record: LogRecord) -> bool:
         messages.append((record.levelno, record.getMessage()))
@@ -340,14 +348,14 @@ def _collect_messages() -> Iterator[list[LogMessage]]:
         # `replaying` adds a note such as "... failed as recorded" to the error of a run. Without it, no run started.
         if not hasattr(error, "__notes__"):
             raise
-        _show_messages(messages, WARNING)
+        _show_log_messages(messages, min_level=WARNING)
         raise RunError(f"{error.__notes__[-1]}: {one_line(error)}") from error
     finally:
         log.removeFilter(collect_record)
         log.setLevel(NOTSET)
 
 
-def _show_messages(messages: Iterable[LogMessage], min_level: int = DEBUG) -> None:
+def _show_log_messages(messages: Iterable[LogMessage], min_level: int = DEBUG) -> None:
     """Show messages with at least the given level on standard error."""
     for level, text in messages:
         if level >= min_level:
@@ -357,12 +365,14 @@ def _show_messages(messages: Iterable[LogMessage], min_level: int = DEBUG) -> No
 def _suggest_run_number(result: "Result") -> str:
     """Return a run number as an example, if possible of a run that violates a property."""
     runs = result.runs
-    names = set(map(str, runs))
+    columns = set(map(str, runs.columns))
     # each property has a second column NAME_step
-    properties = [name for name in names if f"{name}_step" in names]
-    violated = runs[(runs[properties] == "violated").any(axis=1)]
-    number = next(iter(violated["run"] if len(violated) else runs["run"]), 0)
-    return f"{number}, which violates a property" if len(violated) else str(number)
+    properties = [name for name in columns if f"{name}_step" in columns]
+    has_violation = (runs[properties] == "violated").any(axis=1)
+    if has_violation.any():
+        violating_numbers = runs.loc[has_violation, "run"]
+        return f"{violating_numbers.iloc[0]}, which violates a property"
+    return str(runs["run"].iloc[0]) if len(runs) else "0"
 
 
 def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, float] | None = None) -> None:
@@ -371,13 +381,15 @@ def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, fl
     With a `window`, the chart shows only the events between these two times.
     """
     lines = [str(model.verdict) if model.properties else _format_outcome(model)]
-    if hasattr(model, "deal_text") and hasattr(model, "deals") and model.deals:  # a society has no list
+    # Some models can describe a deal, but keep no list of their deals.
+    if hasattr(model, "deal_text") and hasattr(model, "deals") and model.deals:
         deals = [f"deal     {model.deal_text(deal)}" for deal in model.deals[:_MAX_SHOWN_DEALS]]
         lines += ["", *deals]
         omitted = len(model.deals) - len(deals)
         if omitted:
             lines.append(f"         and {omitted:,} more")
-    if out is not None or window is not None or hasattr(model, "simulation"):
+    has_messages = hasattr(model, "simulation")
+    if out is not None or window is not None or has_messages:
         lines += _render_chart(model, out, window)
     typer.echo("\n".join(lines))
 
@@ -391,7 +403,7 @@ def _render_chart(model: "AgreementModel", out: Path | None, window: tuple[float
 
     try:
         chart = SequenceChart.of(model)
-    except SideEffectError as error:
+    except SideEffectError as error:  # the chart would have to repeat the run, which is not allowed
         if out is not None:  # a script must not go on without its file
             raise
         return ["", f"no chart: {error}"]
@@ -400,6 +412,7 @@ def _render_chart(model: "AgreementModel", out: Path | None, window: tuple[float
 
     encoding = getattr(sys.stdout, "encoding", None) or "utf-8"
     columns = get_terminal_size((100, 24)).columns
+    # `cut` limits the number of lines. A part that the user asked for gets the higher limit of charts in files.
     short_chart = chart.cut() if window is None else chart.cut(MOST_IN_FILE)
     text = short_chart.text(columns, encoding=encoding)
     if short_chart != chart:

@@ -39,7 +39,9 @@ __all__ = ["COUNTS", "advise_on_settings"]
 # In this file, `kind` is the class of the scenario, `given` has all settings of the user, and `settings` has only those
 # that are no mistakes. `several` names the factors with several levels. A part is an object with parameters of its own,
 # such as the network. A `Fix` has the `settings` that replace a mistake. Its `target` is the one among them that takes
-# the user's value, and if this is a parameter of a part, its `owner` is the field with that part.
+# the user's value, and if this is a parameter of a part, its `owner` is the field with that part. For example, the
+# mistake `buyers=8` is a parameter of the part in the field `valuation`. A fix can also have a `reason`, which explains
+# the mistake, and a `meaning`, which describes one reading of an ambiguous name.
 
 
 def advise_on_settings(
@@ -62,12 +64,16 @@ def advise_on_settings(
     noun
         What an unknown name should be; by default, a parameter of the model.
     """
-    if kind.model_config.get("extra") != "forbid":
+    if kind.model_config.get("extra") != "forbid":  # this scenario does not refuse unknown names
         return ""
     given = {name: _unwrap_scalar(value) for name, value in given.items()}
 
     def rank_mistake(name: str) -> tuple[bool, bool]:
-        """Put the network before its size, and the size before a share of it; later fixes use earlier ones."""
+        """Return the key that sorts the mistakes. A fix can build on the fixes of earlier mistakes.
+
+        Names with a synonym, such as one for the network, come first. Other names follow, such as that of the network's
+        size. Traitors come last, because their number can be a share of this size.
+        """
         is_about_traitors = bool(TRAITOR_WORDS.fullmatch(strip_affixes(name)))
         has_no_synonym = not list_synonyms(kind, name)
         return is_about_traitors, has_no_synonym
@@ -85,7 +91,7 @@ def advise_on_settings(
         proposed = propose_fixes(kind, name, given[name], settings)
         if _lacks_traitors(kind, given, several):
             proposed = _supply_traitor(proposed, given)
-        effective = [fix for fix in proposed if not _is_idle(kind, fix, settings)]
+        effective = [fix for fix in proposed if not _has_no_effect(kind, fix, settings)]
         fix = _choose_fix(kind, effective, settings)
         if fix is None:
             continue
@@ -105,10 +111,14 @@ def advise_on_settings(
         settings |= fix.settings
 
     for name in mistakes:
-        if name not in fixes and (clause := _advise_without_fix(kind, name, given[name], name in several)):
+        if name in fixes:
+            continue
+        if clause := _advise_without_fix(kind, name, given[name], is_varied=name in several):
             return f"{unknown_prefix}{quote_value(name)}{clause}"
+    if not mistakes:
+        return _suggest_usable_entries(kind, given)
     if not fixes:
-        return "" if mistakes else _suggest_usable_entries(kind, given)
+        return ""
     return _describe_fixes(kind, given, fixes, several, unknown_prefix)
 
 
@@ -155,7 +165,10 @@ def _unwrap_scalar(value: Any) -> Any:
 def _choose_fix(
     kind: type[ScenarioLike], possible: Collection[Fix], settings: Mapping[str, Any]
 ) -> Fix | None:
-    """Return the first fix that the scenario accepts, or else one with a reason or for a field; else None."""
+    """Return the first fix that the scenario accepts.
+
+    If it accepts none, return the first fix that has a reason or whose target is a field; None if there is none.
+    """
     # another setting can be invalid too, and then the scenario accepts no fix together with it
     for others in (settings, {}):
         for fix in possible:
@@ -188,25 +201,31 @@ def _lacks_traitors(kind: type[ScenarioLike], given: Mapping[str, Any], several:
 
 
 def _supply_traitor(fixes: Iterable[Fix], given: Mapping[str, Any]) -> Iterator[Fix]:
-    """Add a traitor to the fixes that need one. Omit those for a conduct or placement that the user has not named."""
+    """Yield the fixes, adapted to settings that have no traitors.
+
+    A fix for a parameter of the traitors' conduct or placement stays only if the user chose this part and the fix keeps
+    it. Another fix that chooses such a part also gets `traitors=1`, unless the number of traitors is already set.
+    """
     traitor_parts = {"conduct", "placement"}
     for fix in fixes:
+        chooses_traitor_part = not traitor_parts.isdisjoint(fix.settings)
+        has_traitor_count = any(_counts_traitors(name) for name in [*given, *fix.settings])
         if fix.owner in traitor_parts:
             if fix.owner in given and fix.owner not in fix.settings:
                 yield fix
-        elif traitor_parts & fix.settings.keys() and not any(map(_counts_traitors, [*given, *fix.settings])):
+        elif chooses_traitor_part and not has_traitor_count:
             yield fix._replace(settings={**fix.settings, "traitors": 1})
         else:
             yield fix
 
 
-def _is_idle(kind: type[ScenarioLike], fix: Fix, settings: Mapping[str, Any]) -> bool:
+def _has_no_effect(kind: type[ScenarioLike], fix: Fix, settings: Mapping[str, Any]) -> bool:
     """Return whether the model would warn that the part which a fix changes has no effect."""
     field = "conduct" if "conduct" in fix.settings else fix.owner
     scenario = try_build_scenario(kind, {**settings, **fix.settings}) if field else None
     if scenario is None:
         return False
-    # the subject of a caution is a name, or a setting such as "NAME=VALUE"
+    # A setting is idle if it has no effect. The `subject` of the warning about it is "NAME" or "NAME=VALUE".
     idle_settings = {caution.subject.partition("=")[0] for caution in scenario._list_idle_cautions()}
     # The fields in `idle_in_baselines` may be idle on purpose, such as a defence in a run without an attack.
     if field in idle_settings and field not in scenario.idle_in_baselines:
@@ -222,7 +241,11 @@ def _list_meanings(
     mistakes: Collection[str],
     several: Collection[str],
 ) -> list[Fix]:
-    """Return the most likely fixes, given the first one that works."""
+    """Return the fixes among which the user must choose; a single one unless the mistake is ambiguous.
+
+    `first` is the result of `_choose_fix`. If it names its meaning, the result has one fix for each meaning. If it sets
+    a parameter of a part, the result has the fixes for the most likely parts with this parameter.
+    """
     # as in `_choose_fix`, leave out the other settings if one of them is invalid too
     other_settings = settings if try_build_scenario(kind, {**settings, **first.settings}) else {}
     if first.meaning:
@@ -241,7 +264,8 @@ def _list_meanings(
         parameters = getattr(type(part), "model_fields", ())
         explained = [name for name in mistakes if strip_affixes(name) in parameters]
         is_in_use = fix.owner not in fix.settings
-        return len(explained), is_in_use, is_in_use and fix.owner in settings
+        is_chosen_by_user = is_in_use and fix.owner in settings
+        return len(explained), is_in_use, is_chosen_by_user
 
     fixes_of_parts = [fix for fix in possible if fix.owner]
     valid = [fix for fix in fixes_of_parts if try_build_scenario(kind, {**other_settings, **fix.settings})]
@@ -268,7 +292,10 @@ def _describe_meaning(
 
 
 def _suggest_usable_entries(kind: type[ScenarioLike], given: Mapping[str, Any]) -> str:
-    """Return advice on an unknown entry if its catalogue would suggest some that the model refuses; else nothing."""
+    """Return an error about an unknown name of a part, which suggests only parts that this model accepts.
+
+    The result is empty if the catalogue's own suggestions are all usable, or if none of them is.
+    """
     for field, value in given.items():
         catalogue = find_catalogue(field)
         if not isinstance(catalogue, Catalogue) or not isinstance(value, str):
@@ -288,17 +315,18 @@ def _refer_to_other_models(kind: type[ScenarioLike], name: str, value: object) -
     """Return a clause that names the models with a part that this built-in model lacks; empty if there are none."""
     if not is_of_accord(kind) or not isinstance(value, str):
         return ""
+    # `list_choosers` returns the parameters of this model that accept the value.
     if name in kind.__pydantic_fields__ or list_choosers(kind, value):
         return ""
 
-    owners = []
+    other_models = []
     for model_name, model in find_catalogue("model").items():
         if name in model.Scenario.model_fields and try_build_scenario(model.Scenario, {name: value}):
-            owners.append(model_name)
-    if not owners:
+            other_models.append(model_name)
+    if not other_models:
         return ""
     setting = _format_setting(name, value, is_varied=False)
-    return f"; this model has no replacement for {setting}, which works in {', '.join(owners)}"
+    return f"; this model has no replacement for {setting}, which works in {', '.join(other_models)}"
 
 
 def _is_mistake(kind: type[ScenarioLike], name: str, value: Any) -> bool:
@@ -315,8 +343,13 @@ def _is_mistake(kind: type[ScenarioLike], name: str, value: Any) -> bool:
     if name == "traitors" and isinstance(value, list | tuple):
         return True
     if field.annotation in (int, float, float | None):
-        return read_share(value) is not None and (isinstance(value, str) or field.annotation is int)
-    return type(value) is int and (name in ("parties", "traders") or bool(list_entry_names(field)))
+        is_share = read_share(value) is not None  # such as 0.2 or "20%"
+        is_percentage = is_share and isinstance(value, str)
+        return is_percentage or (is_share and field.annotation is int)
+    if type(value) is not int:
+        return False
+    # a field takes parts if it has a catalogue with named entries
+    return name in ("parties", "traders") or bool(list_entry_names(field))
 
 
 def _find_refusal(kind: type[ScenarioLike], field: str, value: Any, settings: Mapping[str, Any]) -> str:
@@ -363,36 +396,53 @@ def _format_new_and_old(
     new = {name: value for fix in fixes.values() for name, value in fix.settings.items()}
 
     # A new setting has several levels only if it takes the value of a mistake that has several levels.
-    varied_targets = {name: fix.target for name, fix in fixes.items() if fix.target and name in several}
-    varied = ({*several} - new.keys()) | {*varied_targets.values()}
+    target_by_varied_mistake = {
+        name: fix.target for name, fix in fixes.items() if fix.target and name in several
+    }
+    untouched_factors = set(several) - set(new)
+    varied = untouched_factors | set(target_by_varied_mistake.values())
 
-    # A parameter such as "network.n" is merged into the text of its part, as in "ring(n=9)", because a name with a dot
-    # cannot be an argument in Python. This is impossible if either has several levels. It is also impossible for a
-    # graph from Python, whose text has only its checksum.
-    dotted = [name for name in new if "." in name]
-    merged = [name for name in dotted if name not in varied and _get_field(name) not in varied]
-    merged = [name for name in merged if not _is_given_object(kind, _get_field(name), given)]
-    owners = dict.fromkeys(map(_get_field, merged))
+    merged = [name for name in new if _can_merge_into_part(kind, name, given, varied)]
+    owners = dict.fromkeys(_get_field(name) for name in merged)  # the fields of their parts, in order
 
     # The advice replaces the mistakes, and the user's other settings with one level in the fields that change.
-    changed_fields = {*owners, *new} - {*fixes}
+    changed_fields = {*owners, *new} - set(fixes)
     constant = {name: value for name, value in given.items() if name not in varied}
     in_changed_fields = [name for name in given if _get_field(name) in changed_fields]
     replaced = [*fixes, *(name for name in in_changed_fields if name in fixes or name in constant)]
 
+    # Build each part that takes merged parameters from the corrected settings, or else from the new ones alone.
     corrected = {name: value for name, value in constant.items() if name not in fixes}
     corrected |= {name: value for name, value in new.items() if name not in varied}
-    text_by_owner = {
-        owner: format_as_typed(find_part(kind, owner, corrected) or find_part(kind, owner, new))
-        for owner in owners
-    }
-    advised = {name: value for name, value in (new | text_by_owner).items() if name not in merged}
+    advised = {name: value for name, value in new.items() if name not in merged}
+    for owner in owners:
+        part = find_part(kind, owner, corrected) or find_part(kind, owner, new)
+        advised[owner] = format_as_typed(part)
 
     new_text = ", ".join(_format_setting(name, value, name in varied) for name, value in advised.items())
-    old_text = ", ".join(_format_setting(name, given[name], name in varied_targets) for name in replaced)
-    if any(name in several and name not in varied_targets for name in replaced):
+    old_text = ", ".join(
+        _format_setting(name, given[name], name in target_by_varied_mistake) for name in replaced
+    )
+    shows_only_first_level = any(
+        name in several and name not in target_by_varied_mistake for name in replaced
+    )
+    if shows_only_first_level:
         old_text += ", and likewise for the other levels"
     return new_text, old_text
+
+
+def _can_merge_into_part(
+    kind: type[ScenarioLike], name: str, given: Mapping[str, Any], varied: Collection[str]
+) -> bool:
+    """Return whether a setting such as "network.n" can be written inside the text of its part, as in "ring(n=9)".
+
+    The advice prefers this form, because a name with a dot cannot be an argument in Python. It is impossible if the
+    setting or the part has several levels, and for a graph from Python, whose text has only its checksum.
+    """
+    field = _get_field(name)
+    if "." not in name or name in varied or field in varied:
+        return False
+    return not _is_given_object(kind, field, given)
 
 
 def _get_field(name: str) -> str:
@@ -408,5 +458,7 @@ def _is_given_object(kind: type[ScenarioLike], field: str, given: Mapping[str, A
 
 def _format_setting(name: str, value: Any, is_varied: bool) -> str:
     """Return a setting as text. Dots stand for several levels, and for a value that has no short text."""
-    is_plain = type(value) in (int, float) or (isinstance(value, str) and len(value) < 200)
-    return f"{name}={json.dumps(value, ensure_ascii=False) if is_plain and not is_varied else '...'}"
+    has_short_text = type(value) in (int, float) or (isinstance(value, str) and len(value) < 200)
+    if is_varied or not has_short_text:
+        return f"{name}=..."
+    return f"{name}={json.dumps(value, ensure_ascii=False)}"

@@ -38,7 +38,9 @@ __all__ = [
 ]
 
 
-# A part is an object that a parameter of a scenario chooses, such as a tactic or a conduct.
+# A scenario holds the parameters of a model. A part is an object that such a parameter chooses, such as a tactic or a
+# conduct. Each part has two forms: the text form that users type, such as "ring(n=9)", and the plain JSON values that
+# `canonical` returns for storage. `written` returns the text form of a plain value, and `text_to_value` reads it.
 class ByParty(Parameters):
     """Base of the parts of single parties. The names of the parties are the names of the parameters.
 
@@ -81,7 +83,7 @@ class ByParty(Parameters):
     @property
     def by_name(self) -> dict[str, Any]:
         """The part of each party."""
-        return self.model_extra or {}
+        return self.model_extra or {}  # pydantic keeps the parameters that the class does not declare here
 
     @property
     def joined(self) -> tuple[Parameters, ...]:
@@ -102,7 +104,8 @@ class ByParty(Parameters):
     def canonical(self) -> dict[str, Any]:
         """Return the parts as plain JSON values.
 
-        The parties are in a list, because accord ignores parameters that only one of two recorded scenarios has.
+        The parties are in a list, and not keys of a mapping. When accord compares two recorded scenarios, it ignores
+        keys that only one of them has, so it would overlook a further party.
         """
         return {
             "name": self._parameter,
@@ -115,11 +118,11 @@ class ByParty(Parameters):
 
     def format_parts(self, format_part: Callable[[Parameters], str]) -> str:
         """Return the text form, with the texts that a function gives to the parts."""
-        entries = (
-            f"{name if name.isdecimal() else written(name)}: {format_part(part)}"
-            for name, part in self.by_name.items()
-        )
-        return f"{{{', '.join(entries)}}}"
+        entries = []
+        for name, part in self.by_name.items():
+            key = name if name.isdecimal() else written(name)  # a node id needs no quotes
+            entries.append(f"{key}: {format_part(part)}")
+        return "{" + ", ".join(entries) + "}"
 
 
 class FromAttribute(Parameters):
@@ -139,6 +142,7 @@ class FromAttribute(Parameters):
         return settings
 
     def canonical(self) -> dict[str, Any]:
+        # The key "name" identifies the entry of the catalogue, which is "attribute" for all subclasses.
         return {**super().canonical(), "name": "attribute"}
 
     def __str__(self) -> str:
@@ -171,6 +175,7 @@ class PerParty(Parameters):
         """The value of each party; empty outside a scenario."""
         return dict(zip(self._names, self._values, strict=True))
 
+    # Here, an entry is what the user wrote for one party, such as the attribute of its node.
     def value(self, entry: Any) -> Any:
         """Return the value that the entry of a party stands for: by default a number. An empty entry is None."""
         try:
@@ -195,7 +200,8 @@ class PerParty(Parameters):
             try:
                 values.append(self.value(entry))
             except InputError as error:
-                raise InputError(f"{self!s:.60} of the party {quote_value(name)}: {error}") from None
+                parameter = str(self)[:60]  # the text of many numbers can be long
+                raise InputError(f"{parameter} of the party {quote_value(name)}: {error}") from None
         copy = self.model_copy()
         copy._names = tuple(names)
         copy._values = tuple(values)
@@ -224,9 +230,10 @@ def name_in(choice: Any) -> Any:
     """Return the name of an attribute that a user wrote as ``role`` or as ``attribute(name=role)``."""
     if isinstance(choice, str) and choice.startswith("attribute("):
         _, positional, keywords = parse_text_form(choice)
-        if len(positional) + len(keywords) != 1:
+        arguments = [*positional, *keywords.values()]
+        if len(arguments) != 1:
             raise InputError(f"{quote_value(choice)} must name one attribute; write attribute(name=NAME)")
-        return [*positional, *keywords.values()][0]
+        return arguments[0]
     return choice
 
 
@@ -239,8 +246,9 @@ def numbers_in(given: Any) -> PerParty | None:
     if isinstance(given, PerParty):
         return given
     if isinstance(given, str):
-        if (name := name_in(given)) != given:
-            return AttributeNumbers(attribute=str(name))
+        attribute = name_in(given)  # it returns the text unchanged unless that is "attribute(...)"
+        if attribute != given:
+            return AttributeNumbers(attribute=str(attribute))
         given = text_to_value(given)
     if isinstance(given, Mapping):
         if isinstance(given.get("name"), str):  # the result of `canonical`
@@ -248,26 +256,29 @@ def numbers_in(given: Any) -> PerParty | None:
             return numbers_class(**{key: value for key, value in given.items() if key != "name"})
         return GivenNumbers(numbers=tuple(given.values()), names=tuple(map(str, given)))
     if isinstance(given, list | tuple) or getattr(given, "ndim", 0) == 1:
+        # A pandas Series can have the names of the parties in its index.
         return GivenNumbers(numbers=tuple(given), names=index_names(given))
     return None
 
 
 def serialised(value: Any, usual: Callable[[Any], Any]) -> Any:
     """Return a field that can have numbers for each party as plain JSON values."""
+    # `usual` is pydantic's own serialiser, for values such as a single number
     return value.canonical() if isinstance(value, PerParty) else usual(value)
 
 
 def walk_named_parts(owner: Parameters) -> Iterator[tuple[str, Parameters]]:
     """Yield all objects in the parameters of an object, and in their parameters, with names such as "rule.epsilon"."""
-    fields = type(owner).__pydantic_fields__
-    for field, value in (*owner.__dict__.items(), *(owner.__pydantic_extra__ or {}).items()):
+    declared_fields = type(owner).__pydantic_fields__
+    undeclared = owner.__pydantic_extra__ or {}  # such as the parties of a `ByParty`
+    for field, value in (*owner.__dict__.items(), *undeclared.items()):
         # A value is one part or a tuple of parts, so its first element decides. Searching `__mro__` is much faster
         # than `isinstance` for abstract classes, and every scenario needs this test.
         first = value[0] if type(value) is tuple and value else value
         if Parameters not in type(first).__mro__:
             continue
         # `__dict__` also holds the values of cached properties, which are not parameters
-        if field in owner.__dict__ and field not in fields:
+        if field in owner.__dict__ and field not in declared_fields:
             continue
 
         parts = value if type(value) is tuple else (value,)

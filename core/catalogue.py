@@ -41,9 +41,18 @@ __all__ = [
 
 
 T = TypeVar("T")
-# An example is "given(club#1a2b3c4d, directed=True)". The groups are the word "given", the name of the object with its
-# checksum, and the further parameters.
-_GIVEN_OBJECT = re.compile(r"(given)\((.*#[0-9a-f]{8})(?:, (.*))?\)", re.DOTALL)
+
+# An entry is the public object of a file, usually a class. A choice is anything with which a user selects an entry, and
+# a part is the resulting object, such as a rule with its parameters. Its text form is a text such as "ring(n=20)".
+# Users can also choose classes of agents. These are recognised by their methods: every class of Mesa agents has
+# `create_agents`, and accord's own also have `as_part`, which wraps the class in a part.
+
+_GIVEN_OBJECT = re.compile(  # an example is "given(club#1a2b3c4d, directed=True)"
+    r"(given)\("
+    r"(.*#[0-9a-f]{8})"  # the name of the object, with its checksum
+    r"(?:, (.*))?\)",  # further parameters, if there are any
+    re.DOTALL,
+)
 """The text form of an object made in Python. It contains the name of the object, which can have any characters."""
 OWN: dict[str, Any] = {}
 """Classes from the user's own files, by names such as "mine.py:MyRule".
@@ -54,7 +63,7 @@ A catalogue never imports such a file itself, because the name may come from a r
 """
 GUESTS: dict[str, Callable[[], Any]] = {}
 """The negotiators of NegMAS that the user has allowed, by name. A worker gets the class by calling the function."""
-_CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
+_CATALOGUES: list["Catalogue[Any]"] = []  # all catalogues that have been created so far
 # For each noun, the end of the sentence "derive a class from accord.agents.".
 _BASE_CLASS_ADVICE = {
     "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
@@ -66,6 +75,7 @@ _BASE_CLASS_ADVICE = {
 }
 _MAX_JOINED_PARTS = 100  # largest number of parts that are joined with +
 _MAX_CACHED_TEXTS = 1_000  # a web server may receive any number of different choices
+# the user's classes by their labels inside `resolve_labels`, and None outside it
 _classes_by_label: ContextVar[Mapping[str, Any] | None] = ContextVar("labelled", default=None)
 
 
@@ -87,9 +97,9 @@ def find_catalogue(noun: str) -> Mapping[str, Any]:
 def own_class(level: Any) -> Any:
     """Return the class of agents that a text such as "mine.py:Thief" names, if it is imported; else the level."""
     imported = OWN.get(level) if isinstance(level, str) else None
-    if hasattr(imported, "create_agents"):  # every class of Mesa agents has this method
+    if hasattr(imported, "create_agents"):  # a class of agents
         return imported
-    return getattr(imported, "agent_class", level)
+    return getattr(imported, "agent_class", level)  # a part that wraps such a class has `agent_class`
 
 
 def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
@@ -101,6 +111,8 @@ def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
     >>> [is_changed(rules.choose(text).canonical(), "f") for text in ("w-msr", "w-msr(f=2)")]
     [False, True]
     """
+    # The canonical form is a mapping with the entry's name and its parameters. It does not name the catalogue, so all
+    # catalogues are searched.
     name = canonical.get("name")
     value = canonical[parameter]
     entry_classes = [catalogue.get(name) for catalogue in _CATALOGUES] if isinstance(name, str) else []
@@ -109,7 +121,7 @@ def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
         for entry_class in entry_classes
         if parameter in getattr(entry_class, "model_fields", ())
     ]
-    # the default of a part is its name
+    # If the value is a part, it is a canonical form too, whereas its default is only a name.
     comparable = value.get("name") if isinstance(value, Mapping) else value
     return bool(defaults) and comparable not in defaults
 
@@ -184,7 +196,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         """The listed name for each declared synonym, and for the earlier name of each renamed entry."""
         name_by_module = {module: name for name, module in self.modules.items()}
         synonyms = dict(self._synonyms)
-        for old_module in MOVED:
+        for old_module in MOVED:  # the earlier import names of moved files, without "accord."
             package, _, stem = f"accord.{old_module}".rpartition(".")
             if package in self._packages:
                 module = current_name(f"{package}.{stem}")
@@ -207,9 +219,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if shorthands := find_similar_names(text, self.shorthands, cutoff=0.75):
             return shorthands
         close_synonyms = get_close_matches(text, self.synonyms, n=1, cutoff=0.8)
-        similar = [self.synonyms[synonym] for synonym in close_synonyms]
+        with_similar_synonym = [self.synonyms[synonym] for synonym in close_synonyms]
         from_literature = [*name_search.also_known_as(self.modules, text)]
-        return from_literature[:3] or similar
+        return from_literature[:3] or with_similar_synonym
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.modules)
@@ -292,8 +304,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if isinstance(choice, Mapping):
             return self._choose_by_mapping(choice)
 
-        if self._find_agent_class([choice]) is not None:
-            # `as_part` wraps a class of agents in an object that a scenario accepts in place of an entry
+        is_agent_class = self._find_agent_class([choice]) is not None
+        if is_agent_class:
             return choice.as_part(choice)
         if self._given is not None and isinstance(choice, self._given_type):
             return self._made(self._object_entry, **{self._given: choice})
@@ -310,28 +322,33 @@ class Catalogue(Mapping[str, T], Generic[T]):
             _, _, parameters = parse_text_form(f"{entry_name}({parameter_text})")
             return self._made(entry_name, **{self._given: object_label}, **parameters)
 
-        # Two kinds of objects are not cached. A class of the user can change. An entry for a file has not read and
-        # checked this file if it is made while it can still get further parameters (`is_complete` is false).
-        if ".py:" in text or _classes_by_label.get() or (not is_complete() and "file(" in text):
+        # Two kinds of objects are not cached. The first are classes of the user, which can change.
+        may_name_user_class = ".py:" in text or bool(_classes_by_label.get())
+        # The second are entries for files that are made while they can still get further parameters (`is_complete` is
+        # false). They have not yet read and checked their files.
+        if may_name_user_class or (not is_complete() and "file(" in text):
             return self._read_parts(text)
-        return self._read_shared_parts(text)
+        return self._read_cached_parts(text)
 
     def _choose_by_mapping(self, choice: Mapping[Any, Any]) -> Any:
         """Return the object for a name with parameters, or for the classes of agents of different parties."""
         name = choice.get("name")
         parameters = {str(key): value for key, value in choice.items() if key != "name"}
-        classes = choice
-        if "*" in choice:  # this key stands for all other parties
-            classes = {party: own_class(level) for party, level in choice.items()}
-        elif isinstance(name, type):
-            return (
-                name(**parameters) if issubclass(name, Parameters) else self._choose(name).but(**parameters)
-            )
+        has_default_party = "*" in choice  # this key stands for all parties that the mapping does not name
+        if isinstance(name, type) and not has_default_party:  # a class stands in place of the name
+            if issubclass(name, Parameters):
+                return name(**parameters)
+            return self._choose(name).but(**parameters)
 
-        agent_class = self._find_agent_class(classes.values())
+        # If any value is a class of agents, the keys are parties.
+        class_by_party = choice
+        if has_default_party:
+            class_by_party = {party: own_class(level) for party, level in choice.items()}
+        agent_class = self._find_agent_class(class_by_party.values())
         if agent_class is not None:
-            self._require_classes(classes)
-            return agent_class.as_part(classes)
+            self._require_classes(class_by_party)
+            return agent_class.as_part(class_by_party)
+
         if isinstance(name, str):
             return self._made(name, **parameters)
         raise InputError(self._describe_invalid_choice(choice))
@@ -360,26 +377,30 @@ class Catalogue(Mapping[str, T], Generic[T]):
     def _require_classes(self, choice: Mapping[Any, Any]) -> None:
         """Raise InputError if a mapping from parties to classes of agents also has an entry of the catalogue."""
         classes = [value for value in choice.values() if hasattr(value, "as_part")]
-        parameters = {
-            name for agent_class in classes for name in type(agent_class.as_part(agent_class)).model_fields
-        }
+        # Besides parties, the keys can be parameters of the parts that wrap these classes.
+        parameters: set[str] = set()
+        for agent_class in classes:
+            part = agent_class.as_part(agent_class)
+            parameters.update(type(part).model_fields)
+
         for party, value in choice.items():
             if isinstance(value, type) or party in parameters:
                 continue
-            if party == "*" or str(value).partition("(")[0] in self:
+            entry_name, _, _ = str(value).partition("(")
+            if party == "*" or entry_name in self:
                 raise InputError(
                     f"{quote_value(party)} has {quote_value(value)}, "
                     f"but a built-in {self.noun} cannot be mixed with classes "
                     f"of agents; give each party a class, or give one {self.noun} for all parties"
                 )
 
-    def _read_shared_parts(self, text: str) -> Any:
+    def _read_cached_parts(self, text: str) -> Any:
         """Return the same object for the same text. It is frozen, so it can be shared."""
         if text not in self._chosen:
             if len(self._chosen) >= _MAX_CACHED_TEXTS:
                 self._chosen.clear()
             self._chosen[text] = self._read_parts(text)
-        check_again(self._chosen[text])
+        check_again(self._chosen[text])  # further checks may be in force since the object was cached
         return self._chosen[text]
 
     def _read_entry(self, text: str) -> Any:
@@ -413,9 +434,10 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if name in GUESTS:
             raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
 
+        # `but` returns a copy of a part with other parameters.
         labelled = _classes_by_label.get() or {}
         entry: Any = labelled.get(name) or OWN.get(name) or self[name]
-        if name in OWN and isinstance(entry, FunctionType):
+        if name in OWN and isinstance(entry, FunctionType):  # a function of the user can only build a network
             if self.noun != "network" or values:
                 raise InputError(
                     f"{name} is a function, and is not part of a scenario except as network={name}"
@@ -505,7 +527,7 @@ class FileCatalogue(Catalogue[T]):
     def _is_path(self, text: str) -> bool:
         name, bracket, _ = text.partition("(")
         is_entry = name.strip() in self or (bracket and name.strip() in self._unlisted)
-        if is_entry and (not bracket or text.rstrip()[-1] == ")"):
+        if is_entry and (not bracket or text.rstrip().endswith(")")):
             return False  # the name of an entry, or its text form, but not "karate (1).csv"
         has_suffix = PurePath(text).suffix.lower() in self._suffixes
         has_separator = "/" in text or "\\" in text

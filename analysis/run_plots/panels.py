@@ -41,7 +41,7 @@ _COLOUR_COUNT = 7  # number of different colours
 _MAX_ROWS = 40  # largest number of parties that have a row each
 
 
-# Places ---------------------------------------------------------------------------------------------
+# Networks and spaces ----------------------------------------------------------------------------------
 
 
 def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None:
@@ -53,16 +53,18 @@ def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None
 
     has_value = np.zeros(len(positions), dtype=bool)
     if values is not None and trail is not None:
-        has_value = np.isfinite(values[: len(positions)])
+        node_values = values[: len(positions)]  # there can be further parties that are not in the network
+        has_value = np.isfinite(node_values)
         x, y = positions[has_value].T
-        dots = ax.scatter(x, y, s=size, c=values[: len(positions)][has_value], cmap=colour_map(), zorder=2)
+        dots = ax.scatter(x, y, s=size, c=node_values[has_value], cmap=colour_map(), zorder=2)
         dots.set_clim(trail.hull)  # the range of the whole run, so that equal opinions have equal colours
         if has_value.any():
             ax.figure.colorbar(dots, ax=ax, shrink=0.6)
     x, y = positions[~has_value].T
     ax.scatter(x, y, s=size, color=GREY, zorder=2)
 
-    traitor_positions = positions[[node for node in traitors_of(model).tolist() if node < len(positions)]]
+    traitor_nodes = [node for node in traitors_of(model).tolist() if node < len(positions)]
+    traitor_positions = positions[traitor_nodes]
     x, y = traitor_positions.T
     ax.scatter(x, y, s=size, color="none", edgecolors=VERMILION, linewidths=1.8, zorder=3)
     name_nodes(model.network, positions, ax)
@@ -81,7 +83,7 @@ def draw_space(ax: Axes, model: "mesa.Model") -> None:
     """Draw the space of a Mesa model, with its agents."""
     agents_with_places = agents_in(model)
     space = space_of(model)
-    graph = getattr(space, "G", None)
+    graph = getattr(space, "G", None)  # in a network, the place of an agent is a node of this graph
     if graph is not None:
         index_by_node = {node: index for index, node in enumerate(graph)}
         node_positions = draw_links(Network.from_networkx(graph), ax)
@@ -93,12 +95,13 @@ def draw_space(ax: Axes, model: "mesa.Model") -> None:
 
     # An agent's colour shows its trait: its first reporter, its state, or else the name of its class.
     values = traits(model, [agent for agent, _ in agents_with_places])
-    size = float(np.clip(2400 / len(agents_with_places), 4, 70))
+    size = float(np.clip(2400 / len(agents_with_places), 4, 70))  # more agents get smaller dots
     palette = Palette().add_model(model).add_values(values)
     ground_classes = find_ground(model)  # agents that others stand on, such as grass
     is_ground = np.array([type(agent) in ground_classes for agent, _ in agents_with_places])
 
-    is_binary = {*palette.kinds} <= {"0", "1", "0.0", "1.0"}
+    # Numbers get a colour bar. Categories, which include 0 and 1 alone, get a legend. `kinds` has their texts.
+    is_binary = set(palette.kinds) <= {"0", "1", "0.0", "1.0"}
     if palette.is_numeric and not is_binary:
         ground_first = np.argsort(~is_ground, kind="stable")
         x, y = positions[ground_first].T
@@ -106,13 +109,15 @@ def draw_space(ax: Axes, model: "mesa.Model") -> None:
         dots = ax.scatter(x, y, s=size, c=numbers, cmap=colour_map(), zorder=2)
         dots.set_clim(palette.ends)
         ax.figure.colorbar(dots, ax=ax, shrink=0.6)
-        if np.isnan(numbers).any():
-            ax.scatter(x[np.isnan(numbers)], y[np.isnan(numbers)], s=size, color=GROUND, zorder=1.5)
+        is_missing = np.isnan(numbers)
+        if is_missing.any():
+            ax.scatter(x[is_missing], y[is_missing], s=size, color=GROUND, zorder=1.5)
     else:
         texts = np.array([text_of(value) for value in values])
         ground_name = min((agent_class.__name__ for agent_class in ground_classes), default=None)
         for index, kind in enumerate(palette.list_kinds(values)):
             is_of_kind = texts == kind
+            # a category without agents stays in the legend only if it has a colour of its own
             if not is_of_kind.any() and index >= _COLOUR_COUNT:
                 continue
             x, y = positions[is_of_kind].T
@@ -150,23 +155,16 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     value_label = axis_label(noun[:1].upper() + noun[1:], unit)
     ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True, steps=[1, 2, 5, 10], min_n_ticks=1))
     # A trail has `values` for each party if there are few parties, and otherwise histograms in `counts`.
-    if trail.values and len(trail.values[0]) <= _MAX_ROWS and _is_yes_or_no(np.array(trail.values)):
+    fits_in_rows = bool(trail.values) and len(trail.values[0]) <= _MAX_ROWS
+    if fits_in_rows and _is_yes_or_no(np.array(trail.values)):
         _draw_rows(trail, ax, model)
         ax.set_title(f"{value_label}\nBlue is 1, and white is 0")
         return
 
     if trail.values:
-        traitors = set(traitors_of(model).tolist())
-        for party, line in enumerate(np.array(trail.values).T):
-            colour, dashes, alpha = (VERMILION, "--", None) if party in traitors else (BLUE, "-", 0.5)
-            ax.plot(trail.steps, line, linewidth=0.9, color=colour, linestyle=dashes, alpha=alpha)
-        ax.set_title("One line for each party")
-        if traitors:
-            ax.plot([], [], color=BLUE, label="Honest party")
-            ax.plot([], [], color=VERMILION, linestyle="--", label="Traitor")
-            keep_in_legend(ax)
-            ax.legend()
-    elif trail.hull and len(_find_filled_bins(trail)) == 2:  # as in a vote
+        _draw_party_lines(trail, ax, model)
+    elif trail.hull and len(_find_filled_bins(trail)) == 2:
+        # There are only two values, as in a vote. They are those in `hull`: the smallest and the largest one.
         counts = np.array(trail.counts)[:, _find_filled_bins(trail)]
         shares = counts / np.maximum(counts.sum(axis=1, keepdims=True), 1)
         share_by_value = {f"{value:g}": share for value, share in zip(trail.hull, shares.T, strict=True)}
@@ -175,12 +173,31 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
         ax.legend(title=value_label)
         value_label = "Share of parties"
     else:
-        highest = trail.low + trail.width * trail.BINS
-        extent = (trail.steps[0] - 0.5, trail.steps[-1] + 0.5, trail.low, highest)
-        shades = np.log1p(np.array(trail.counts).T)
-        ax.imshow(shades, origin="lower", aspect="auto", extent=extent, cmap="Blues", interpolation="nearest")
-        ax.set_title("Darker colours mean more parties")
+        _draw_histograms(trail, ax)
     ax.set(xlabel="Step", ylabel=value_label)
+
+
+def _draw_party_lines(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
+    """Draw the values of each party as a line, which is dashed and red for a traitor."""
+    traitors = set(traitors_of(model).tolist())
+    for party, line in enumerate(np.array(trail.values).T):
+        colour, dashes, alpha = (VERMILION, "--", None) if party in traitors else (BLUE, "-", 0.5)
+        ax.plot(trail.steps, line, linewidth=0.9, color=colour, linestyle=dashes, alpha=alpha)
+    ax.set_title("One line for each party")
+    if traitors:  # two empty lines give the legend its entries
+        ax.plot([], [], color=BLUE, label="Honest party")
+        ax.plot([], [], color=VERMILION, linestyle="--", label="Traitor")
+        keep_in_legend(ax)
+        ax.legend()
+
+
+def _draw_histograms(trail: Trail, ax: Axes) -> None:
+    """Draw the histogram of each step as a column of an image, with shades on a logarithmic scale."""
+    highest = trail.low + trail.width * trail.BINS
+    extent = (trail.steps[0] - 0.5, trail.steps[-1] + 0.5, trail.low, highest)
+    shades = np.log1p(np.array(trail.counts).T)
+    ax.imshow(shades, origin="lower", aspect="auto", extent=extent, cmap="Blues", interpolation="nearest")
+    ax.set_title("Darker colours mean more parties")
 
 
 def _find_filled_bins(trail: Trail) -> Any:
@@ -199,7 +216,7 @@ def _draw_rows(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     ax.pcolormesh(trail.steps, range(len(values)), values, shading="nearest", cmap=colours, rasterized=True)
 
     traitors = {*traitors_of(model).tolist()}
-    labelled_rows = range(0, len(values), 1 + len(values) // 20)
+    labelled_rows = range(0, len(values), 1 + len(values) // 20)  # at most 20 labels
     labels = [f"traitor {party}" if party in traitors else f"{party}" for party in labelled_rows]
     ax.set_yticks(labelled_rows, labels)
     ax.set(xlabel="Step" if trail.every == 1 else f"Step (one in {trail.every} is shown)", ylabel="Party")
@@ -211,7 +228,8 @@ def draw_columns(ax: Axes, model: "AgreementModel") -> None:
     steps = recorded.pop("step")
     _draw_curves(ax, steps, {heading(name): values for name, values in recorded.items()})
     units = {model.step_outcomes[name].unit for name in recorded if name in model.step_outcomes}
-    ax.set_ylabel(axis_label("Value", units.pop() if len(units) == 1 else "1"))
+    shared_unit = units.pop() if len(units) == 1 else "1"  # "1" is the unit of plain numbers
+    ax.set_ylabel(axis_label("Value", shared_unit))
 
 
 def draw_reporters(ax: Axes, model: "mesa.Model") -> None:
@@ -233,11 +251,12 @@ def _is_number(value: Any) -> bool:
 
 def _draw_curves(ax: Axes, steps: Any, recorded: dict[str, Any]) -> None:
     """Draw a curve for each numeric array. If `steps` is None, the values belong to the steps 0, 1, 2 and so on."""
+    # "biuf" are NumPy's codes for booleans, signed and unsigned integers, and floats
     numeric = {name: values for name, values in recorded.items() if values.dtype.kind in "biuf"}
     curves = {name: values for name, values in numeric.items() if len(values)}
     for index, (name, values) in enumerate(curves.items()):
         x = np.arange(len(values)) if steps is None else steps
-        dashes = ("-", "--", ":")[index // _COLOUR_COUNT % 3]  # the dashes change when the colours repeat
+        dashes = ("-", "--", ":")[(index // _COLOUR_COUNT) % 3]  # the dashes change when the colours repeat
         marker = "o" if len(values) == 1 else ""  # a line through one point is invisible
         ax.plot(x, values, color=colour_of(index), linestyle=dashes, label=name, marker=marker)
     ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True, steps=[1, 2, 5, 10], min_n_ticks=1))

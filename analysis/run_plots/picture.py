@@ -49,13 +49,16 @@ Paint = Callable[[Axes, Any], None]
 """A function that draws one panel of a run at its present step."""
 
 _MAX_PARTIES_AT_USUAL_SIZE = 10
-_MAX_CONDUCT_LENGTH = 120
-_LETTERS_PER_INCH = 15
+_MAX_CONDUCT_LENGTH = 120  # letters with which the title describes a conduct, which is how traitors behave
+_LETTERS_PER_INCH = 15  # in the title
 _MIN_WIDTH_FOR_TWO_PANELS = 5  # in inches; in a narrower picture, one panel is above the other
 
 
 class _Content(NamedTuple):
-    """The panels of a picture, and the plots or the sequence chart that they draw."""
+    """The functions that draw the panels of a picture, and the data that determine its size.
+
+    `plots` is empty unless the model has a main diagram. `chart` is None unless the picture is a sequence chart.
+    """
 
     panels: list[Paint]
     plots: list[Plot]
@@ -79,26 +82,27 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
                 keep_width(page)
             return page
 
-        inches = width or (PAGE if len(panels) > 1 else 0.65 * PAGE)
+        # Sizes are in inches. `PAGE` is the width of two columns of a journal, and a `Page` is a figure.
+        page_width = width or (PAGE if len(panels) > 1 else 0.65 * PAGE)
         height = 0.42 * PAGE
         if width is None and plots:
             width_factor, height_factor = _choose_scale(model, plots)
-            inches *= width_factor
+            page_width *= width_factor
             height *= height_factor
-        page = Page(figsize=(inches, height), layout="constrained")
+        page = Page(figsize=(page_width, height), layout="constrained")
 
-        columns = len(panels) if inches >= _MIN_WIDTH_FOR_TWO_PANELS else 1
+        columns = len(panels) if page_width >= _MIN_WIDTH_FOR_TWO_PANELS else 1
         all_axes = []
         for number, paint in enumerate(panels, start=1):
             ax = page.add_subplot(len(panels) // columns, columns, number)
             all_axes.append(ax)
             paint(ax, run)
 
-        conducts = _name_conducts(model)
-        if conducts:
-            page.suptitle(fill(conducts, int(_LETTERS_PER_INCH * inches)), fontsize=font_size(8))
-        recolour(page)
-        keep_as_text(page)
+        title = _name_conducts(model)
+        if title:
+            page.suptitle(fill(title, int(_LETTERS_PER_INCH * page_width)), fontsize=font_size(8))
+        recolour(page)  # apply the user's palette, if there is one
+        keep_as_text(page)  # dollar signs begin no formula
         if width is not None:
             fit(page, all_axes, aspect=0.75)
     return page
@@ -115,10 +119,12 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
             "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
             "values over time"
         )
+    # What the user has already drawn keeps its colours and its formulas.
     user_artists = ax.figure.findobj()
     user_formulas = formulas_in(ax.figure)
     with style():
-        panels[0](ax, getattr(model, "mesa_model", model))
+        paint = panels[0]
+        paint(ax, getattr(model, "mesa_model", model))
         recolour(ax.figure, but=user_artists)
         keep_as_text(ax.figure, but=user_formulas)
     return ax
@@ -165,9 +171,9 @@ def _choose_content(model: "mesa.Model", panel: int | None) -> _Content:
     """Return all panels of a run's picture, or the one with the given number."""
     try:
         content = _build_content(model)
-    except SideEffectError as error:
+    except SideEffectError as error:  # the run must not be repeated
         getLogger(__name__).warning("the picture shows only the recorded steps; for more, %s", error)
-        content = _Content([draw_columns], [])
+        content = _Content([draw_columns], plots=[])
     if panel is None:
         return content
 
@@ -183,9 +189,9 @@ def _choose_content(model: "mesa.Model", panel: int | None) -> _Content:
 def _build_content(model: "mesa.Model") -> _Content:
     """Return all panels of a run's picture. This can repeat the run."""
     if _has_chart(model):
-        chart = SequenceChart.of(model).cut()
+        chart = SequenceChart.of(model).cut()  # `cut` leaves out lines of a long chart
         chart = replace(chart, title=f"{_name_conducts(model)} {chart.title}".lstrip())
-        return _Content([partial(_draw_chart, chart)], [], chart)
+        return _Content([partial(_draw_chart, chart)], plots=[], chart=chart)
 
     diagrams = []
     plots = []
@@ -196,8 +202,8 @@ def _build_content(model: "mesa.Model") -> _Content:
     if not plots:
         run = getattr(model, "mesa_model", model)
         if isinstance(run, AgreementModel):
-            return _Content(_choose_panels(run), [])
-        return _Content(_choose_mesa_panels(run), [])
+            return _Content(_choose_panels(run), plots=[])
+        return _Content(_choose_mesa_panels(run), plots=[])
 
     assert isinstance(model, AgreementModel)  # other models have no plots
     panels: list[Paint] = [partial(_draw_diagram, plot) for plot in plots]
@@ -231,7 +237,10 @@ def _choose_panels(model: AgreementModel) -> list[Paint]:
 
 
 def _choose_history_panel(trail: Trail | None) -> Paint:
-    """Return the panel with the values of the parties over time, or without a trail that with the recorded columns."""
+    """Return the panel that shows the run over time.
+
+    A trail has the values that the parties held at each step. Without one, the panel shows the recorded columns.
+    """
     return draw_columns if trail is None else partial(draw_values, trail)
 
 
@@ -240,16 +249,18 @@ def _is_complete(network: Network) -> bool:
     if network.changes is not None:
         return False
     graph = network.to_networkx()
-    return all(len({*graph[node]} - {node}) == network.n - 1 for node in graph)
+    neighbour_sets = (set(graph[node]) - {node} for node in graph)
+    return all(len(neighbours) == network.n - 1 for neighbours in neighbour_sets)
 
 
 def _choose_mesa_panels(model: "mesa.Model") -> list[Paint]:
     """Return the panels for a model that was written for Mesa."""
-    has_data = bool(getattr(getattr(model, "datacollector", None), "model_vars", {}))
+    collector = getattr(model, "datacollector", None)
+    has_reporters = bool(getattr(collector, "model_vars", {}))
     has_agents_in_space = space_of(model) is not None and len(agents_in(model)) > 0
     panels: list[Paint] = [draw_space] if has_agents_in_space else []
-    if isinstance(model, Society) and not (panels or read_reporters(model)):
+    if isinstance(model, Society) and not has_agents_in_space and not read_reporters(model):
         return [draw_society]
-    if has_data or not panels:
+    if has_reporters or not has_agents_in_space:  # a picture needs at least one panel
         panels.append(draw_reporters)
     return panels

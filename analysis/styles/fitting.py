@@ -47,8 +47,13 @@ NARROWEST = 1.2
 
 _COMFORTABLE_WIDTH = 1.6  # width in inches that panels get if they can move to the next row
 _MARGIN = 0.6  # inches that the label and the numbers of a vertical axis need
-# the points at which a long word can be broken: before a bracket, and after "-", "_" or "/" between letters
-_BREAKS = re.compile(r"(?<=\w)(?=\()|(?<=[a-z]{2}[-_/])(?=[a-z]{2})")
+# the points at which a long word can be broken
+_BREAKS = re.compile(
+    r"(?<=\w)(?=\()"  # before a bracket
+    r"|(?<=[a-z]{2}[-_/])(?=[a-z]{2})"  # after "-", "_" or "/" with two letters on each side
+)
+
+# In this file, `text` is a `Text` of matplotlib, `words` is the string in it, and `room` is a length in pixels.
 
 
 def check_place(ax: Any, width: Any) -> None:
@@ -115,17 +120,20 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
             legends.append((ax, panel_legend))
 
     # Begin with an estimated width of the panels, and with 2.5 spare inches in each row, which suffice for all labels.
+    estimated_width = (usable_width - _MARGIN * page.dpi) / columns
     for ax in panels:
         wrap_rows(ax, usable_width / 3)
         for text in _find_titles(ax):
-            _set_wrapped_text(text, original_titles[text], (usable_width - _MARGIN * page.dpi) / columns)
+            _set_wrapped_text(text, original_titles[text], estimated_width)
     outer_height = sum(artist.get_window_extent().height for artist in (*page.texts, *page.legends))
-    page.set_figheight(rows * (aspect * page.get_figwidth() / columns + 2.5) + outer_height / page.dpi)
+    row_inches = aspect * page.get_figwidth() / columns + 2.5
+    page.set_figheight(rows * row_inches + outer_height / page.dpi)
     panel_height = _wrap_vertical_labels(page, panels, aspect, rows)
 
+    # The first and the last label of an axis can narrow its panel, so the ticks are checked again after the layout.
     for ax in panels:
         _separate_ticks(ax)
-    engine.execute(page)  # the outer labels can narrow a panel
+    engine.execute(page)
     for ax in panels:
         _separate_ticks(ax)
     panel_width = _measure_panel(panels[0]).width
@@ -148,6 +156,7 @@ def _wrap_vertical_labels(page: Figure, panels: Sequence[Axes], aspect: float, r
         axis.set_visible(False)
 
     y_labels = [ax.yaxis.label for ax in page.axes]
+    # seaborn writes the title of a row into the right margin, turned by 270 degrees
     margin_titles = [text for ax in panels for text in ax.texts if text.get_rotation() == 270]
     originals = {text: text.get_text() for text in (*y_labels, *margin_titles)}
     colour_bar_labels = [ax.yaxis.label for ax in page.axes if ax not in panels]
@@ -195,9 +204,8 @@ def add_cautions(drawn: Figure | Axes, cautions: Sequence[str]) -> None:
     note = drawn.suptitle(words, **font)
     keep_as_text(note)
     _set_wrapped_text(note, words, drawn.bbox.width - 2 * EDGE * drawn.dpi)
-    drawn.set_figheight(
-        drawn.get_figheight() + (note.get_window_extent().height - earlier_height) / drawn.dpi
-    )
+    added_pixels = note.get_window_extent().height - earlier_height
+    drawn.set_figheight(drawn.get_figheight() + added_pixels / drawn.dpi)
 
 
 def wrap_titles(ax: Axes) -> None:
@@ -225,6 +233,7 @@ def fit_axes(ax: Axes) -> None:
 
 
 def _arrange_texts(ax: Axes) -> None:
+    """Fit the titles, the ticks, the legend and the vertical label to the present size of the Axes."""
     wrap_titles(ax)
     _separate_ticks(ax)
     legend = ax.get_legend()
@@ -253,9 +262,11 @@ def spread_apart(heights: Sequence[float], gap: float) -> list[float]:
     """
     from scipy.optimize import isotonic_regression
 
-    # Without these offsets, the places only need to ascend, and isotonic regression finds the closest such places.
+    # Subtract k gaps from the k-th height. The results then only need to ascend, and isotonic regression finds the
+    # closest ascending sequence.
     offsets = gap * np.arange(len(heights))
-    places: list[float] = (isotonic_regression(np.subtract(heights, offsets)).x + offsets).tolist()
+    ascending = isotonic_regression(np.subtract(heights, offsets)).x
+    places: list[float] = (ascending + offsets).tolist()
     return places
 
 
@@ -270,7 +281,7 @@ def _find_titles(ax: Axes) -> list[Text]:
     titles = {ax.get_title(loc=side) for side in ("left", "center", "right")}
     wanted_words = {*titles, ax.get_xlabel()} - {""}
     texts = [child for child in ax.get_children() if isinstance(child, Text)]
-    outer_texts = [text for text in texts if text not in ax.texts]
+    outer_texts = [text for text in texts if text not in ax.texts]  # `ax.texts` has no titles
     return [text for text in (*outer_texts, ax.xaxis.label) if text.get_text() in wanted_words]
 
 
@@ -310,10 +321,17 @@ def wrap_rows(ax: Axes, room: float) -> None:
             ax.set_yticks(ax.get_yticks(), wrapped)
 
 
+def _get_tick_position(label: Text) -> float:
+    """Return the value on the horizontal axis at which a tick label stands."""
+    x, _ = label.get_position()
+    return x
+
+
 def _list_shown_ticks(ax: Axes, *, minor: bool = False) -> list[Text]:
+    """Return the visible tick labels of the horizontal axis."""
     low, high = sorted(ax.get_xlim())
     labels = ax.get_xticklabels(minor=minor) if ax.axison else []
-    in_range = [label for label in labels if low <= label.get_position()[0] <= high]
+    in_range = [label for label in labels if low <= _get_tick_position(label) <= high]
     return [label for label in in_range if label.get_text()]
 
 
@@ -339,18 +357,20 @@ def _separate_ticks(ax: Axes) -> None:
     # a short logarithmic axis also names its minor ticks
     if minor_labels and _are_crowded([*labels, *minor_labels]):
         remaining = _thin_out_labels(labels, minor_labels)
-        text_by_position = {label.get_position()[0]: label.get_text() for label in remaining}
+        text_by_position = {_get_tick_position(label): label.get_text() for label in remaining}
         ax.xaxis.set_minor_formatter(lambda position, _: text_by_position.get(position, ""))
 
     locator = ax.xaxis.get_major_locator()
     # a name that reaches far beyond its panel would make the panel narrower
     overhang = max((label.get_window_extent().x1 - ax.bbox.x1 for label in labels), default=0)
-    reaches_out = overhang / ax.figure.dpi > 0.15 and isinstance(locator, FixedLocator)  # 0.15 inches
+    overhang_inches = overhang / ax.figure.dpi
+    reaches_out = overhang_inches > 0.15 and isinstance(locator, FixedLocator)
     if not _are_crowded(labels) and not reaches_out:
         return
 
+    # matplotlib writes negative numbers with the minus sign U+2212
     are_numbers = all(re.fullmatch(r"[-\u2212+.,e\d %]+", label.get_text()) for label in labels)
-    if isinstance(locator, MaxNLocator):
+    if isinstance(locator, MaxNLocator):  # matplotlib chooses the ticks, so ask it for fewer and fewer
         for bins in range(len(labels) - 2, 0, -1):
             locator.set_params(nbins=bins)
             if not _are_crowded(_list_shown_ticks(ax)):
@@ -358,7 +378,7 @@ def _separate_ticks(ax: Axes) -> None:
     elif are_numbers or not isinstance(locator, FixedLocator):
         remaining = _thin_out_labels([], labels)
         ax.set_xticks(
-            [label.get_position()[0] for label in remaining], [label.get_text() for label in remaining]
+            [_get_tick_position(label) for label in remaining], [label.get_text() for label in remaining]
         )
     else:
         _break_or_turn_names(ax, labels)
@@ -366,17 +386,19 @@ def _separate_ticks(ax: Axes) -> None:
 
 def _break_or_turn_names(ax: Axes, labels: Sequence[Text]) -> None:
     """Break the names on the horizontal axis into lines. If that is not enough, turn them upright."""
-    positions = [label.get_position()[0] for label in labels]
+    positions = [_get_tick_position(label) for label in labels]
     names = [label.get_text() for label in labels]
-    tick_pixels = sorted(ax.transData.transform([(x, 1) for x in positions])[:, 0])
+    pixel_points = ax.transData.transform([(x, 1) for x in positions])
+    tick_pixels = sorted(pixel_points[:, 0])
     gap = min((right - left for left, right in pairwise(tick_pixels)), default=ax.bbox.width)
     wrapped = [_wrap_words(labels[0], name, 0.85 * gap) for name in names]
     ax.set_xticks(positions, wrapped, rotation=0, ha="center")
-    if not _are_crowded(_list_shown_ticks(ax)) and max(name.count("\n") for name in wrapped) < 4:
+    have_few_lines = all(name.count("\n") < 4 for name in wrapped)
+    if not _are_crowded(_list_shown_ticks(ax)) and have_few_lines:
         return
 
-    # Upright names are at most 1.1 inches long if their lines fit between two ticks. An inch has 72 points.
-    line_height = 1.25 * float(labels[0].get_fontsize()) * ax.figure.dpi / 72
+    # Upright names are broken into lines of 1.1 inches, but only if all these lines fit between two ticks.
+    line_height = 1.25 * float(labels[0].get_fontsize()) * ax.figure.dpi / 72  # an inch has 72 points
     wrapped = [_wrap_words(labels[0], name, 1.1 * ax.figure.dpi) for name in names]
     most_lines = max(1 + name.count("\n") for name in wrapped)
     shown_names = wrapped if line_height * most_lines < gap else names
@@ -398,7 +420,9 @@ def _reflow_legend(legend: Legend, room: float) -> None:
     symbol_width = (legend.handlelength + legend.handletextpad + 2) * points * legend.figure.dpi / 72
     for text in (*legend.get_texts(), legend.get_title()):
         _set_wrapped_text(text, text.get_text(), room - symbol_width)
+
     # A new legend would lose marks with several parts, such as error bars. The entries therefore move between columns.
+    # matplotlib nests them in boxes: the content has a box of entries, which has a `VPacker` for each column.
     content_box = legend.get_children()[0]
     entries_box: Any = content_box.get_children()[1]  # the first child is the title
     columns = entries_box.get_children()
@@ -423,7 +447,9 @@ def _move_legend_below(ax: Axes, legend: Legend, room: float) -> None:
     legend.set_loc("upper center")
     _reflow_legend(legend, room)
     labels_box = ax.xaxis.get_tightbbox() if ax.axison else None
-    drop = 0 if labels_box is None else max(ax.get_window_extent().y0 - labels_box.y0, 0) / ax.figure.dpi
-    below_labels = ax.transAxes + ScaledTranslation(0, -drop, ax.figure.dpi_scale_trans)
+    label_inches = 0.0  # how far the labels reach below the panel
+    if labels_box is not None:
+        label_inches = max(ax.get_window_extent().y0 - labels_box.y0, 0) / ax.figure.dpi
+    below_labels = ax.transAxes + ScaledTranslation(0, -label_inches, ax.figure.dpi_scale_trans)
     legend.set_bbox_to_anchor((0.5, 0), below_labels)
     legend.set_in_layout(True)

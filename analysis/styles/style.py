@@ -59,8 +59,9 @@ PAGE = 7.2
 
 BLACK, GREY = "#000000", "#8c8c8c"
 BLUE, VERMILION, GREEN, ORANGE, PURPLE = "#0072B2", "#D55E00", "#009E73", "#E69F00", "#CC79A7"
-# the colour and the matplotlib marker of each level of a factor
-_LEVELS = tuple(zip((BLUE, VERMILION, GREEN, ORANGE, PURPLE, BLACK, GREY), "osD^vPX", strict=True))
+# the colours and the matplotlib markers for the levels (values) of a factor (a parameter that varies between runs)
+_LEVEL_COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE, BLACK, GREY)
+_LEVEL_MARKERS = ("o", "s", "D", "^", "v", "P", "X")
 GROUND = "#d9d9d9"
 """Colour of the agents that others stand on, such as grass."""
 VALUES = "viridis"
@@ -96,6 +97,7 @@ _SETTINGS: dict[str, Any] = {
     "savefig.dpi": 200,
     "pdf.fonttype": 42,  # store letters as text, not as outlines
 }
+# for each class of artists, the properties that hold colours
 _COLOUR_PROPERTIES = {
     Line2D: ("color", "markerfacecolor", "markeredgecolor"),
     Shapes: ("facecolor", "edgecolor"),
@@ -118,10 +120,10 @@ class Page(Figure):
     def _repr_svg_(self) -> str | None:
         return self._render_image("svg").decode() if self.is_drawing else None
 
-    def _render_image(self, form: str) -> bytes:
+    def _render_image(self, file_format: str) -> bytes:
         content = BytesIO()
         with style():
-            self.savefig(content, format=form, bbox_inches="tight")
+            self.savefig(content, format=file_format, bbox_inches="tight")
         return content.getvalue()
 
 
@@ -145,14 +147,18 @@ def _is_set_by_user(name: Any) -> bool:
     """Return whether the user has made a setting of matplotlib."""
     value = mpl.rcParams[name]
     default = mpl.rcParamsDefault[name]
-    # Floats are compared by identity, because a user can set the default value on purpose: papers often need a font
-    # size of 10 points. A number that the user gave is equal to the default then, but it is another object.
-    return value is not default if isinstance(default, float) else bool(value != default)
+    if isinstance(default, float):
+        # Floats are compared by identity, because a user can set the default value on purpose: papers often need a
+        # font size of 10 points. A number that the user gave is equal to the default then, but it is another object.
+        return value is not default
+    return bool(value != default)
 
 
 def font_size(points: float) -> float:
     """Return the size for a text that has this size in accord's style. It grows with the user's font size."""
-    return points * float(mpl.rcParams["font.size"]) / _FONT_SIZE if _is_set_by_user("font.size") else points
+    if _is_set_by_user("font.size"):
+        return points * float(mpl.rcParams["font.size"]) / _FONT_SIZE
+    return points
 
 
 def colour_map(default: str = VALUES) -> Any:
@@ -165,7 +171,7 @@ def palette() -> list[Any]:
     user_colours = None
     if _is_set_by_user("axes.prop_cycle"):
         user_colours = mpl.rcParams["axes.prop_cycle"].by_key().get("color")
-    return list(user_colours or (colour for colour, _ in _LEVELS))
+    return list(user_colours or _LEVEL_COLOURS)
 
 
 def recolour(drawn: Artist, but: Collection[Artist] = ()) -> None:
@@ -179,17 +185,28 @@ def recolour(drawn: Artist, but: Collection[Artist] = ()) -> None:
         return
 
     for artist in set(drawn.findobj()).difference(but):
-        properties = next(
-            (attributes for kind, attributes in _COLOUR_PROPERTIES.items() if isinstance(artist, kind)), ()
-        )
-        # read all colours first, because one can follow another, as a marker follows its line
-        colours = {name: to_rgba_array(getattr(artist, f"get_{name}")()).copy() for name in properties}
-        for name, old_rgba in colours.items():
-            # replace red, green and blue, and keep the opacity
-            new_rgba = [(*new_rgb_by_hex.get(to_hex(rgba[:3]), rgba[:3]), rgba[3]) for rgba in old_rgba]
-            if not np.array_equal(np.reshape(new_rgba, old_rgba.shape), old_rgba):
-                # a collection has a colour for each of its shapes, and other artists have only one
-                artist.set(**{name: new_rgba if isinstance(artist, Shapes) else new_rgba[0]})
+        _replace_colours(artist, new_rgb_by_hex)
+
+
+def _replace_colours(artist: Artist, new_rgb_by_hex: dict[str, tuple[float, float, float]]) -> None:
+    """Replace those colours of an artist whose hexadecimal codes are given. Their opacity stays the same."""
+    properties = next((names for kind, names in _COLOUR_PROPERTIES.items() if isinstance(artist, kind)), ())
+
+    # Read all colours first, because one can follow another, as a marker follows its line.
+    colours_by_property = {}
+    for name in properties:
+        get_colours = getattr(artist, f"get_{name}")
+        colours_by_property[name] = to_rgba_array(get_colours()).copy()
+
+    for name, old_colours in colours_by_property.items():
+        new_colours = []
+        for red, green, blue, opacity in old_colours:
+            old_rgb = (red, green, blue)
+            new_rgb = new_rgb_by_hex.get(to_hex(old_rgb), old_rgb)
+            new_colours.append((*new_rgb, opacity))
+        if not np.array_equal(np.reshape(new_colours, old_colours.shape), old_colours):
+            # a collection has a colour for each of its shapes, and other artists have only one
+            artist.set(**{name: new_colours if isinstance(artist, Shapes) else new_colours[0]})
 
 
 def axes(width: float = COLUMN, aspect: float = 0.75) -> Axes:
@@ -197,17 +214,18 @@ def axes(width: float = COLUMN, aspect: float = 0.75) -> Axes:
     from matplotlib import pyplot as plt  # reports do not need it
 
     with style():
-        return plt.subplots(figsize=(width, width * aspect), layout="constrained")[1]
+        _, ax = plt.subplots(figsize=(width, width * aspect), layout="constrained")
+    return ax
 
 
 def colour_of(place: int) -> str:
     """Return the colour of the level at a place. Colours repeat after seven levels."""
-    return _LEVELS[place % len(_LEVELS)][0]
+    return _LEVEL_COLOURS[place % len(_LEVEL_COLOURS)]
 
 
 def marker_of(place: int) -> str:
     """Return the marker of the level at a place. Markers repeat after seven levels."""
-    return _LEVELS[place % len(_LEVELS)][1]
+    return _LEVEL_MARKERS[place % len(_LEVEL_MARKERS)]
 
 
 def ink(background: ColorType) -> str:
@@ -252,6 +270,7 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
             engine.execute(figure)
             figure.set_dpi(screen_dpi)
         figure.set_layout_engine(None)
+        # Without dates and versions in their metadata, equal figures give identical files.
         retry_while_in_use(figure.savefig, png, metadata={"Software": None})
         retry_while_in_use(
             figure.savefig, pdf, metadata={"CreationDate": None, "Producer": None, "Creator": None}

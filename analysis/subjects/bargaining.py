@@ -29,6 +29,10 @@ from . import prediction
 
 __all__ = ["Division", "auction_weight", "division", "first_share", "is_equilibrium", "proposer_share"]
 
+# `@prediction` lets a function be applied to a table of runs, whose settings become its arguments. `otherwise` is the
+# result for runs to which the theory does not apply. The setting `tactic` belongs to the party that speaks first, and
+# `rivals` is the tactic of the other party.
+
 _NO_OWN_TACTICS = OwnTactics()
 _EQUAL_MEMBERS = PerMember()
 # For each way to choose the proposer, the function that returns the equilibrium shares of equal members.
@@ -78,9 +82,9 @@ def is_equilibrium(
     tactics: OwnTactics = _NO_OWN_TACTICS,
 ) -> bool:
     """Return True if both parties play the equilibrium of alternating offers."""
-    both_play = all(isinstance(player, Equilibrium) for player in (tactic, rivals))
+    both_play_equilibrium = isinstance(tactic, Equilibrium) and isinstance(rivals, Equilibrium)
     # `tactics.by_name` has the parties with a tactic of their own, in place of `tactic` or `rivals`
-    return both_play and not tactics.by_name and isinstance(procedure, AlternatingOffers)
+    return both_play_equilibrium and not tactics.by_name and isinstance(procedure, AlternatingOffers)
 
 
 @prediction(Theory.BARGAINING, otherwise=None)
@@ -102,19 +106,24 @@ def division(domain: Domain, deadline: int | None, break_off: float = 0.0) -> Di
     >>> round(division(Pie(discount=0.9), 3).share, 9)
     0.91
     """
-    if not isinstance(domain, Pie) or domain.powers != (1, 1):
+    if not isinstance(domain, Pie) or domain.powers != (1, 1):  # other powers make utilities nonlinear
         return None
+    # `one_each` returns the value of a parameter for each of the two parties.
     if any(one_each("reservation", domain.reservation, 2)):
         return None
-    first, second = (discount * (1 - break_off) for discount in one_each("discount", domain.discount, 2))
-    if first == second == 1 and deadline is None:
+    discounts = one_each("discount", domain.discount, 2)
+    first_discount, second_discount = (discount * (1 - break_off) for discount in discounts)
+    is_waiting_free = first_discount == second_discount == 1
+    if is_waiting_free and deadline is None:
         return None
 
-    # The error is at most one step of the pie for each round, and at most the discounted sum that `Division` explains.
-    discounted_steps = inf if first == second == 1 else 1 / (1 - first * second)
+    # A simulated share is a multiple of 1 / domain.steps, so each round can add an error of this size. The number of
+    # such errors is limited by the deadline, and by the discounted sum that `Division` explains.
+    discounted_rounds = inf if is_waiting_free else 1 / (1 - first_discount * second_discount)
     rounds = inf if deadline is None else deadline
-    error = min(discounted_steps, rounds) / domain.steps
-    return Division((first, second), first_share(first, second, deadline), error)
+    error = min(discounted_rounds, rounds) / domain.steps
+    share = first_share(first_discount, second_discount, deadline)
+    return Division((first_discount, second_discount), share, error)
 
 
 @prediction(Theory.BARGAINING, otherwise=nan)
@@ -138,12 +147,14 @@ def auction_weight(
     """
     if not isinstance(procedure, SealedOffers) or not isinstance(domain, Trade):
         return nan
-    is_uniform = (*domain.ends, domain.value, domain.cost) == (0, 1, None, None)
-    both_play = all(_plays_linear_equilibrium(player, procedure.k) for player in (tactic, rivals))
-    return procedure.k if is_uniform and both_play and not tactics.by_name else nan
+    # `ends` are the lowest and the highest price. A value or cost of None is drawn at random between them.
+    is_uniform = tuple(domain.ends) == (0, 1) and domain.value is None and domain.cost is None
+    both_play_equilibrium = all(_plays_linear_equilibrium(player, procedure.k) for player in (tactic, rivals))
+    return procedure.k if is_uniform and both_play_equilibrium and not tactics.by_name else nan
 
 
 def _plays_linear_equilibrium(tactic: Tactic, k: float) -> bool:
+    """Return whether a tactic is the equilibrium for the weight k. Without its own k, it takes the procedure's."""
     return isinstance(tactic, ChatterjeeSamuelson) and (not tactic.has_k or tactic.k == k)
 
 
@@ -179,13 +190,15 @@ def proposer_share(
     >>> proposer_share("random", 1, 3, 2)
     0.6666666666666667
     """
-    plays_equilibrium = (generosity, demand, tremble) == (1, 1, 0)
-    is_complete = isinstance(network, Complete | None)
+    # There are `nodes` members, and a proposal passes with `needed` votes. `recognition` chooses the proposers.
+    # Other values of the following three settings make the members deviate from the equilibrium.
+    plays_equilibrium = generosity == 1 and demand == 1 and tremble == 0
+    is_complete = network is None or isinstance(network, Complete)
     if not plays_equilibrium or not is_complete or deadline is not None or needed <= 0:
         return nan
 
     if weights.by_name or probabilities.by_name or discounts.by_name:  # some members have values of their own
-        continuation = LegislatureScenario.model_construct(
+        scenario = LegislatureScenario.model_construct(  # this skips pydantic's validation
             network=Complete(n=int(nodes)),
             weights=weights,
             quota=int(needed),
@@ -194,12 +207,16 @@ def proposer_share(
             discount=discount,
             discounts=discounts,
             break_off=break_off,
-        ).continuation(np.random.default_rng(0))
+        )
+        # The continuation says what members can expect if a proposal fails. If it is not weighted, the formulas for
+        # equal members apply.
+        continuation = scenario.continuation(np.random.default_rng(0))
         if isinstance(continuation, WeightedContinuation):
             share_by_proposer = continuation.equilibrium.kept
             if isna(proposer):
                 return float(share_by_proposer @ np.array(continuation.game.probabilities))
             return float(share_by_proposer[int(proposer)])
 
-    shares = _SHARES_BY_RECOGNITION[recognition](int(nodes), int(needed), discount * (1 - break_off))
+    compute_shares = _SHARES_BY_RECOGNITION[recognition]
+    shares = compute_shares(int(nodes), int(needed), discount * (1 - break_off))
     return float(shares[0])  # the first proposer comes first

@@ -39,16 +39,21 @@ def held(model: AgreementModel) -> Values | None:
     if Feature.MESSAGES in features(model):  # the parties hold the states of a protocol, not numbers
         return None
     # A wrapped Mesa model declares that it has no features. Its agents are not parties that agree.
-    if model.has is not None and not model.has:
+    declares_no_features = model.has is not None and len(model.has) == 0  # None means no declaration
+    if declares_no_features:
         return None
 
+    # The recorded columns have a row for each step and party.
     recorded = dict(model.party_columns())
-    is_present_step = recorded.pop("step", np.empty(0)) == model.clock
+    steps = recorded.pop("step", np.empty(0))
     recorded.pop("party", None)
-    columns = (np.asarray(column) for column in recorded.values())
-    return next(
-        (column[is_present_step].astype(float) for column in columns if column.dtype.kind in "biuf"), None
-    )
+    is_present_step = steps == model.clock
+    for recorded_column in recorded.values():
+        column = np.asarray(recorded_column)
+        if column.dtype.kind in "biuf":  # booleans, signed or unsigned integers, or floats
+            present_values: Values = column[is_present_step].astype(float)
+            return present_values
+    return None
 
 
 def quantity(model: AgreementModel) -> tuple[str, str]:
@@ -61,7 +66,7 @@ def quantity(model: AgreementModel) -> tuple[str, str]:
     if hasattr(model, "opinions"):
         return model.quantity
     if is_society(model):
-        return "gains", "1"
+        return "gains", "1"  # "1" is the unit of plain numbers
     for name, column in model.party_outcomes.items():
         is_numeric = column.dtype.startswith(("bool", "int", "float"))
         if is_numeric and name not in ("step", "party", "label"):
@@ -112,7 +117,9 @@ class Trail:
     ([0, 1], (0.0, 1.0), [[0.0, 0.5, 1.0], [0.17, 0.5, 0.83]])
     """
 
-    MOST, FEW, BINS = 160, 50, 48
+    MOST = 160  # largest number of recorded steps
+    FEW = 50  # largest number of parties whose values are recorded one by one
+    BINS = 48  # number of bins in the histograms that replace the values of more parties
 
     def __init__(self) -> None:
         self.every = 1
@@ -137,14 +144,10 @@ class Trail:
             return
 
         if not self.steps:
-            honest_values = np.delete(values, traitors_of(model))
-            if len(honest_values) and np.isfinite(honest_values).all():
-                self.opening_mean = float(honest_values.mean())
-            opening = hull(honest_values)  # the smallest and the largest value, or None
-            self.opening = opening if opening and opening[0] < opening[1] else None
+            self._note_opening(np.delete(values, traitors_of(model)))
 
-        shown = shown_opinions(model, values)
-        present_range = hull(shown)
+        shown = shown_opinions(model, values)  # traitors have the values that they tell their neighbours
+        present_range = hull(shown)  # the smallest and the largest value, or None
         if present_range:
             low, high = present_range
             earlier_low, earlier_high = self.hull or present_range
@@ -157,6 +160,13 @@ class Trail:
         else:
             counts = self._count_in_bins(shown)  # this may also change the bins of the earlier histograms
             self.counts.append(counts)
+
+    def _note_opening(self, honest_values: Values) -> None:
+        """Record the mean and the range of the initial values of the honest parties."""
+        if len(honest_values) and np.isfinite(honest_values).all():
+            self.opening_mean = float(honest_values.mean())
+        low, high = hull(honest_values) or (0.0, 0.0)
+        self.opening = (low, high) if low < high else None
 
     def note_kinds(self, model: AgreementModel) -> None:
         """Record the kinds of the messages that are in flight now."""
@@ -180,7 +190,8 @@ class Trail:
             return np.zeros(self.BINS, dtype=np.int64)
         low, high = float(finite.min()), float(finite.max())
         if not self.width:  # the first bins cover the values with a margin of 2 % on each side
-            span = high - low or abs(low) or 1.0
+            # Equal values have no range, so their size serves instead, or 1 if they are 0.
+            span = (high - low) or abs(low) or 1.0
             self.low = low - 0.02 * span
             self.width = 1.04 * span / self.BINS
         while low < self.low:
@@ -188,12 +199,14 @@ class Trail:
             self._double_bin_width(extend_down=True)
         while high >= self.low + self.BINS * self.width:
             self._double_bin_width(extend_down=False)
-        return np.bincount(((finite - self.low) / self.width).astype(int), minlength=self.BINS)
+        bin_indices = ((finite - self.low) / self.width).astype(int)
+        return np.bincount(bin_indices, minlength=self.BINS)
 
     def _double_bin_width(self, *, extend_down: bool) -> None:
         """Double the width of the bins. With `extend_down`, the old range becomes the upper half, else the lower."""
         self.width *= 2
         zeros = np.zeros(self.BINS // 2, dtype=np.int64)
+        # Each two neighbouring bins merge into one, and empty bins fill the new half of the range.
         merged = [counts.reshape(-1, 2).sum(axis=1) for counts in self.counts]
         self.counts = [
             np.concatenate([zeros, counts] if extend_down else [counts, zeros]) for counts in merged

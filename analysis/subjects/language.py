@@ -24,16 +24,20 @@ __all__ = ["SEATS", "agrees", "spoken"]
 SEATS = ("first party", "second party")
 """The levels of the column `seat`."""
 
-# A number outside a word, or directly after a currency. The first group has its digits, such as "-1,200.5", and the
-# second group its suffix, if it has one: "k", a percent sign, or the ending of an ordinal number.
+# A number in a text. The first group has its digits, such as "-1,200.5", and the second group its suffix, if any.
 _NUMBER = re.compile(
-    r"(?:(?<![\w.])|(?<=USD)|(?<=EUR))(-?(?:\d{1,3}(?:,\d{3})+(?!\d)|\d+)(?:\.\d+)?|\.\d+)"
-    r"(k\b|\s?%|\s?percent|st\b|nd\b|rd\b|th\b)?",
+    r"(?:(?<![\w.])|(?<=USD)|(?<=EUR))"  # it begins outside a word, or directly after a currency
+    r"(-?(?:\d{1,3}(?:,\d{3})+(?!\d)|\d+)"  # the whole part, with or without commas between the thousands
+    r"(?:\.\d+)?"  # the decimal places
+    r"|\.\d+)"  # or only decimal places, as in ".5"
+    r"(k\b|\s?%|\s?percent|st\b|nd\b|rd\b|th\b)?",  # "k", a percentage, or the ending of an ordinal number
     re.IGNORECASE,
 )
-# Punctuation outside numbers, or the blank before a word that begins a new clause.
+# The points at which a text is split into clauses.
 _CLAUSE_END = re.compile(
-    r"\.{2,}|[.,](?!\d)|[;!?\n]|\s(?=(?:and|but|so|because|since|not|instead|rather|than|from|out of)\b)",
+    r"\.{2,}|[.,](?!\d)|[;!?\n]"  # punctuation outside numbers
+    # the blank before a word that begins a new clause
+    r"|\s(?=(?:and|but|so|because|since|not|instead|rather|than|from|out of)\b)",
     re.IGNORECASE,
 )
 # Words which show that a clause denies a number, quotes the other party, or states a private value.
@@ -42,9 +46,12 @@ _NO_OFFER = re.compile(
     r"|my (?:value|costs?|budget|limit)|costs? me|worth)\b|n['\u2019]t\b",
     re.IGNORECASE,
 )
-# Phrases whose numbers are not proposed, such as the beginning of "from 900 to 950", "round 2 of 5" or "40 points".
+# Phrases whose numbers are not proposed.
 _OTHER_NUMBERS = re.compile(
-    r"\bfrom \S+ (?=to\b)|\bround \d+(?: of \d+)?|\d+ (?:more )?(?:rounds?|points?|years of)\b", re.IGNORECASE
+    r"\bfrom \S+ (?=to\b)"  # the beginning of "from 900 to 950"
+    r"|\bround \d+(?: of \d+)?"  # "round 2 of 5"
+    r"|\d+ (?:more )?(?:rounds?|points?|years of)\b",  # "3 more rounds" or "40 points"
+    re.IGNORECASE,
 )
 
 
@@ -63,8 +70,9 @@ def spoken(runs: DataFrame) -> DataFrame:
     InputError
         If there is no such run.
     """
-    runs = described(runs).reset_index(drop=True)
-    runs = runs[~(runs["nodes"] > 2).fillna(False)].reset_index(drop=True)
+    runs = described(runs).reset_index(drop=True)  # `described` adds a column for each setting
+    has_more_parties = (runs["nodes"] > 2).fillna(False)
+    runs = runs[~has_more_parties].reset_index(drop=True)
     models = _rebuild_models_with_roles(runs)
     gains = _compute_gains(runs, models)
     index_by_run = {run: index for index, run in enumerate(runs["run"])}
@@ -74,18 +82,20 @@ def spoken(runs: DataFrame) -> DataFrame:
 
     rows = []
     for index, (domain, first_tactic, second_tactic, tactics, control) in enumerate(settings_by_run):
-        if UNKNOWN in (domain, tactics):
+        if UNKNOWN in (domain, tactics):  # accord cannot read these settings of the run
             continue
+
+        # A seat is a party's position in the negotiation: 0 or 1. `tactics` has the tactics of single parties, by
+        # their node ids or names. All other parties have the tactic of their seat.
         party_names = domain.party_names
         model = models.get(index)
         if model:
-            (tactic_by_seat,) = model.seating.tactics([model.tables[0].nodes[:2]])
+            session_nodes = model.tables[0].nodes  # a table is one session of negotiation
+            (tactic_by_seat,) = model.seating.tactics([session_nodes[:2]])
         elif set(tactics.by_name) <= {"0", "1", *party_names}:
-            # a party has the tactic that is given for its node id or its name, or else that of its side
-            tactic_by_seat = [
-                tactics.of(("0", *party_names[:1]), first_tactic),
-                tactics.of(("1", *party_names[1:2]), second_tactic),
-            ]
+            first_names = ("0", *party_names[:1])
+            second_names = ("1", *party_names[1:2])
+            tactic_by_seat = [tactics.of(first_names, first_tactic), tactics.of(second_names, second_tactic)]
         else:  # other names belong to nodes, whose seats are unknown without the network
             continue
 
@@ -109,11 +119,15 @@ def spoken(runs: DataFrame) -> DataFrame:
             "no run has a language model and one other party; use tactic='language-model(model=NAME)' for one party"
         )
     speaker_columns = DataFrame(rows)
-    return runs.loc[speaker_columns.pop("index")].reset_index(drop=True).join(speaker_columns)
+    run_indices = speaker_columns.pop("index")
+    return runs.loc[run_indices].reset_index(drop=True).join(speaker_columns)
 
 
 def _rebuild_models_with_roles(runs: DataFrame) -> dict[int, Any]:
-    """Return the models of the runs whose seats the domain alone does not determine, by the index of the row."""
+    """Return a rebuilt model for each run in which the nodes can have roles, by the index of the row.
+
+    In such runs, only the model knows which node has which seat. In all others, node 0 has seat 0 and node 1 seat 1.
+    """
     settings_by_run = zip(
         runs.to_dict("records"),
         read_field_values(runs, "domain"),
@@ -163,22 +177,28 @@ def agrees(text: str, outcome: str, rest: float | None = None) -> float:
     [1.0, 0.0, nan]
     """
     # An outcome is a text such as "price=1200.0, amount=3". The names are removed, because they can have digits.
-    offered = _read_numbers(re.sub(r"(^|, )[^=,]*=", " ", outcome))
+    outcome_without_names = re.sub(r"(^|, )[^=,]*=", " ", outcome)
+    outcome_values = _read_numbers(outcome_without_names)
     if rest is not None:
-        offered.append(rest)
+        outcome_values.append(rest)
 
     clauses = _CLAUSE_END.split(_OTHER_NUMBERS.sub("", text))
-    proposals = [clause for clause in clauses if not _NO_OFFER.search(clause)]
-    proposed = [number for clause in proposals for number in _read_numbers(clause)]
-    if not (proposed and offered):
+    proposing_clauses = [clause for clause in clauses if not _NO_OFFER.search(clause)]
+    proposed_numbers = [number for clause in proposing_clauses for number in _read_numbers(clause)]
+    if not proposed_numbers or not outcome_values:
         return nan
-    # a text can round a value to the digits that it shows
-    return float(all(any(_rounds_to(value, number) for value in offered) for number in proposed))
+
+    for number in proposed_numbers:
+        # a text can round a value to the digits that it shows
+        if not any(_rounds_to(value, number) for value in outcome_values):
+            return 0.0
+    return 1.0
 
 
 def _rounds_to(value: float, number: float) -> bool:
     """Return whether a number equals a value, or is this value rounded to two or more decimal places."""
-    decimal_places = len(f"{number:.9f}".rstrip("0").partition(".")[2])
+    _, _, decimals = f"{number:.9f}".partition(".")
+    decimal_places = len(decimals.rstrip("0"))
     return isclose(value, number) or (decimal_places > 1 and isclose(round(value, decimal_places), number))
 
 

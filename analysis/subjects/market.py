@@ -36,7 +36,8 @@ LAST = 1000
 
 # the auctions in which the equilibrium bid is the value
 _TRUTHFUL_FORMATS = (Format.SECOND_PRICE, Format.ENGLISH, Format.UNIFORM_PRICE)
-_FEWEST_TICKS = 100  # in the range of values; the theory assumes continuous bids
+# Auction theory assumes continuous bids, so the range of values must have at least this many ticks (price steps).
+_FEWEST_TICKS = 100
 _MIN_SETTLED_PERIODS = 950  # a price has settled if it is the same in this many of the `LAST` periods
 
 
@@ -56,6 +57,8 @@ class Forecast(NamedTuple):
     price: float = nan
 
 
+# `@prediction` lets a function be applied to a table of runs, whose settings become its arguments. `otherwise` is the
+# result for runs to which the theory does not apply.
 @prediction(Theory.MARKET, otherwise=Forecast())
 def forecast(
     valuation: Valuation,
@@ -97,15 +100,16 @@ def forecast(
     >>> forecast(Smith(), CallAuction(), Truthful())
     Forecast(efficiency=1.0, price=2.0)
     """
+    # `trader` is the strategy of all traders, unless `sellers`, `mix` or `traders` gives some of them another one.
     is_mixed = sellers is not None or _is_mixed(mix, traders)
     if traitors or accidents or is_mixed or network is not None or valuation.is_random:
         return Forecast()
 
-    schedules = valuation.build()
+    schedules = valuation.build()  # supply and demand; their `shocks` change them in later periods
     interventions = Interventions(ceiling, floor, tax, institution.reserve_price)
-    different_periods = min(periods, max_steps) if schedules.shocks else 1
-    markets = [schedules.at(period + 1) for period in range(different_periods)]
-    if any(market.signals for market in markets):
+    last_period = min(periods, max_steps) if schedules.shocks else 1  # without shocks, all periods are alike
+    markets = [schedules.at(period) for period in range(1, last_period + 1)]
+    if any(market.signals for market in markets):  # the buyers do not know their values exactly
         return Forecast()
 
     if isinstance(institution, CallAuction) and isinstance(trader, Truthful):
@@ -115,7 +119,8 @@ def forecast(
         return predicted
 
     accepts_losses = isinstance(trader, ZeroIntelligence) and not trader.constrained
-    is_undisturbed = not (interventions or schedules.shocks)
+    has_interventions = bool(interventions)
+    is_undisturbed = not has_interventions and not schedules.shocks
     if isinstance(institution, ContinuousDoubleAuction) and accepts_losses and is_undisturbed:
         return Forecast(efficiency=unconstrained_efficiency(schedules))
     return Forecast()
@@ -124,7 +129,10 @@ def forecast(
 def _predict_call_auctions(
     markets: list[Schedules], interventions: Interventions, tick: float, k: float
 ) -> Forecast:
-    """Return the prediction for truthful traders in call auctions with this supply and demand, one in each period."""
+    """Return the prediction for truthful traders in call auctions. `markets` has the supply and demand of each period.
+
+    The efficiency is unknown if a period is `rationed`, so that chance decides who trades.
+    """
     periods = [interventions.applied(market, tick) for market in markets]
     equilibria = [period.equilibrium for period in periods]
 
@@ -174,6 +182,7 @@ def auction_revenue(
     >>> auction_revenue(PrivateValues(buyers=3), SecondPrice(), Truthful(), periods=1)
     50.0
     """
+    # `Interventions` is true if there is a price limit or a tax.
     is_disturbed = traitors or accidents or network is not None or Interventions(ceiling, floor, tax)
     if is_disturbed or _is_mixed(mix, traders) or not isinstance(valuation, PrivateValues):
         return nan
@@ -183,13 +192,14 @@ def auction_revenue(
     is_truthful_equilibrium = isinstance(trader, Truthful) and auction_format in _TRUTHFUL_FORMATS
     plays_equilibrium = isinstance(trader, Equilibrium) or is_truthful_equilibrium
     seller_asks_cost = isinstance(sellers, Equilibrium | Truthful | None)
-    if not plays_equilibrium or auction_format not in beliefs.formats or not seller_asks_cost:
+    has_known_equilibrium = auction_format in beliefs.formats
+    if not (plays_equilibrium and has_known_equilibrium and seller_asks_cost):
         return nan
     if _FEWEST_TICKS * tick > beliefs.high - beliefs.low:
         return nan
 
     beliefs = replace(beliefs, reserve=max(beliefs.reserve, institution.reserve_price or 0.0))
-    if beliefs.reserve > beliefs.high:  # the model refuses this
+    if beliefs.reserve > beliefs.high:  # the model refuses a reserve price above all values
         return nan
     # By revenue equivalence, the format matters only through the lowest value with which a buyer takes part.
     beliefs = replace(beliefs, reserve=beliefs.least_bidder(auction_format))
@@ -206,8 +216,10 @@ def _compute_revenue(beliefs: Private) -> float:
     if units == n and beliefs.reserve < beliefs.low:  # no bid loses, so all buyers pay the reserve price
         return n * beliefs.reserve
     scaled_reserve = max(beliefs.reserve - beliefs.low, 0) / width
-    # Unit j + 1 is sold if more than j bidders have values above the reserve price.
-    mean_units_sold = float(np.sum(binom.sf(np.arange(units), n, 1 - scaled_reserve)))
+    # Unit j + 1 is sold if more than j bidders have values above the reserve price. `sf` returns this probability.
+    sale_probabilities = binom.sf(np.arange(units), n, 1 - scaled_reserve)
+    mean_units_sold = float(np.sum(sale_probabilities))
+    # Each price is `low` plus `width` times the price in the auction on [0, 1].
     return beliefs.low * mean_units_sold + width * revenue(n, units, scaled_reserve)
 
 
@@ -253,7 +265,8 @@ class DealPrices(NamedTuple):
 
 def is_last(steps: DataFrame) -> "Series[bool]":
     """Return whether each step is one of the last periods of its run."""
-    return steps["step"] > steps.groupby("run")["step"].transform("max") - LAST
+    final_step = steps.groupby("run")["step"].transform("max")
+    return steps["step"] > final_step - LAST
 
 
 def last_prices(steps: DataFrame) -> DataFrame:

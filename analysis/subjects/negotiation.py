@@ -32,6 +32,9 @@ SOLUTIONS = {
 }
 """The label, the colour and the matplotlib marker of each bargaining solution."""
 
+# In this file, a `Table` is one session of negotiation, and a domain describes what the parties negotiate about.
+# `runs` has a row for each run, and `parties` has the rows of their parties. `asker` names the caller in errors.
+
 _MAX_EXAMPLES = 4  # with more panels, the names of the tactics would not fit
 
 
@@ -83,10 +86,11 @@ class OfferSpace(NamedTuple):
         """Return the offer space of a session."""
         bargain = table.bargain
         theory = solve_bargain(bargain)
-        points = zip(POINTS, theory.points, strict=True)
+        points = zip(POINTS, theory.points, strict=True)  # `POINTS` has the names of the solutions
+        by_first_utility = np.argsort(theory.frontier[:, 0], kind="stable")
         return cls(
             outcomes=bargain.utilities[:, :2],
-            frontier=theory.frontier[np.argsort(theory.frontier[:, 0], kind="stable"), :2],
+            frontier=theory.frontier[by_first_utility, :2],
             is_curve=len(table.nodes) == 2,
             solutions={name: point[:2] for name, point in points if point is not None},
             no_deal=bargain.disagreement[:2],
@@ -127,7 +131,8 @@ def examples(result: Result) -> DataFrame:
         result, ("tactic", "rivals", "seed", "replicate"), "picking examples of negotiations"
     )
     runs = runs[runs["replicate"] == runs["replicate"].min()]
-    runs = runs[runs["tactic"].isin(runs["tactic"].unique()[:_MAX_EXAMPLES])]
+    first_tactics = runs["tactic"].unique()[:_MAX_EXAMPLES]
+    runs = runs[runs["tactic"].isin(first_tactics)]
     is_self_play = runs["tactic"] == runs["rivals"]
     tactic_has_self_play = is_self_play.groupby(runs["tactic"]).transform("any")
     example_runs: DataFrame = runs[is_self_play | ~tactic_has_self_play]
@@ -146,8 +151,8 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
         If no run has exactly one seller.
     """
     final_rows = select_last_steps(parties)
-    seller_rows = final_rows[final_rows["side"] == "seller"].groupby("run")
-    has_one_seller = runs["run"].map(seller_rows["party"].nunique()) == 1
+    seller_rows_by_run = final_rows[final_rows["side"] == "seller"].groupby("run")
+    has_one_seller = runs["run"].map(seller_rows_by_run["party"].nunique()) == 1
     if not has_one_seller.any():
         raise InputError(
             f"{asker} needs runs with exactly one seller; use domain=trade, network=star and "
@@ -155,17 +160,27 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
         )
 
     # A party has a row for each of its sessions, so the only seller has as many rows as there are buyers.
-    market_settings = [runs[name].astype(str) for name in ("network", "domain", "roles")]
-    buyers = runs["run"].map(seller_rows.size()).where(has_one_seller)
-    has_no_parties = ~runs["run"].isin(final_rows["run"])
-    buyers = buyers.mask(has_no_parties, buyers.groupby(market_settings).transform("first")).dropna()
-    runs = runs.loc[buyers.index]
+    seller_row_count = runs["run"].map(seller_rows_by_run.size())
+    buyer_count = seller_row_count.where(has_one_seller)  # NaN for all other runs
 
-    # `stable_low` and `stable_high` are the ends of the range of a party's gains in stable outcomes.
-    for name, column in (("least_stable", "stable_low"), ("most_stable", "stable_high")):
-        if column in final_rows.columns and final_rows[column].count():
-            runs = runs.assign(**{name: runs["run"].map(seller_rows[column].first())})
-    return runs.assign(buyers=buyers.astype(int), seller_gain=runs["run"].map(seller_rows["gain"].sum()))
+    # A failed run has no parties, so it takes the count of another run with the same market.
+    market_settings = [runs[name].astype(str) for name in ("network", "domain", "roles")]
+    count_in_same_market = buyer_count.groupby(market_settings).transform("first")
+    has_no_parties = ~runs["run"].isin(final_rows["run"])
+    buyer_count = buyer_count.mask(has_no_parties, count_in_same_market)
+
+    # Keep only the runs that have a count now.
+    buyer_count = buyer_count.dropna()
+    runs = runs.loc[buyer_count.index]
+
+    # In a stable outcome, no buyer and seller would both gain by dealing with each other instead. `stable_low` and
+    # `stable_high` are a party's least and greatest gain in such outcomes.
+    for new_column, party_column in (("least_stable", "stable_low"), ("most_stable", "stable_high")):
+        if party_column in final_rows.columns and final_rows[party_column].notna().any():
+            stable_gain = runs["run"].map(seller_rows_by_run[party_column].first())
+            runs = runs.assign(**{new_column: stable_gain})
+    seller_gain = runs["run"].map(seller_rows_by_run["gain"].sum())
+    return runs.assign(buyers=buyer_count.astype(int), seller_gain=seller_gain)
 
 
 def _read_cost_and_value(domain: object) -> tuple[Any, Any]:
@@ -176,10 +191,17 @@ def _read_cost_and_value(domain: object) -> tuple[Any, Any]:
 
 
 def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
-    """Return the runs with one value and one lower cost, with their number of `sellers`, mean and stable prices."""
+    """Return the trades in which all buyers have the same value, and all sellers the same cost below this value.
+
+    The new columns are the `cost`, the `surplus` of a deal, the number of `sellers`, the mean `price`, and the least
+    and the greatest mean price in stable outcomes, `least_stable` and `most_stable`.
+    """
     costs_and_values = [_read_cost_and_value(domain) for domain in read_field_values(runs, "domain")]
-    cost, value = DataFrame(costs_and_values, runs.index).apply(to_numeric, errors="coerce").T.to_numpy(float)
-    runs = runs.assign(cost=cost, surplus=value - cost)[(cost < value) & runs["capacity"].notna()]
+    # A cost or a value that is not a single number becomes NaN, so that its run is left out.
+    numbers = DataFrame(costs_and_values, runs.index).apply(to_numeric, errors="coerce")
+    cost, value = numbers.T.to_numpy(float)
+    is_suitable = (cost < value) & runs["capacity"].notna()
+    runs = runs.assign(cost=cost, surplus=value - cost)[is_suitable]
     if runs.empty:
         raise InputError(f"{asker} needs roles, a capacity and a domain such as 'trade(value=80, cost=30)'")
 
@@ -190,7 +212,8 @@ def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     # A party has a row for each of its sessions, and all these rows have the same range of stable gains.
     buyers = buyer_rows.drop_duplicates(["run", "party"]).groupby("run")
     sellers = seller_rows.drop_duplicates(["run", "party"]).groupby("run")
-    # For each new column: the total gain of the sellers, and that of the buyers.
+    # For each new column: the total gain of the sellers, and that of the buyers. The price is lowest if the sellers
+    # have their least stable gains and the buyers their greatest.
     gains = {
         "price": (seller_rows.groupby("run")["gain"].sum(), buyer_rows.groupby("run")["gain"].sum()),
         "least_stable": (sellers["stable_low"].sum(), buyers["stable_high"].sum()),
@@ -198,13 +221,13 @@ def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     }
 
     # every deal has the same total gain, so the sellers' share of all gains determines the mean price
-    shares = {
-        name: runs["run"].map(seller_gain / (seller_gain + buyer_gain))
-        for name, (seller_gain, buyer_gain) in gains.items()
-    }
-    runs = runs.assign(**{name: runs["cost"] + runs["surplus"] * share for name, share in shares.items()})
+    for new_column, (seller_gain, buyer_gain) in gains.items():
+        seller_share = runs["run"].map(seller_gain / (seller_gain + buyer_gain))
+        runs = runs.assign(**{new_column: runs["cost"] + runs["surplus"] * seller_share})
 
-    seller_count = runs["run"].map(sellers.size())  # failed runs have no parties
+    # A failed run has no parties, so it takes the count of another run with the same market.
+    seller_count = runs["run"].map(sellers.size())
     market_settings = [runs[name].astype(str) for name in ("network", "roles")]
-    seller_count = seller_count.fillna(seller_count.groupby(market_settings).transform("first"))
+    count_in_same_market = seller_count.groupby(market_settings).transform("first")
+    seller_count = seller_count.fillna(count_in_same_market)
     return runs.assign(sellers=seller_count.astype("Int64"))

@@ -91,13 +91,16 @@ def decay(model: "AgreementModel | Start") -> Decay | None:
         return None
     if model.network.changes is not None or model.network.delays is not None:
         return None
+
     is_bound = _is_symmetric(model.matrix)
     if not len(model.traitors):
         return Decay(model.disagreement, rate(model.matrix), is_bound)
-    value = stubborn_value(model)
-    if value is None:
+
+    traitor_value = stubborn_value(model)
+    if traitor_value is None:
         return None
-    distance = float(np.linalg.norm(np.delete(model.opinions, model.traitors) - value))
+    honest_opinions = np.delete(model.opinions, model.traitors)
+    distance = float(np.linalg.norm(honest_opinions - traitor_value))
     return Decay(distance, rate(model.matrix, model.traitors), is_bound)
 
 
@@ -113,8 +116,9 @@ def agreement_time(model: Averaging) -> float:
         return np.nan
     predicted = decay(model)
     if predicted is not None:
-        # the range of opinions is at most sqrt(2) times their disagreement
-        reduction = model.scenario.tolerance / (np.sqrt(2) * predicted.initial) if predicted.initial else 1.0
+        # The tolerance applies to the range of the opinions, which is at most sqrt(2) times their disagreement.
+        greatest_range = np.sqrt(2) * predicted.initial
+        reduction = model.scenario.tolerance / greatest_range if greatest_range else 1.0
         return float(steps_to(reduction, predicted.rate))
 
     n = model.network.n
@@ -122,7 +126,8 @@ def agreement_time(model: Averaging) -> float:
     is_complete = len(model.network.indices) == n * (n - 1)  # `indices` lists the neighbours of all nodes
     is_constant = model.network.changes is None and model.network.delays is None
     if isinstance(model.scenario.rule, Voter) and is_complete and is_constant and len(values) <= 2:
-        return consensus_time(n, int(np.count_nonzero(model.opinions == min(values))))
+        holders_of_lower_value = int(np.count_nonzero(model.opinions == min(values)))
+        return consensus_time(n, holders_of_lower_value)
     return np.nan
 
 
@@ -151,6 +156,7 @@ def _is_symmetric(matrix: csr_array) -> bool:
 
 @cached_by_matrix
 def _compute_decay_rate(matrix: csr_array, captors: tuple[int, ...]) -> float:
+    """Return the result of `rate`. The nodes are a tuple, because they are part of the key of the cache."""
     if captors:
         return captured_rate(matrix, np.array(captors))
     return spectral_rate(matrix)
@@ -203,12 +209,14 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
     """
     with repeat_run(row) as model:
         model_features = features(model)
-        if not {Feature.NETWORK, Feature.OPINIONS} <= model_features or Feature.MESSAGES in model_features:
+        has_opinions_on_network = Feature.NETWORK in model_features and Feature.OPINIONS in model_features
+        if not has_opinions_on_network or Feature.MESSAGES in model_features:
             raise InputError(
                 f"runs of {get_public_name(type(model))} have no opinions that change step by step"
             )
         last_step = min(row.get("steps", inf), inf if most is None else most)
-        if type(model) is Averaging:  # the same, but faster; a derived class may define steps differently
+        # `stated_opinions` is a faster form of the loop below. A subclass may define its steps differently.
+        if type(model) is Averaging:
             opinions = list(model.stated_opinions(last_step))
         else:
             opinions = [shown_opinions(model, model.opinions)]
@@ -217,7 +225,7 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
                 opinions.append(shown_opinions(model, model.opinions))
 
     n = model.network.n
-    steps = len(opinions)
+    step_count = len(opinions)
     roles = np.where(np.isin(np.arange(n), traitors_of(model)), "traitor", "negotiator")
     first_step_rows = DataFrame(
         {
@@ -229,9 +237,10 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
             **{column: row[column] for column in list_origin_columns(row, type(model))},
         }
     )
-    # pandas repeats rows with texts much faster than it converts the same number of texts
-    frame = first_step_rows.take(np.tile(np.arange(n), steps)).reset_index(drop=True)
-    return frame.assign(step=np.repeat(np.arange(steps), n), opinion=np.concatenate(opinions))
+    # Repeat these rows for each step, and then replace the two columns that change. pandas repeats rows with texts much
+    # faster than it converts the same number of texts.
+    frame = first_step_rows.take(np.tile(np.arange(n), step_count)).reset_index(drop=True)
+    return frame.assign(step=np.repeat(np.arange(step_count), n), opinion=np.concatenate(opinions))
 
 
 def hull(opinions: Values) -> tuple[float, float] | None:
@@ -272,6 +281,7 @@ def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
 
     theory = []
     for run, rule in zip(runs["run"], read_field_values(runs, "rule"), strict=True):
+        # The theory needs one confidence bound, `epsilon`, for all parties. `bounds` would give each its own.
         if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in initial_ranges:
             theory.append(expected_clusters(rule.epsilon, initial_ranges[run]))
         else:
@@ -286,6 +296,8 @@ def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
 
 def _compute_cluster_sizes(opinions: NDArray[np.float64], initial_range: float) -> NDArray[np.int64]:
     """Return the number of parties in each cluster."""
-    borders = np.flatnonzero(np.diff(np.sort(opinions)) > _CLUSTER_GAP * initial_range) + 1
-    sizes: NDArray[np.int64] = np.diff([0, *borders.tolist(), len(opinions)])
+    gaps = np.diff(np.sort(opinions))
+    # After each wide gap, a new cluster starts. These are indices in the sorted opinions.
+    starts = np.flatnonzero(gaps > _CLUSTER_GAP * initial_range) + 1
+    sizes: NDArray[np.int64] = np.diff([0, *starts.tolist(), len(opinions)])
     return sizes

@@ -37,6 +37,9 @@ __all__ = [
 
 Floats = NDArray[np.float64]
 
+# In this file, `met` is a frame of encounters, as `encounters` returns it, and an entry is a tactic in the tournament.
+# A run is cut if a limit of steps stopped it before it ended. `described` adds a column for each setting to the runs.
+
 _RESAMPLES = 1000
 _FALSE_ALARM_RATE = 0.01  # probability of finding two roles although the payoffs are the same
 _TOLERANCE = 1e-9  # smaller differences between utilities are rounding errors
@@ -46,6 +49,7 @@ def require_two_sides(runs: DataFrame, asker: str) -> None:
     """Raise InputError if some parties had neither `tactic` nor `rivals`. The frame must come from `described`."""
     if "tactics" not in runs.columns:
         return
+    # `tactics` is the text of a mapping from single parties to their own tactics, so "{}" means that there are none.
     others = [tactics for tactics in runs["tactics"].unique() if tactics != "{}"]
     if others:
         raise InputError(
@@ -122,17 +126,18 @@ def table_of_games(runs: DataFrame, table: Callable[[DataFrame], DataFrame]) -> 
         Function that returns the table of a game from its encounters.
     """
     runs = described(runs)
-    by = factors(runs, pooled=("tactic", "rivals", "domain"))
-    groups = runs.groupby(by, sort=False, dropna=False) if by else ()
+    game_factors = factors(runs, pooled=("tactic", "rivals", "domain"))  # all factors except these three
+    groups = runs.groupby(game_factors, sort=False, dropna=False) if game_factors else ()
     # a game needs a tactic that was used on both sides
     games = [(setting, group) for setting, group in groups if set(group["tactic"]) & set(group["rivals"])]
-    if not games:
+    if not games:  # treat all runs as one game
         return _drop_unused_cut_column(table(_build_encounters(runs)))
 
     tables = []
     for setting, game_runs in games:
         game_table = table(_build_encounters(game_runs))
-        tables.append(DataFrame([setting] * len(game_table), columns=by).join(game_table))
+        setting_columns = DataFrame([setting] * len(game_table), columns=game_factors)
+        tables.append(setting_columns.join(game_table))
     return _drop_unused_cut_column(concat(tables, ignore_index=True))
 
 
@@ -158,7 +163,8 @@ class Payoffs(NamedTuple):
     @property
     def mean(self) -> Floats:
         """Mean payoff of the row's tactic against the column's tactic, (entries, entries)."""
-        mean: Floats = self._compute_weighted_means(np.ones((1, len(self.samples))))[0]
+        equal_weights = np.ones((1, len(self.samples)))  # a single row of weights
+        mean: Floats = self._compute_weighted_means(equal_weights)[0]
         return mean
 
     @property
@@ -175,8 +181,10 @@ class Payoffs(NamedTuple):
     @property
     def winning(self) -> Floats:
         """Share of resamples in which a tactic has the greatest mean payoff over all opponents, (entries,)."""
+        # `_mark_greatest` compares within columns, so the scores of each resample form one column.
         scores = self._resampled_means.mean(axis=2)[..., None]  # (resamples, entries, 1)
-        winning: Floats = _mark_greatest(scores)[..., 0].mean(axis=0)
+        is_winner = _mark_greatest(scores)[..., 0]  # (resamples, entries)
+        winning: Floats = is_winner.mean(axis=0)
         return winning
 
     @property
@@ -188,6 +196,7 @@ class Payoffs(NamedTuple):
     def _resampled_means(self) -> Floats:
         """The mean payoffs in each bootstrap resample, (resamples, entries, entries)."""
         count = len(self.samples)
+        # how often each resample contains each sample, (resamples, samples)
         times_drawn = np.random.default_rng(0).multinomial(count, np.full(count, 1 / count), _RESAMPLES)
         return self._compute_weighted_means(times_drawn)
 
@@ -197,8 +206,9 @@ class Payoffs(NamedTuple):
         A mean is NaN if the two tactics did not meet in any sample with a positive weight.
         """
         have_met = ~np.isnan(self.samples)
-        total = np.tensordot(weights, np.where(have_met, self.samples, 0.0), 1)
-        count = np.tensordot(weights, have_met, 1).astype(float)
+        # Both products are weighted sums over the samples.
+        total = np.tensordot(weights, np.where(have_met, self.samples, 0.0), axes=1)
+        count = np.tensordot(weights, have_met, axes=1).astype(float)
         means: Floats = np.divide(total, count, out=np.full(total.shape, np.nan), where=count > 0)
         return means
 
@@ -216,22 +226,30 @@ def payoffs(met: DataFrame) -> Payoffs:
     >>> payoffs(met).equilibria.tolist()
     [[False, True], [True, False]]
     """
-    by = ["sample", "entry", "opponent"]
+    cell_keys = ["sample", "entry", "opponent"]
     finished = select_finished_runs(met)
     if len(finished) < len(met) and "side" in met.columns:
-        with_gaps = met.assign(utility=met["utility"].where(met["status"] == "ok"))
-        finished = with_gaps.groupby([*by, "side"], sort=False)["utility"].mean().reset_index()
-        is_complete = finished.groupby(by)["utility"].transform(lambda column: column.notna().all())
-        finished = finished[is_complete.astype(bool)]
+        finished = _average_complete_sides(met, cell_keys)
 
-    means = finished.groupby(by, sort=False)["utility"].mean().reset_index()
+    means = finished.groupby(cell_keys, sort=False)["utility"].mean().reset_index()
     entries = met["entry"].unique().tolist()
     samples = means["sample"].unique().tolist()
     values = np.full((max(len(samples), 1), len(entries), len(entries)), np.nan)
-    sample = Index(samples).get_indexer(means["sample"])
-    row, column = (Index(entries).get_indexer(means[name]) for name in ("entry", "opponent"))
-    values[sample, row, column] = means["utility"]
+    sample_indices = Index(samples).get_indexer(means["sample"])
+    rows = Index(entries).get_indexer(means["entry"])
+    columns = Index(entries).get_indexer(means["opponent"])
+    values[sample_indices, rows, columns] = means["utility"]
     return Payoffs(entries, values)
+
+
+def _average_complete_sides(met: DataFrame, cell_keys: list[str]) -> DataFrame:
+    """Return the mean utility on each side of each cell. Omit the cells in which all runs of a side failed."""
+    utilities = met["utility"].where(met["status"] == "ok")  # NaN for runs that did not finish
+    sides = met.assign(utility=utilities).groupby([*cell_keys, "side"], sort=False)
+    side_means = sides["utility"].mean().reset_index()
+    is_complete = side_means.groupby(cell_keys)["utility"].transform(lambda means: means.notna().all())
+    complete_means: DataFrame = side_means[is_complete.astype(bool)]
+    return complete_means
 
 
 def have_two_roles(met: DataFrame) -> bool:
@@ -245,9 +263,11 @@ def have_two_roles(met: DataFrame) -> bool:
     if sorted(first.entries) != sorted(rival.entries) or len(first.samples) != len(rival.samples):
         return False
 
-    # The differences have a row for each sample, and a column for each pair of tactics that met in all samples.
+    # Put the rows and the columns of the rival's matrices in the order of the first party's tactics.
     order = [rival.entries.index(entry) for entry in first.entries]
     rival_samples = rival.samples[:, order][:, :, order]
+
+    # The differences have a row for each sample, and a column for each pair of tactics that met in all samples.
     differences = (first.samples - rival_samples).reshape(len(first.samples), -1)
     differences = differences[:, ~np.isnan(differences).any(axis=0)]
     sample_count, pair_count = differences.shape
@@ -265,8 +285,10 @@ def have_two_roles(met: DataFrame) -> bool:
     # The t test calls equal differences significant, however few they are. If there are too few samples for the sign
     # test to confirm this, such pairs do not count.
     is_random = any((np.abs(role.samples - role.mean) > _TOLERANCE).any() for role in (first, rival))
-    if is_random and compute_sign_test(sample_count) >= _FALSE_ALARM_RATE / pair_count:
-        differs &= standard_error > _TOLERANCE
+    smallest_p_value = compute_sign_test(sample_count)  # if all differences have the same sign
+    if is_random and smallest_p_value >= _FALSE_ALARM_RATE / pair_count:
+        has_varying_differences = standard_error > _TOLERANCE
+        differs &= has_varying_differences
     return bool(differs.any())
 
 

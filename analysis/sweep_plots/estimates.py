@@ -45,10 +45,13 @@ __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
 STEP = "step"
 
-_STEPS = 1000  # largest number of steps in a curve
-_VALUES = 5_000_000  # many runs have fewer steps, so that this number of values is not exceeded
-_ENDS = {"mean": "", "low": "_low", "high": "_high"}
-_GROUP, _NAME = "(group)", "(shown)"  # factors and columns of users can have any usual name
+_MAX_STEPS = 1000  # largest number of steps in a curve
+_MAX_VALUES = 5_000_000  # with many runs, curves get fewer steps, so that runs times steps stays below this
+# For the mean and the ends of its interval, the suffix of the column in the table that `summarise` returns.
+_SUFFIXES = {"mean": "", "low": "_low", "high": "_high"}
+# Temporary names for the column with each run's group, and for the result that is shown. The brackets keep them apart
+# from the names of the user's factors and columns.
+_GROUP, _SHOWN = "(group)", "(shown)"
 
 
 class Estimates(NamedTuple):
@@ -93,38 +96,43 @@ def by_setting(
     such result, if it has texts, or if no run has a value.
     """
     outcome = outcome or read_outcome(runs, name)
-    reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
-    if outcome.values.isna().all() and not any(reasons):
+    # `gaps` marks the runs that lack a value, by the reason, such as "inconclusive".
+    has_explained_gaps = any(mask.any() for reason, mask in outcome.gaps.items() if reason != "missing")
+    if outcome.values.isna().all() and not has_explained_gaps:
         advice = advise_on_missing_change(runs, name).replace("`", "") or "draw another result"
         raise InputError(f"no run has a value of {name}; {advice}")
 
-    groups = number_groups(runs, factors)
-    table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_NAME: outcome})
-    numbers = pd.DataFrame({end: table[f"{_NAME}{suffix}"] for end, suffix in _ENDS.items()})
-    numbers["mean_upper"] = table.get(f"{_NAME}_upper", numbers["mean"])
-    if not outcome.is_share:  # equal values have a bar without length
+    groups = number_groups(runs, factors)  # runs with the same levels get the same number
+    table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_SHOWN: outcome})
+    numbers = pd.DataFrame({key: table[f"{_SHOWN}{suffix}"] for key, suffix in _SUFFIXES.items()})
+    numbers["mean_upper"] = table.get(f"{_SHOWN}_upper", numbers["mean"])
+    if not outcome.is_share:  # equal values have no interval, so their bar gets the length 0
         numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean_upper"]})
-    numbers["is_bound"] = table.get(f"{_NAME}_unfinished", 0) > 0
+    numbers["is_bound"] = table.get(f"{_SHOWN}_unfinished", 0) > 0  # unfinished runs give a lower bound
     numbers["is_uncovered"] = _mark_uncovered_groups(runs, groups)
     if outcome.is_share:
-        counts = zip(table["runs"] - count_gaps(table, _NAME, "untested"), table["runs"], strict=True)
+        tested_runs = table["runs"] - count_gaps(table, _SHOWN, "untested")
+        counts = zip(tested_runs, table["runs"], strict=True)
         numbers["among"] = [f"{tested} of {total} runs" if tested < total else "" for tested, total in counts]
 
     label = find_result_title(name, runs)
     quantity = find_quantity(runs, name)
-    if outcome.is_share and (quantity is None or quantity.is_share):  # a fraction can be 0 or 1 in all runs
+    # A declared fraction is no share of runs, even if it happens to be 0 or 1 in all of them.
+    if outcome.is_share and (quantity is None or quantity.is_share):
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
-    note = f"{describe_endings(table, _NAME)} {describe_misleading_mean(runs, name)}".strip()
+    note = f"{describe_endings(table, _SHOWN)} {describe_misleading_mean(runs, name)}".strip()
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span = (0, MAX_CONVERGED_ERROR)
         note = f"All values are 0, apart from errors below {MAX_CONVERGED_ERROR:g}. {note}".strip()
-    elif outcome.bounds == (0, 1) and (outcome.is_share or not _is_reporter(runs, name)):
-        span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
-    return Estimates(
-        levels, numbers, outcome.compute_range()[0].to_frame(), label, note, outcome.is_share, span
-    )
+    elif outcome.bounds == (0, 1) and outcome.is_share:
+        span = (0, 1)
+    elif outcome.bounds == (0, 1) and not _lacks_declared_scale(runs, name):
+        span = (0,) if (outcome.values > 0).any() else (0, 1)
+
+    values = outcome.compute_range().lower.to_frame()  # inconclusive runs have their smallest possible value
+    return Estimates(levels, numbers, values, label, note, outcome.is_share, span)
 
 
 def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
@@ -142,54 +150,70 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         raise InputError(f"no run has a value of {name}; draw another result")
 
     all_steps = np.sort(steps[STEP].unique())
-    max_steps = int(np.clip(_VALUES // len(runs), 20, _STEPS))
-    wanted = all_steps[_choose_places(len(all_steps), max_steps)]
-    values = read_values_at_steps(steps, runs, name, wanted)
+    max_steps = int(np.clip(_MAX_VALUES // len(runs), 20, _MAX_STEPS))
+    curve_steps = all_steps[_choose_indices(len(all_steps), max_steps)]
+    values = read_values_at_steps(steps, runs, name, curve_steps)
+
+    # Each step becomes an outcome of its own, which has the step's index as its name.
     column = _find_step_declaration(result, name)
     is_share = _reports_truth_values(result, steps, name)
     bounds = (0, 1) if is_share else find_bounds(steps, name, column)
-    case = _find_bounded_case(runs, steps, name) if is_declared_share(name, column) else None
+    bounded_case = _find_bounded_case(runs, steps, name) if is_declared_share(name, column) else None
     outcomes = {}
-    for place in range(len(wanted)):
-        outcome = Outcome(values.iloc[:, place], is_share, bounds=bounds)
-        if case is not None:
-            outcome = outcome.pad_as_fraction().add_special_case(case)
-        outcomes[str(place)] = outcome if pairs is None else pairs.subtract_partners(outcome)
+    for index in range(len(curve_steps)):
+        outcome = Outcome(values.iloc[:, index], is_share, bounds=bounds)
+        if (
+            bounded_case is not None
+        ):  # the interval of a fraction allows for rare runs with the values 0 and 1
+            outcome = outcome.pad_as_fraction().add_special_case(bounded_case)
+        outcomes[str(index)] = outcome if pairs is None else pairs.subtract_partners(outcome)
 
-    if pairs is not None:
+    if pairs is not None:  # only the treated runs remain, each minus its partner in the baseline
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
         is_share = False
     groups = number_groups(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
 
-    # After the limit of a setting, only its fastest runs have values. Their mean would say nothing about the setting.
-    last = runs["run"].map(steps.groupby("run")[STEP].max())
-    stopped = is_stopped(runs) if judges_termination(runs) else last.notna()
-    ends = last.where(stopped).groupby(groups).max().fillna(np.inf).to_numpy(dtype=float)
-    is_shown = (wanted[np.newaxis] <= ends[:, np.newaxis]).ravel()
-
+    # `numbers` and `levels` have a row for each group and step: first all steps of one group, then those of the next.
     numbers = pd.DataFrame()
-    for end, suffix in _ENDS.items():
-        numbers[end] = table[[key + suffix for key in outcomes]].to_numpy().ravel()
+    for key, suffix in _SUFFIXES.items():
+        numbers[key] = table[[outcome_name + suffix for outcome_name in outcomes]].to_numpy().ravel()
     numbers["is_bound"] = False
-    numbers["is_uncovered"] = np.repeat(_mark_uncovered_groups(runs, groups), len(wanted))
-    levels = runs.loc[~groups.duplicated(), list(factors)]
-    levels = levels.iloc[np.repeat(np.arange(len(levels)), len(wanted))]
-    levels = levels.assign(**{STEP: np.tile(wanted, len(table))})
+    numbers["is_uncovered"] = np.repeat(_mark_uncovered_groups(runs, groups), len(curve_steps))
+    group_levels = runs.loc[~groups.duplicated(), list(factors)]
+    levels = group_levels.iloc[np.repeat(np.arange(len(group_levels)), len(curve_steps))]
+    levels = levels.assign(**{STEP: np.tile(curve_steps, len(table))})
+
+    last_steps = runs["run"].map(steps.groupby("run")[STEP].max())
+    curve_ends = _find_curve_ends(runs, groups, last_steps)
+    is_shown = (curve_steps[np.newaxis] <= curve_ends[:, np.newaxis]).ravel()
     levels = levels[is_shown].reset_index(drop=True)
     numbers = numbers[is_shown].reset_index(drop=True)
 
     sentences = [describe_endings(table)]
-    if (last[is_cut(runs)] < all_steps[-1]).any():
+    if (last_steps[is_cut(runs)] < all_steps[-1]).any():
         sentences.append("A run that hit the step limit has no later values.")
-    if len(wanted) < len(all_steps):
-        sentences.append(f"The curves have {len(wanted):,} of {len(all_steps):,} steps.")
+    if len(curve_steps) < len(all_steps):
+        sentences.append(f"The curves have {len(curve_steps):,} of {len(all_steps):,} steps.")
     note = " ".join(filter(None, sentences))
     if is_share:
         label = _label_share(heading(name))
         return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1))
     return Estimates(levels, numbers, values, heading(name), note)
+
+
+def _find_curve_ends(
+    runs: pd.DataFrame, groups: "pd.Series[int]", last_steps: "pd.Series[int]"
+) -> NDArray[np.float64]:
+    """Return for each group the last step of its runs that could have gone on; infinity if it has no such run.
+
+    After this step, only the runs that finished early have values. Their mean would say nothing about the group.
+    """
+    could_go_on = is_stopped(runs) if judges_termination(runs) else last_steps.notna()
+    end_by_group = last_steps.where(could_go_on).groupby(groups).max()
+    ends: NDArray[np.float64] = end_by_group.fillna(np.inf).to_numpy(dtype=float)
+    return ends
 
 
 def _read_steps(result: Result, name: str) -> pd.DataFrame:
@@ -223,7 +247,7 @@ def _mark_uncovered_groups(runs: pd.DataFrame, groups: "pd.Series[int]") -> NDAr
     return runs["covered"].eq(False).groupby(groups).any().to_numpy(dtype=bool)
 
 
-def _is_reporter(runs: pd.DataFrame, name: str) -> bool:
+def _lacks_declared_scale(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a result has no declared scale, so that its axis need not begin at 0."""
     return name in runs and find_declaration(runs, name) is None and find_quantity(runs, name) is None
 
@@ -231,11 +255,12 @@ def _is_reporter(runs: pd.DataFrame, name: str) -> bool:
 def _reports_truth_values(result: Result, steps: pd.DataFrame, name: str) -> bool:
     """Return whether a column of the steps belongs to a reporter of the model that returns True or False."""
     column = result.columns.get("steps", {}).get(name)
-    if column is None or column.meaning != name:
+    if column is None or column.meaning != name:  # a reporter has its name as its meaning
         return False
     # If a step has no value, the others are stored as 0 and 1. The last values keep their type in the frame of runs.
-    last = result.runs.get(name, steps[name])
-    return last.dtype.kind == "b" and {*steps[name].dropna().unique()} <= {0, 1}
+    last_values = result.runs.get(name, steps[name])
+    is_boolean = last_values.dtype.kind == "b"
+    return is_boolean and set(steps[name].dropna().unique()) <= {0, 1}
 
 
 def _label_share(title: str) -> str:
@@ -243,13 +268,14 @@ def _label_share(title: str) -> str:
     return title if title.startswith("Share") else f"Share of runs: {title[:1].lower()}{title[1:]}"
 
 
-def _choose_places(count: int, most: int) -> list[int]:
-    """Return up to `most` of `count` places. Many are at the start, where most curves change fast.
+def _choose_indices(count: int, most: int) -> list[int]:
+    """Return up to `most` indices below `count`. Many are at the start, where most curves change fast.
 
-    >>> _choose_places(3, 20), _choose_places(1001, 8)
+    >>> _choose_indices(3, 20), _choose_indices(1001, 8)
     ([0, 1, 2], [0, 1, 10, 100, 333, 667, 1000])
     """
     if count <= most:
         return list(range(count))
-    places = (*np.linspace(0, count - 1, most // 2), *np.geomspace(1, count - 1, most // 2))
-    return sorted({round(place) for place in places})
+    evenly_spaced = np.linspace(0, count - 1, most // 2)
+    dense_at_start = np.geomspace(1, count - 1, most // 2)
+    return sorted({round(index) for index in (*evenly_spaced, *dense_at_start)})

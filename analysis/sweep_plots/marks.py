@@ -25,12 +25,17 @@ __all__ = [
     "single_runs",
 ]
 
+# In this file, `numbers` has a row for each point: the `mean`, the ends `low` and `high` of its interval, `is_bound` if
+# the mean is only a lower bound, and `is_uncovered` if a run lies outside the proven bounds. Shares also have `among`,
+# a text such as "3 of 20 runs" if only some runs tested them.
+
 _DASHES = ("-", "--", "-.", ":")
 _ANNOTATION = "runs that tested a share"  # the label by which annotations are found
 _RING = "_ring"  # the label by which rings are found
 _RING_SIZE = 9  # diameter in points
 _RINGS_ON_CURVE = 15  # more rings would merge
-_RUNS = 500  # largest number of single runs that are drawn
+_MAX_SINGLE_RUNS = 500  # largest number of single runs that are drawn
+_FEW_POINTS = 15  # more points get smaller marks and no annotations
 
 
 class Group(NamedTuple):
@@ -47,54 +52,74 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
     A lower bound has an open mark, and no upper end. A share that only some runs tested has their number next to it.
     Inconclusive runs give a broad bar up to the upper end. A setting without a mean has a cross on the horizontal axis.
     """
-    side = group.place - (group.places - 1) / 2
-    # the distance on an axis with numbers is in points, so that the line keeps the true levels
-    apart = side * min(2.5, 12 / group.places) / 72 if joined else 0
-    x = np.asarray(x, dtype=float) + (0 if joined else side * min(0.2, 0.7 / group.places))
-    shift = ScaledTranslation(apart, 0, ax.figure.dpi_scale_trans)
+    # Points are joined on an axis with numbers. There, a group moves only on the page, so that its line keeps the true
+    # levels. On an axis with names, the values of x move.
+    places_from_middle = group.place - (group.places - 1) / 2
+    x = np.asarray(x, dtype=float)
+    shift_inches = 0.0
+    if joined:
+        shift_inches = places_from_middle * min(2.5, 12 / group.places) / 72  # an inch has 72 points
+    else:
+        x = x + places_from_middle * min(0.2, 0.7 / group.places)
+    shift = ScaledTranslation(shift_inches, 0, ax.figure.dpi_scale_trans)
+    transform = ax.transData + shift if shift_inches else ax.transData
+
+    has_few_points = len(x) <= _FEW_POINTS
     look: dict[str, Any] = {
         "color": group.colour,
-        "transform": ax.transData + shift if apart else ax.transData,
+        "transform": transform,
+        "marker": marker_of(group.place),
+        "markersize": 4 if has_few_points else 2.5,
     }
-    mark: dict[str, Any] = {"marker": marker_of(group.place), "markersize": 4 if len(x) <= 15 else 2.5}
+    mean, low, high = (numbers[name].fillna(numbers["mean"]).to_numpy() for name in ("mean", "low", "high"))
+    (line,) = ax.plot(x, mean, linestyle="-" if joined else "none", **look)
+    if shift_inches:
+        ax.set_xmargin(0.09)  # room for the shifted marks at the edges
 
-    mean, low, high = (numbers[end].fillna(numbers["mean"]).to_numpy() for end in ("mean", "low", "high"))
-    (line,) = ax.plot(x, mean, linestyle="-" if joined else "none", **look, **mark)
-    if apart:
-        ax.set_xmargin(0.09)
-
-    known = ~np.isnan(mean)
+    has_mean = ~np.isnan(mean)
     is_bound = numbers["is_bound"].to_numpy()
     if numbers["low"].notna().any():
         high = np.where(is_bound, mean, high)
-        bars = ax.vlines(x[known], low[known], high[known], color=group.colour, linewidth=0.8)
-        bars.set_transform(look["transform"])
-    mark_range(ax, x, numbers, "mean", group.colour, transform=look["transform"])
-    if (is_bound & known).any():
-        ax.plot(
-            x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look, **mark
-        )
-    draw_rings(ax, x, numbers, group.colour, transform=look["transform"])
+        bars = ax.vlines(x[has_mean], low[has_mean], high[has_mean], color=group.colour, linewidth=0.8)
+        bars.set_transform(transform)
+    mark_range(ax, x, numbers, "mean", group.colour, transform=transform)  # for inconclusive runs
+    if (is_bound & has_mean).any():
+        ax.plot(x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look)
+    draw_rings(ax, x, numbers, group.colour, transform=transform)
 
-    if "among" in numbers and len(x) <= 15:
-        for at, height, text in zip(x[known], mean[known], numbers["among"][known], strict=True):
+    if "among" in numbers and has_few_points:
+        for point_x, share, text in zip(x[has_mean], mean[has_mean], numbers["among"][has_mean], strict=True):
             if text:
-                _annotate_share(ax, text, at, height, group, is_last=at == x.max() > x.min())
-    if not known.all():
-        look["transform"] = ax.get_xaxis_transform() + shift
-        ax.plot(x[~known], np.zeros((~known).sum()), "x", markersize=4, clip_on=False, zorder=3, **look)
-    ax.update_datalim(np.column_stack([x, mean])[known])
-    ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
+                is_last_of_several = point_x == x.max() and point_x > x.min()
+                _annotate_share(ax, text, point_x, share, group, is_last=is_last_of_several)
+    if not has_mean.all():
+        _draw_crosses(ax, x[~has_mean], group, transform=ax.get_xaxis_transform() + shift, zorder=3)
+
+    # The axes must include all means, and the horizontal axis also the settings without one.
+    ax.update_datalim(np.column_stack([x, mean])[has_mean])
+    _extend_x_axis(ax, x)
     return line
+
+
+def _draw_crosses(ax: Axes, x: Any, group: Group, **look: Any) -> None:
+    """Draw crosses on the horizontal axis for the points that have no mean."""
+    ax.plot(x, np.zeros(len(x)), "x", color=group.colour, markersize=4, clip_on=False, **look)
+
+
+def _extend_x_axis(ax: Axes, x: Any) -> None:
+    """Make the horizontal axis include some values. The vertical axis does not change."""
+    ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
 
 
 def _annotate_share(ax: Axes, text: str, x: float, share: float, group: Group, *, is_last: bool) -> None:
     """Write a text next to a mark, on the side where the panel has room. Each group has its own line."""
-    offset = (-4 if is_last else 4, (1 if share < 0.5 else -1) * 7 * (1 + group.place))
+    distance = 7 * (1 + group.place)  # in points; a line is 7 points high
+    x_offset = -4 if is_last else 4
+    y_offset = distance if share < 0.5 else -distance
     ax.annotate(
         text,
         (x, share),
-        offset,
+        (x_offset, y_offset),
         textcoords="offset points",
         ha="right" if is_last else "left",
         va="center",
@@ -106,15 +131,16 @@ def _annotate_share(ax: Axes, text: str, x: float, share: float, group: Group, *
 
 def drop_crowded_annotations(panels: Iterable[Axes]) -> None:
     """Remove all annotations next to the marks of a finished figure, if two of them overlap."""
-    annotations = [_list_annotations(ax) for ax in panels]
-    crowded = [texts for texts in annotations if len(texts) > 1]
-    if not crowded:
+    texts_by_panel = [_list_annotations(ax) for ax in panels]
+    lists_with_several = [texts for texts in texts_by_panel if len(texts) > 1]
+    if not lists_with_several:
         return
 
-    figure: Any = crowded[0][0].get_figure()
-    figure.figure.draw_without_rendering()  # the layout determines their places
-    if any(map(_has_overlap, crowded)):
-        for text in chain.from_iterable(annotations):
+    some_text = lists_with_several[0][0]
+    figure: Any = some_text.get_figure()  # it can be a subfigure, whose `figure` is the whole one
+    figure.figure.draw_without_rendering()  # the layout determines the positions of the texts
+    if any(_has_overlap(texts) for texts in lists_with_several):
+        for text in chain.from_iterable(texts_by_panel):
             text.remove()
 
 
@@ -123,6 +149,7 @@ def _list_annotations(ax: Axes) -> list[Text]:
 
 
 def _has_overlap(texts: Iterable[Text]) -> bool:
+    """Return whether two texts overlap. Only 80 % of their height counts."""
     boxes = [text.get_window_extent().shrunk(1, 0.8) for text in texts]
     return any(box.overlaps(other) for box, other in combinations(boxes, 2))
 
@@ -134,7 +161,9 @@ def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
         "marker": "o" if len(x) == 1 else "",
     }
     if group.places > 1 and numbers["mean"].count() > 1:
-        look |= {"marker": marker_of(group.place), "markevery": (0.25 * group.place / group.places, 0.25)}
+        # The marks are a quarter of the panel's diagonal apart, and each group starts at another distance.
+        start = 0.25 * group.place / group.places
+        look |= {"marker": marker_of(group.place), "markevery": (start, 0.25)}
     (line,) = ax.plot(x, numbers["mean"], color=group.colour, markersize=3, **look)
     if numbers["low"].notna().any():
         low, high = (numbers[end].fillna(numbers["mean"]) for end in ("low", "high"))
@@ -149,17 +178,16 @@ def dots(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Any:
     x = np.asarray(x, dtype=float)
     mean = numbers["mean"].to_numpy()
     is_bound = numbers["is_bound"].to_numpy()
-    lacks = np.isnan(mean)
+    lacks_mean = np.isnan(mean)
 
     look: dict[str, Any] = {"s": 10, "marker": marker_of(group.place), "linewidths": 0.6, "alpha": 0.75}
     drawn = ax.scatter(x[~is_bound], mean[~is_bound], color=group.colour, **look)
     mark_range(ax, x, numbers, "mean", group.colour, linewidth=2)
     if is_bound.any():
         ax.scatter(x[is_bound], mean[is_bound], facecolors="none", edgecolors=group.colour, **look)
-    if lacks.any():
-        look = {"transform": ax.get_xaxis_transform(), "clip_on": False, "markersize": 4}
-        ax.plot(x[lacks], np.zeros(lacks.sum()), "x", color=group.colour, **look)
-        ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
+    if lacks_mean.any():
+        _draw_crosses(ax, x[lacks_mean], group, transform=ax.get_xaxis_transform())
+        _extend_x_axis(ax, x)
     draw_rings(ax, x, numbers, group.colour)
     return drawn
 
@@ -168,16 +196,16 @@ def draw_rings(
     ax: Axes, x: Any, numbers: pd.DataFrame, colour: Any, *, is_curve: bool = False, **look: Any
 ) -> None:
     """Draw a ring around each mean that has a run outside the proven bounds. A curve gets only some of these rings."""
-    places = np.flatnonzero(numbers["mean"].notna() & numbers.get("is_uncovered", False))
-    if not len(places):
+    rows = np.flatnonzero(numbers["mean"].notna() & numbers.get("is_uncovered", False))
+    if not len(rows):
         return
-    if is_curve:
-        evenly_spaced = np.linspace(x[places[0]], x[places[-1]], _RINGS_ON_CURVE)
-        places = np.unique(places[np.searchsorted(x[places], evenly_spaced)])
+    if is_curve:  # keep the first row at or after each of some evenly spaced positions
+        evenly_spaced = np.linspace(x[rows[0]], x[rows[-1]], _RINGS_ON_CURVE)
+        rows = np.unique(rows[np.searchsorted(x[rows], evenly_spaced)])
     ax.margins(0.09, tight=None)  # room for the rings at the edges
-    means = numbers["mean"].iloc[places]
+    means = numbers["mean"].iloc[rows]
     ax.scatter(
-        x[places],
+        x[rows],
         means,
         s=_RING_SIZE**2,
         facecolors="none",
@@ -199,6 +227,7 @@ def explain_rings(ax: Axes) -> dict[str, Line2D]:
 
 def single_runs(ax: Axes, values: "pd.Series[float]") -> Any:
     """Draw the values of single runs in ascending order, around the place 0. Of many runs, quantiles are drawn."""
-    known = values.dropna().to_numpy()
-    shown = np.quantile(known, np.linspace(0, 1, min(len(known), _RUNS)), method="nearest")
+    run_values = values.dropna().to_numpy()
+    dot_count = min(len(run_values), _MAX_SINGLE_RUNS)
+    shown = np.quantile(run_values, np.linspace(0, 1, dot_count), method="nearest")
     return ax.scatter(np.linspace(-0.3, 0.3, len(shown)), shown, s=6, color=GREY, linewidths=0, zorder=1)

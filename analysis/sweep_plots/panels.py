@@ -30,7 +30,9 @@ GRID_OPTIONS = (
 RESULT = "(result)"
 """The name of the last factor of a picture with several results. Each result has its own vertical axis."""
 
-_TICKS = 13  # largest number of levels that each have a tick
+_MAX_TICKS = 13  # largest number of levels that each have a tick
+
+# A factor is a parameter that varies in a sweep, and its levels are its values. The place of a level is its index.
 
 
 class Factor(NamedTuple):
@@ -46,20 +48,28 @@ class Factor(NamedTuple):
         """Return the levels that the runs have, or those in `order`. Numbers are sorted."""
         column = result.runs[name]
         levels = column.drop_duplicates()
+        # Levels count as numbers if they are integers or floats, and the user has given them no names.
         has_numbers = column.dtype.kind in "iuf" and not result._levels.get_names(name)
         levels = levels.sort_values() if has_numbers else levels
+        # Only finite numbers in their own order can stand on an axis with numbers.
         is_numeric = has_numbers and bool(np.isfinite(levels.to_numpy(dtype=float, na_value=np.nan)).all())
-        known = factor_labels(result, name) if name in result.factors else {}
-        by_label = {label: level for level, label in known.items()}
-        shown = levels.tolist() if order is None else [by_label.get(level, level) for level in order]
-        labels = [find_level_label(level, known) for level in shown]
+
+        label_by_level = factor_labels(result, name) if name in result.factors else {}
+        if order is None:
+            shown = levels.tolist()
+        else:  # `order` can have levels or their labels
+            level_by_label = {label: level for level, label in label_by_level.items()}
+            shown = [level_by_label.get(item, item) for item in order]
+        labels = [find_level_label(level, label_by_level) for level in shown]
         return cls(name, shown, labels, is_numeric and order is None)
 
     def places(self, frame: pd.DataFrame) -> Any:
         """Return the place of each row's level; -1 if the level is not shown."""
-        names = pd.Index(["" if pd.isna(level) else level for level in self.levels], dtype=object)
+        # On both sides, "" stands for a missing value, so that missing values match each other.
+        shown_levels = pd.Index(["" if pd.isna(level) else level for level in self.levels], dtype=object)
         column = frame[self.name].astype(object)
-        return names.get_indexer(pd.Index(column.where(column.notna(), ""), dtype=object))
+        row_levels = pd.Index(column.where(column.notna(), ""), dtype=object)
+        return shown_levels.get_indexer(row_levels)
 
     def title(self, place: int) -> str:
         """Return the title of a level's panel."""
@@ -70,8 +80,9 @@ class Factor(NamedTuple):
         """The width in inches that a horizontal axis needs for the names of the levels."""
         if self.is_numeric:
             return 0
+        letter_width = font_size(0.06)  # 0.06 inches, or more if the user's font is larger
         longest = max(map(len, self.labels))
-        return len(self.labels) * font_size(0.06) * min(longest, 10)
+        return len(self.labels) * letter_width * min(longest, 10)  # at most 10 letters of a name count
 
     def label_axis(self, ax: Axes) -> None:
         """Give a horizontal axis the scale and the ticks of the levels."""
@@ -79,9 +90,11 @@ class Factor(NamedTuple):
             ax.set_xticks(range(len(self.levels)), self.labels)
             ax.set_xlim(-0.5, len(self.levels) - 0.5)
             return
+
+        # Use a logarithmic scale if half of the levels would crowd into the first eighth of a linear axis.
         if len(self.levels) > 2 and self.levels[0] > 0 and np.median(self.levels) < self.levels[-1] / 8:
             ax.set_xscale("log")
-        if len(self.levels) <= _TICKS:
+        if len(self.levels) <= _MAX_TICKS:
             ax.set_xticks(self.levels, self.labels)
             ax.set_xticks([], minor=True)
         elif ax.get_xscale() == "linear":
@@ -111,6 +124,18 @@ def colours(hue: Factor | None, options: Mapping[str, Any]) -> list[Any]:
     return list(colormaps[colour_map()](np.linspace(0, 0.9, count)))
 
 
+def _are_too_many_columns(count: int, width: float | None, needed: float) -> bool:
+    """Return whether panels would be too narrow side by side. A figure without a given width has room for six."""
+    if width is None:
+        return count > 6
+    return width / count < max(NARROWEST, needed)
+
+
+def _list_combinations(choices: Sequence[Sequence[Any]]) -> list[tuple[Any, ...]]:
+    """Return all combinations of one item from each sequence. The first item changes fastest."""
+    return [combination[::-1] for combination in product(*reversed(choices))]
+
+
 class Panels(sns.FacetGrid):
     """Seaborn's grid with a fixed width. Its legend is below the panels, and its layout follows later changes.
 
@@ -130,38 +155,43 @@ class Panels(sns.FacetGrid):
         rows_first: bool = False,
     ) -> None:
         self._factors = list(factors)
+        self._has_several_results = bool(factors) and factors[-1].name == RESULT
         self._rows_first = rows_first
-        counts = [len(factor.levels) for factor in factors]
+        level_counts = [len(factor.levels) for factor in factors]
         layout = {name: options[name] for name in ("col_wrap", "sharex", "sharey") if name in options}
         layout |= options.get("facet_kws") or {}
-        if factors and factors[-1].name == RESULT:
+        if self._has_several_results:
             layout["sharey"] = False
 
-        roles = dict(zip(("row", "col") if rows_first else ("col", "row"), factors, strict=False))
-        orders: dict[str, Any] = {f"{role}_order": factor.levels for role, factor in roles.items()}
-        names: dict[str, Any] = {role: factor.name for role, factor in roles.items()}
+        # The panels wrap into further rows, as words do in a text, if a plain grid is impossible or too crowded.
+        wraps = False
+        if len(factors) > 2:
+            wraps = True
+            layout.setdefault("col_wrap", panels_across(level_counts[0], width or PAGE, needed))
+        elif factors and not rows_first and _are_too_many_columns(level_counts[0], width, needed):
+            wraps = True
+            layout.setdefault("col_wrap", panels_across(int(np.prod(level_counts)), width or PAGE, needed))
 
-        is_narrow = False
-        if counts and not rows_first:
-            is_narrow = counts[0] > 6 if width is None else width / counts[0] < max(NARROWEST, needed)
-        if len(counts) > 2:
-            is_narrow = True
-            layout.setdefault("col_wrap", panels_across(counts[0], width or PAGE, needed))
-        if is_narrow and len(counts) > 1:  # one sequence of panels, each with all its levels in its title
-            order = [levels[::-1] for levels in product(*(factor.levels for factor in reversed(factors)))]
+        # `facets` has seaborn's arguments `col`, `row`, `col_order` and `row_order`.
+        facets: dict[str, Any] = {}
+        if wraps and len(factors) > 1:  # seaborn can wrap only one factor, so a new column combines them
             panel_of_row = zip(*(data[factor.name] for factor in factors), strict=True)
             data = data.assign(panel=pd.Series(list(panel_of_row), index=data.index))
-            names = {"col": "panel"}
-            orders = {"col_order": order}
-        if is_narrow:
-            layout.setdefault("col_wrap", panels_across(int(np.prod(counts)), width or PAGE, needed))
-        super().__init__(data, **names, **orders, **{"despine": False, **layout})
+            facets = {"col": "panel", "col_order": _list_combinations([factor.levels for factor in factors])}
+        else:
+            directions = ("row", "col") if rows_first else ("col", "row")
+            for direction, factor in zip(directions, factors, strict=False):
+                facets[direction] = factor.name
+                facets[f"{direction}_order"] = factor.levels
+        layout.setdefault("despine", False)
+        super().__init__(data, **facets, **layout)
 
-        across = layout.get("col_wrap") or self.axes.shape[-1]
-        self._aspect = 1 / options.get("aspect", 1.3)
+        across = layout.get("col_wrap") or self.axes.shape[-1]  # the number of panels side by side
+        self._aspect = 1 / options.get("aspect", 1.3)  # height by width; seaborn's aspect is the inverse
         if width is None and "height" in options:
             width = across * options["height"] / self._aspect
-        self.figure.set_figwidth(width or (COLUMN if across == 1 else max(PAGE, 1.5 * across)))
+        default_width = COLUMN if across == 1 else max(PAGE, 1.5 * across)  # one or two columns of a journal
+        self.figure.set_figwidth(width or default_width)
         self.figure.set_layout_engine("constrained")
 
     def tight_layout(self, *args: Any, **kwargs: Any) -> "Panels":
@@ -173,38 +203,47 @@ class Panels(sns.FacetGrid):
         self.figure.savefig(*args, **kwargs)
 
     def parts(self, frame: pd.DataFrame) -> Iterator[tuple[Axes, Any]]:
-        """Yield each panel, with the marks of the rows that belong to it."""
-        places = [factor.places(frame) for factor in self._factors]
-        for ax, levels in self._levels():
-            marks = [of_rows == level for of_rows, level in zip(places, levels, strict=True)]
-            yield ax, np.all([np.ones(len(frame), dtype=bool), *marks], axis=0)
+        """Yield each panel, with a boolean mask of the rows that belong to it."""
+        row_places_by_factor = [factor.places(frame) for factor in self._factors]
+        for ax, places in self._walk_panels():
+            is_in_panel = np.ones(len(frame), dtype=bool)
+            for row_places, place in zip(row_places_by_factor, places, strict=True):
+                is_in_panel &= row_places == place
+            yield ax, is_in_panel
 
     def finish(self, x: str, y: str, note: str, key: Mapping[str, Any], title: str) -> None:
         """Add the labels of the axes, the titles, a note above the panels and a legend below them."""
         self.set_axis_labels(x, y)
-        of_result: dict[int, list[Axes]] = {}
-        for ax, levels in self._levels():
-            titled = zip(self._factors, levels, strict=True)
-            ax.set_title("\n".join(factor.title(at) for factor, at in titled if factor.name != RESULT))
-            if levels and self._factors[-1].name == RESULT:
-                of_result.setdefault(levels[-1], []).append(ax)
-        for place, axes in of_result.items():
-            axes[0].set_ylabel(self._factors[-1].labels[place], visible=True)
-            filled = [ax for ax in axes if ax.has_data()]
-            limits = [ax.get_ylim() for ax in filled] or [(0, 1)]
-            for ax in axes:
-                ax.set_ylim(np.min(limits), np.max(limits))
+        for ax, places in self._walk_panels():
+            factor_places = zip(self._factors, places, strict=True)
+            lines = [factor.title(place) for factor, place in factor_places if factor.name != RESULT]
+            ax.set_title("\n".join(lines))
+        if self._has_several_results:
+            self._share_axes_by_result()
         if note:
             self.figure.suptitle(note, fontsize=font_size(6.5))
-        if key:
+        if key:  # it maps the texts of the legend to their symbols
             self._legend = self.figure.legend(
                 key.values(), key.keys(), title=heading(title), loc="outside lower center"
             )
         keep_as_text(self.figure)
         fit(self.figure, list(self.axes.flat), self._aspect)
 
-    def _levels(self) -> Iterator[tuple[Axes, tuple[int, ...]]]:
-        shape = [len(factor.levels) for factor in reversed(self._factors)]
+    def _share_axes_by_result(self) -> None:
+        """Give all panels of a result the same vertical range, and write its name beside the first one."""
+        results = self._factors[-1]
+        axes_by_result: dict[int, list[Axes]] = {}
+        for ax, places in self._walk_panels():
+            axes_by_result.setdefault(places[-1], []).append(ax)
+
+        for place, axes in axes_by_result.items():
+            axes[0].set_ylabel(results.labels[place], visible=True)
+            limits = [ax.get_ylim() for ax in axes if ax.has_data()] or [(0, 1)]
+            for ax in axes:
+                ax.set_ylim(np.min(limits), np.max(limits))
+
+    def _walk_panels(self) -> Iterator[tuple[Axes, tuple[int, ...]]]:
+        """Yield each panel, with the place of its level for each factor."""
+        all_places = _list_combinations([range(len(factor.levels)) for factor in self._factors])
         axes = self.axes.T if self._rows_first else self.axes
-        for ax, place in zip(axes.flat, np.ndindex(*shape), strict=True):
-            yield ax, place[::-1]
+        yield from zip(axes.flat, all_places, strict=True)

@@ -16,7 +16,6 @@ from collections.abc import Iterable
 from functools import lru_cache
 from itertools import accumulate
 from math import comb, factorial, gcd
-from operator import mul
 
 import numpy as np
 from numpy.typing import NDArray
@@ -62,9 +61,13 @@ def shapley_shubik(weights: Iterable[float], quota: int) -> NDArray[np.float64]:
     if len(set(votes)) == 1:  # legislatures of equal members can be too large for counting
         return np.full(n, 1 / n)
     # for each size of a coalition, the number of orders in which exactly its members come before a given member
-    orders = [factorial(size) * factorial(n - 1 - size) for size in range(n)]
-    decisive = _count_decisive(votes, quota, by_size=True)
-    return np.array([sum(map(mul, counts, orders)) / factorial(n) for counts in decisive])
+    orders_by_size = [factorial(size) * factorial(n - 1 - size) for size in range(n)]
+    indices = []
+    for counts_by_size in _count_decisive(votes, quota, by_size=True):
+        pairs = zip(counts_by_size, orders_by_size, strict=False)
+        decisive_orders = sum(count * orders for count, orders in pairs)
+        indices.append(decisive_orders / factorial(n))
+    return np.array(indices)
 
 
 def banzhaf(weights: Iterable[float], quota: int, *, normalised: bool = True) -> NDArray[np.float64]:
@@ -81,7 +84,8 @@ def banzhaf(weights: Iterable[float], quota: int, *, normalised: bool = True) ->
     votes, quota = _check_weights_and_quota(weights, quota)
     if len(set(votes)) == 1:
         # with equal weights, a member is decisive for the largest coalitions that still lose
-        counts = [comb(len(votes) - 1, (quota - 1) // votes[0])] * len(votes)
+        largest_losing_size = (quota - 1) // votes[0]
+        counts = [comb(len(votes) - 1, largest_losing_size)] * len(votes)
     else:
         counts = [sum(member_counts) for member_counts in _count_decisive(votes, quota, by_size=False)]
     total = sum(counts) if normalised else 2 ** (len(counts) - 1)
@@ -89,6 +93,7 @@ def banzhaf(weights: Iterable[float], quota: int, *, normalised: bool = True) ->
 
 
 def _check_weights_and_quota(weights: Iterable[float], quota: int) -> tuple[tuple[int, ...], int]:
+    """Return the weights and the quota as integers. Raise InputError if they are invalid."""
     numbers = list(weights)
     for weight in numbers:
         if not (weight >= 0 and float(weight).is_integer()):
@@ -108,29 +113,27 @@ def _count_decisive(weights: tuple[int, ...], quota: int, by_size: bool) -> list
     Without `by_size`, only the sum of each list is meaningful.
     """
     # A member is decisive for a coalition exactly if it is decisive for the remaining members at the quota that blocks
-    # a proposal. The smaller of the two quotas needs the smaller table.
+    # a proposal. The smaller of the two quotas needs the smaller table. A coalition of k others leaves n - 1 - k, so
+    # each list is reversed.
     blocking_quota = sum(weights) - quota + 1
     if blocking_quota < quota:
         return [counts[::-1] for counts in _count_decisive(weights, blocking_quota, by_size)]
 
-    # Dividing by a common divisor (the quota is rounded up) and capping the weights at the quota change no winner.
+    # Dividing by a common divisor and capping the weights at the quota change no winner.
     divisor = gcd(*weights)
-    quota = -(-quota // divisor)
+    quota = (quota + divisor - 1) // divisor  # rounded up
     votes = [min(weight // divisor, quota) for weight in weights]
     n = len(weights)
-    if set(votes) <= {0, quota}:  # a member is decisive only for coalitions without votes
+    if set(votes) <= {0, quota}:  # each member with votes wins alone, and so decides only voteless coalitions
         voteless_counts = [comb(votes.count(0), size) for size in range(n)]
         return [list(voteless_counts) if weight else [0] * n for weight in votes]
 
     table_bytes = _estimate_table_bytes(votes, quota)
+    # The other method splits the members into two halves, and lists the 2^(n/2) subsets of each in 64-bit integers.
+    # It needs about 8 bytes for each subset. A table of up to 8 * 2^10 bytes is always preferred.
     halves_are_possible = n <= MOST_MEMBERS and sum(votes) < 2**63
-    # The halves need about 8 bytes for each of 2^(n/2) subsets. A table of up to 8 * 2^10 bytes is always preferred.
     if halves_are_possible and table_bytes > 8 * 2 ** max(n / 2, 10):
-        every, containing = winning_coalitions(votes, quota, by_size=by_size)
-        # the winning coalitions with the member, minus those that also win without it
-        not_containing = every - containing
-        decisive = containing[:, 1:] - not_containing[:, :-1] if by_size else containing - not_containing
-        return [row.tolist() for row in decisive]
+        return _count_by_halves(votes, quota, by_size)
 
     if table_bytes > MOST_BYTES:
         # the suggested divisor is a power of ten that reduces the table to less than a thousandth of the limit
@@ -143,12 +146,26 @@ def _count_decisive(weights: tuple[int, ...], quota: int, by_size: bool) -> list
     return _count_by_size(votes, quota) if by_size else _count_regardless_of_size(votes, quota)
 
 
+def _count_by_halves(weights: list[int], quota: int, by_size: bool) -> list[list[int]]:
+    """Return the result of `_count_decisive` from the numbers of winning coalitions."""
+    # The arrays have a column for each size from 0 to n, and `with_member` has a row for each member.
+    all_winning, with_member = winning_coalitions(weights, quota, by_size=by_size)
+    without_member = all_winning - with_member
+    if by_size:  # k others and the member form a coalition of size k + 1
+        with_member = with_member[:, 1:]
+        without_member = without_member[:, :-1]
+    # the coalitions that win with the member, minus those that also win without it
+    return [row.tolist() for row in with_member - without_member]
+
+
 def _estimate_table_bytes(weights: list[int], quota: int) -> int:
-    """Return the memory that `_count_by_size` needs. A size needs none if all its coalitions win."""
+    """Return the memory that `_count_by_size` needs. It stores only the coalitions that lose."""
     ascending = sorted(weights)
-    # the fewest and the most votes of a coalition of each size; each number of votes takes n + 1 bits
+    # the fewest and the most votes of a coalition of each size
     vote_ranges = zip(accumulate(ascending), accumulate(reversed(ascending)), strict=True)
-    return sum(min(most, quota) for least, most in vote_ranges if least < quota) * (len(weights) + 1) // 8
+    digits = sum(min(most, quota) for least, most in vote_ranges if least < quota)
+    bits_per_digit = len(weights) + 1
+    return digits * bits_per_digit // 8
 
 
 def _count_by_size(weights: list[int], quota: int) -> list[list[int]]:
@@ -157,11 +174,12 @@ def _count_by_size(weights: list[int], quota: int) -> list[list[int]]:
     # One long integer holds the numbers of coalitions with 0, 1, ..., quota - 1 votes, as digits of `bits` bits each.
     # A shift by w digits then adds w votes to all coalitions at once, and the mask drops those that reach the quota.
     bits = n + 1
-    losing_mask = (1 << bits * quota) - 1
-    coalitions_by_size = [1] + [0] * n
+    losing_mask = (1 << (bits * quota)) - 1
+    coalitions_by_size = [1] + [0] * n  # at first, there is only the empty coalition
     for members, weight in enumerate(weights, 1):
         for size in range(members, 0, -1):
-            coalitions_by_size[size] += (coalitions_by_size[size - 1] << bits * weight) & losing_mask
+            # the new member joins each coalition of the next smaller size
+            coalitions_by_size[size] += (coalitions_by_size[size - 1] << (bits * weight)) & losing_mask
 
     decisive = {}
     for weight in set(weights):
@@ -169,30 +187,35 @@ def _count_by_size(weights: list[int], quota: int) -> list[list[int]]:
         counts = []
         for size in range(n):
             # Subtract the coalitions with the member, which are those of the previous size without it, plus its votes.
-            without_member = coalitions_by_size[size] - ((without_member << bits * weight) & losing_mask)
+            without_member = coalitions_by_size[size] - ((without_member << (bits * weight)) & losing_mask)
             # The member is decisive for coalitions with at least quota - weight votes, and the shift keeps only these.
-            # The remainder is the sum of their digits, as in casting out nines.
-            counts.append((without_member >> bits * (quota - weight)) % ((1 << bits) - 1))
+            counts.append(_sum_digits(without_member >> (bits * (quota - weight)), bits))
         decisive[weight] = counts
     return [decisive[weight] for weight in weights]
+
+
+def _sum_digits(number: int, bits: int) -> int:
+    """Return the sum of a number's digits in the base 2^bits. The sum must be less than 2^bits - 1."""
+    # In any base b, a number and the sum of its digits leave the same remainder when divided by b - 1.
+    return number % ((1 << bits) - 1)
 
 
 def _count_regardless_of_size(weights: list[int], quota: int) -> list[list[int]]:
     """Return the result of `_count_decisive` with one number for each member. `_count_by_size` explains the method."""
     bits = len(weights) + 1
-    losing_mask = (1 << bits * quota) - 1
+    losing_mask = (1 << (bits * quota)) - 1
     coalitions = 1
     for weight in weights:
-        coalitions += (coalitions << bits * weight) & losing_mask
+        coalitions += (coalitions << (bits * weight)) & losing_mask
 
     decisive = {0: 0}
     for weight in set(weights) - {0}:
         # Let x be the shift by `weight` digits. Adding the member has multiplied `coalitions` by 1 + x. To take it out,
         # multiply by the inverse, (1 - x)(1 + x^2)(1 + x^4)..., until the shifts reach the quota.
-        without_member = (coalitions - (coalitions << bits * weight)) & losing_mask
+        without_member = (coalitions - (coalitions << (bits * weight))) & losing_mask
         shift = 2 * weight
         while shift < quota:
-            without_member = (without_member + (without_member << bits * shift)) & losing_mask
+            without_member = (without_member + (without_member << (bits * shift))) & losing_mask
             shift *= 2
-        decisive[weight] = (without_member >> bits * (quota - weight)) % ((1 << bits) - 1)
+        decisive[weight] = _sum_digits(without_member >> (bits * (quota - weight)), bits)
     return [[decisive[weight]] for weight in weights]

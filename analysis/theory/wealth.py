@@ -37,6 +37,8 @@ __all__ = [
 
 Floats = NDArray[np.float64]
 
+# In the code, M is `coins`, T is `mean`, the traitors are the `defaulters`, and h is `pays`.
+
 
 def coin_distribution(n: int, coins: int) -> Floats:
     """Return the probabilities that a party has 0, 1, ..., M coins if n parties share M coins, (M + 1,).
@@ -56,7 +58,8 @@ def coin_distribution(n: int, coins: int) -> Floats:
     0.4995
     """
     _check_parties_and_coins(n, coins)
-    return np.exp(_log_choose(np.arange(coins, -1, -1) + n - 2, n - 2) - _log_choose(coins + n - 1, n - 1))
+    other_coins = np.arange(coins, -1, -1)  # what the n - 1 others share if the party has 0, 1, ..., M coins
+    return np.exp(_log_count_ways(other_coins, n - 1) - _log_count_ways(coins, n))
 
 
 def coin_gini(n: int, coins: int) -> float:
@@ -78,16 +81,17 @@ def coin_gini(n: int, coins: int) -> float:
     """
     _check_parties_and_coins(n, coins)
     pair_coins = np.arange(coins + 1)
-    # the mean of |a - b| over all ways to divide s coins into a and b, for odd and for even s
-    mean_difference = np.where(
-        pair_coins % 2, (pair_coins + 1) / 2, pair_coins * (pair_coins + 2) / (2 * (pair_coins + 1))
-    )
-    if n == 2:
+    # the mean of |a - b| over all ways to divide s coins into a and b
+    mean_if_odd = (pair_coins + 1) / 2
+    mean_if_even = pair_coins * (pair_coins + 2) / (2 * (pair_coins + 1))
+    mean_difference = np.where(pair_coins % 2 == 1, mean_if_odd, mean_if_even)
+    if n == 2:  # the pair has all coins
         return float(mean_difference[-1] / (2 * coins))
-    probabilities = np.exp(
-        _log_choose(coins - pair_coins + n - 3, n - 3) - _log_choose(coins + n - 1, n - 1)
-    ) * (pair_coins + 1)
-    return float((n - 1) / (2 * coins) * (probabilities @ mean_difference))
+
+    log_ways_of_others = _log_count_ways(coins - pair_coins, n - 2)
+    probabilities = np.exp(log_ways_of_others - _log_count_ways(coins, n)) * (pair_coins + 1)
+    expected_difference = probabilities @ mean_difference
+    return float((n - 1) / (2 * coins) * expected_difference)
 
 
 def geometric_gini(mean: float) -> float:
@@ -134,22 +138,28 @@ def geometric_lorenz(mean: float, share: ArrayLike, *, defaulters: float = 0.0, 
         )
 
     ratio = _solve_ratio(mean, defaulters, pays)
-    # the share of the parties and the geometric ratio of each class: the honest parties, and the defaulters
-    classes = ((1 - defaulters, pays * ratio), (defaulters, ratio)) if defaulters else ((1.0, ratio),)
+    # Each class of parties has its share of all parties, and the ratio of its geometric distribution.
+    honest_class = (1 - defaulters, pays * ratio)
+    defaulter_class = (defaulters, ratio)
+    classes = [honest_class, defaulter_class] if defaulters else [(1.0, ratio)]
     # the curve ends at the number of coins that only a share of 1e-15 of the parties reaches
     most_coins = int(np.ceil(np.log(1e-15) / np.log(ratio)))
     coin_counts = np.arange(most_coins + 1) + 1.0
 
-    # for each number of coins: the share of parties that have fewer, and the share of all coins that these parties hold
-    party_shares, coin_shares = np.ones((2, len(coin_counts)))
+    # For each number of coins, find the share of parties that have fewer, and the share of all coins that they hold.
+    # Both begin at 1, and the loop subtracts the richer parties.
+    party_shares = np.ones(len(coin_counts))
+    coin_shares = np.ones(len(coin_counts))
     for class_share, class_ratio in classes:
-        # With the ratio z, a share z^m of a class has at least m coins, and on average m + z / (1 - z) coins.
+        # With the ratio z, a share z^m of a class has at least m coins. These parties have m + z / (1 - z) on average.
         richer_share = class_share * class_ratio**coin_counts
+        richer_mean = coin_counts + class_ratio / (1 - class_ratio)
         party_shares -= richer_share
-        coin_shares -= richer_share * (coin_counts + class_ratio / (1 - class_ratio)) / mean
-    curve: Floats = np.interp(
-        np.asarray(share), [0.0, *party_shares, 1.0], [0.0, *np.maximum(coin_shares, 0.0), 1.0]
-    )
+        coin_shares -= richer_share * richer_mean / mean
+
+    corners_x = [0.0, *party_shares, 1.0]
+    corners_y = [0.0, *np.maximum(coin_shares, 0.0), 1.0]
+    curve: Floats = np.interp(np.asarray(share), corners_x, corners_y)
     return curve
 
 
@@ -158,15 +168,15 @@ def _solve_ratio(mean: float, defaulters: float, pays: float) -> float:
     ratio_without_defaults = mean / (1 + mean)
     if not defaulters or pays == 1:
         return ratio_without_defaults
+    ratio_without_payments = mean / (defaulters + mean)  # the defaulters hold all coins
     if pays == 0:
-        return mean / (defaulters + mean)
+        return ratio_without_payments
 
     def excess(z: float) -> float:
         """Return the mean wealth at the ratio z, minus T. A geometric distribution has the mean z / (1 - z)."""
         return (1 - defaulters) * pays * z / (1 - pays * z) + defaulters * z / (1 - z) - mean
 
-    # the solution lies between the two ratios above, for pays=1 and pays=0
-    return float(brentq(excess, ratio_without_defaults, mean / (defaulters + mean), xtol=1e-15))
+    return float(brentq(excess, ratio_without_defaults, ratio_without_payments, xtol=1e-15))
 
 
 def exponential_lorenz(share: ArrayLike) -> Floats:
@@ -176,7 +186,7 @@ def exponential_lorenz(share: ArrayLike) -> Floats:
     array([0.    , 0.1534, 1.    ])
     """
     richer_share = 1 - np.asarray(share, dtype=np.float64)
-    logs = np.log(np.where(richer_share > 0, richer_share, 1.0))
+    logs = np.log(np.where(richer_share > 0, richer_share, 1.0))  # 0 log 0 counts as 0
     curve: Floats = 1 - richer_share + richer_share * logs
     return curve
 
@@ -219,11 +229,17 @@ def mean_wealth_beside_defaulters(
     # The weight of m coins among the honest parties is pays^m times the ways to distribute the coins in both groups.
     log_weights = (
         honest_coins * np.log(pays)
-        + _log_choose(honest_coins + honest - 1, honest - 1)
-        + _log_choose(coins - honest_coins + defaulters - 1, defaulters - 1)
+        + _log_count_ways(honest_coins, honest)
+        + _log_count_ways(coins - honest_coins, defaulters)
     )
-    mean_honest_coins = float(np.exp(log_weights - logsumexp(log_weights)) @ honest_coins)
+    probabilities = np.exp(log_weights - logsumexp(log_weights))
+    mean_honest_coins = float(probabilities @ honest_coins)
     return mean_honest_coins / honest, (coins - mean_honest_coins) / defaulters
+
+
+def _log_count_ways(coins: ArrayLike, parties: int) -> Floats:
+    """Return the logarithm of the number of ways to distribute some coins among some parties."""
+    return _log_choose(np.asarray(coins) + parties - 1, parties - 1)
 
 
 def _log_choose(above: ArrayLike, below: int) -> Floats:

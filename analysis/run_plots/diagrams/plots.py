@@ -128,7 +128,8 @@ class Plot(NamedTuple):
         if labels:
             lasting = [mark for mark in self.marks if not mark.is_transient]
             lines = [mark.xy for mark in lasting if mark.kind in ("line", "dashed", "dotted")]
-        links = np.reshape([ends for line in lines for ends in pairwise(line.tolist())], (-1, 2, 2))
+        segments = [ends for line in lines for ends in pairwise(line.tolist())]
+        links = np.reshape(segments, (-1, 2, 2))
         # A segment with NaN is a gap in its line.
         return labels, links[np.isfinite(links).all(axis=(1, 2))]
 
@@ -150,7 +151,8 @@ def mark_traitors(points: Any, size: float, name: str = "Traitor") -> Mark:
 
 def choose_link_size(count: int) -> float:
     """Return the size of the grey lines for a number of links. Many links are thinner, so that they hide nothing."""
-    return round(float(np.clip(45 / max(count, 1), 0.1, 0.6)), 2)
+    size = np.clip(45 / max(count, 1), 0.1, 0.6)  # 0.6 for up to 75 links, and 0.1 for 450 or more
+    return round(float(size), 2)
 
 
 def name_in_role(model: "AgreementModel", node: int, role: str = "party") -> str:
@@ -190,35 +192,38 @@ def rows(
     bar_rows = np.arange(len(shown))
     all_marks = []
     for name, (colour, has_meaning) in kinds.items():
-        all_marks.append(
-            Mark("bar", name, colour, np.column_stack([values[shown], bar_rows])[has_meaning[shown]])
-        )
+        bar_ends = np.column_stack([values[shown], bar_rows])
+        all_marks.append(Mark("bar", name, colour, bar_ends[has_meaning[shown]]))
     for kind, name, colour, mark_values in marks:
-        points = np.column_stack([mark_values[shown], bar_rows])[np.isfinite(mark_values[shown])]
+        has_value = np.isfinite(mark_values[shown])
+        points = np.column_stack([mark_values[shown], bar_rows])[has_value]
         all_marks.append(
             Mark(kind, name, colour, points, size=0.7 if has_names else 0.35, is_raised=has_names)
         )
 
     compared = [mark_values[shown] for _, _, _, mark_values in marks]
-    extent = np.array([np.zeros(len(shown)), values[shown], *compared])
-    room_below = 0.05 if np.nanmin(extent) < 0 else 0.0
-    x = Axis.around(quantity, extent, room_below, 0.5 if notes else 0.25)
+    x_values = np.array([np.zeros(len(shown)), values[shown], *compared])  # the bars begin at 0
+    room_below = 0.05 if np.nanmin(x_values) < 0 else 0.0
+    x = Axis.around(quantity, x_values, below=room_below, above=0.5 if notes else 0.25)
 
-    if has_names:
-        notes = notes or {}
-        numbers = [number(round(value, 9), short=True) for value in values.tolist()]
-        texts = np.array([text + notes.get(node, "") for node, text in enumerate(numbers)])
-        ends = np.column_stack([values, bar_rows])
-        is_negative = values < 0
-        all_marks.append(Mark("text", "", "", ends[~is_negative], texts[~is_negative].tolist(), side="right"))
-        all_marks.append(Mark("text", "", "", ends[is_negative], texts[is_negative].tolist(), side="left"))
-        # Extend the axis for the texts of negative bars. A letter takes about 2.5 % of its width.
-        text_widths = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
-        x = x._replace(low=float(np.min((values - text_widths)[is_negative], initial=x.low)))
-        return Plot(title, x, Axis("", names=names_of(model, range(n), role)), all_marks)
+    if not has_names:
+        selection = f"{len(shown)} of " if len(shown) < n else ""
+        return Plot(title, x, Axis(f"{selection}{n:,} parties, sorted", names=[""] * len(shown)), all_marks)
 
-    selection = f"{len(shown)} of " if len(shown) < n else ""
-    return Plot(title, x, Axis(f"{selection}{n:,} parties, sorted", names=[""] * len(shown)), all_marks)
+    # Write each value at the end of its bar.
+    notes = notes or {}
+    numbers = [number(round(value, 9), short=True) for value in values.tolist()]
+    texts = np.array([text + notes.get(node, "") for node, text in enumerate(numbers)])
+    ends = np.column_stack([values, bar_rows])
+    is_negative = values < 0
+    all_marks.append(Mark("text", "", "", ends[~is_negative], texts[~is_negative].tolist(), side="right"))
+    all_marks.append(Mark("text", "", "", ends[is_negative], texts[is_negative].tolist(), side="left"))
+
+    # Extend the axis for the texts of negative bars. A text gets 4 % of the axis, and 2.5 % more for each letter.
+    text_widths = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
+    left_edges = (values - text_widths)[is_negative]
+    x = x._replace(low=float(np.min(left_edges, initial=x.low)))
+    return Plot(title, x, Axis("", names=names_of(model, range(n), role)), all_marks)
 
 
 def _sample_parties(model: "AgreementModel", values: Any) -> Any:
@@ -229,4 +234,5 @@ def _sample_parties(model: "AgreementModel", values: Any) -> Any:
     # The traitors keep their share of the bars, and get at least one.
     traitor_bars = 1 + _MAX_BARS * len(traitor_ranks) // n
     shown_traitor_ranks = traitor_ranks[some(len(traitor_ranks), traitor_bars)]
-    return order[np.union1d(some(n, _MAX_BARS), shown_traitor_ranks)]
+    evenly_spaced_ranks = some(n, _MAX_BARS)
+    return order[np.union1d(evenly_spaced_ranks, shown_traitor_ranks)]

@@ -29,6 +29,7 @@ _RECENT = 60  # number of the latest log entries, leaders and faults that are re
 # The coordinates of a sketch run from 0 to 1, from left to right and from top to bottom.
 _LEFT = 0.2  # the rows begin here, and their names are on the left
 _TIME_ROW = 0.034  # height of a server's row in the time line
+# The meanings of boxes, as the key names them.
 _WRITE, _READ, _WRONG, _EMPTY = "W: write", "R: read", "wrong or in conflict", "empty or waiting"
 _SAID, _LEADS, _CUT, _DOWN = "traitor's answer", "leader", "cut off", "down"
 _COLOURS = {
@@ -54,10 +55,10 @@ def server_logs(model: "StoreModel") -> Sketch:
     """
     run = ensure_trace(model)
     incidents = read_incidents(run)
-    n = run.network.n
+    n = run.network.n  # the servers are the nodes below n, and the clients follow them
     traitors = set(run.traitors.tolist())
-    # `led` has the time, the server and the term of each new leader. This list is empty if there has been none.
-    latest_leader = [server for _, server, _ in run.simulation.led[-1:]]
+    # `led` has the time, the server and the term of each new leader.
+    latest_leader = [server for _, server, _ in run.simulation.led[-1:]]  # one server, or none
     faulty_servers = sorted(node for node in traitors if node < n)
     # If not all servers fit, those of the earlier groups are preferred.
     servers = first_of(_MAX_SERVERS, latest_leader, faulty_servers[:3], run.honest_servers, range(n))
@@ -66,13 +67,14 @@ def server_logs(model: "StoreModel") -> Sketch:
     answers, summary = _build_client_rows(run, clients)
     logs = _build_log_rows(run, servers, incidents)
     for server in set(servers).difference(run.truthful_servers):
-        if incidents.said[server]:
+        if incidents.said[server]:  # the latest values that this server told clients
             logs[server] = [(_SAID, _shorten_value(value)) for value in incidents.said[server]]
     spans = list(_list_spans(run, servers, incidents))
 
     sketch = Sketch(summary, scale=(1.2, 1.45))
     bottom = 0.89 - _TIME_ROW * len(servers) if spans else 1.0  # the time line is below the rows
-    height = min((bottom - 0.1) / (len(servers) + len(clients)), 0.12)
+    room_for_rows = bottom - 0.1  # each of the two headings takes 0.05
+    height = min(room_for_rows / (len(servers) + len(clients)), 0.12)
     y = 0.0
     selection = f" of {len(servers)} of the {n:,} servers" if len(servers) < n else ""
     for heading, rows in (
@@ -90,10 +92,9 @@ def server_logs(model: "StoreModel") -> Sketch:
             sketch.name((_LEFT - 0.02, middle), row_name, is_traitor=node in traitors)
             if not any(cells):
                 # A server may have committed entries, although it has none of those that are shown.
-                is_behind = node < n and len(run.simulation.ledgers[node])
-                sketch.texts.append(
-                    Text((_LEFT, middle), "none of these" if is_behind else "none", "left", GREY)
-                )
+                has_other_entries = node < n and len(run.simulation.ledgers[node]) > 0
+                remark = "none of these" if has_other_entries else "none"
+                sketch.texts.append(Text((_LEFT, middle), remark, "left", GREY))
             _draw_cells(sketch, cells, middle, height)
     if spans:
         _draw_time_line(sketch, run, servers, spans, bottom)
@@ -129,25 +130,18 @@ def _build_log_rows(
     current_entries: dict[int, dict[Any, Any]] = {server: {} for server in servers}
     # all entries that truthful servers have committed in each column; two different ones are a conflict
     committed_entries: defaultdict[Any, set[Any]] = defaultdict(set)
-    column: object
     for server in servers:
-        last_disk_loss = max(
-            (begin for begin, _, lost_disk in incidents.outages[server] if lost_disk), default=-inf
-        )
+        disk_losses = [begin for begin, _, lost_disk in incidents.outages[server] if lost_disk]
+        last_disk_loss = max(disk_losses, default=-inf)
         for time, log_index, entry in islice(reversed(run.simulation.ledgers[server]), _RECENT):
-            # registers order their values by stamps, and each client has its own disk
-            if is_disk:
-                column = (entry.number, entry.client)
-            elif hasattr(entry, "stamp"):
-                column = (entry.stamp, entry.key)
-            else:
-                column = log_index
+            column = _identify_column(entry, log_index, is_disk=is_disk)
             if server in truthful:
                 committed_entries[column].add(entry)
             if time > last_disk_loss:
                 current_entries[server].setdefault(column, entry)
 
-    def cell(column: Any, entry: Any) -> Cell:
+    def build_cell(column: Any, entry: Any) -> Cell:
+        # `invoked` has the commands that clients have really sent
         is_invented = isinstance(entry, Command) and entry not in run.simulation.invoked
         if entry is None:
             meaning, text = _EMPTY, "–"
@@ -160,11 +154,23 @@ def _build_log_rows(
             meaning = _WRONG
         return meaning, text
 
-    columns = sorted({column for entries in current_entries.values() for column in entries})[-_MAX_COLUMNS:]
+    all_columns = {column for entries in current_entries.values() for column in entries}
+    columns = sorted(all_columns)[-_MAX_COLUMNS:]
     rows: dict[int, Sequence[Cell | None]] = {}
     for server, entries in current_entries.items():
-        rows[server] = [cell(column, entries[column]) if column in entries else None for column in columns]
+        rows[server] = [
+            build_cell(column, entries[column]) if column in entries else None for column in columns
+        ]
     return rows
+
+
+def _identify_column(entry: Any, log_index: Any, *, is_disk: bool) -> Any:
+    """Return the key of an entry's column. The columns are sorted by these keys."""
+    if is_disk:  # each client has its own disk, and numbers its commands
+        return entry.number, entry.client
+    if hasattr(entry, "stamp"):  # a register orders its values by stamps
+        return entry.stamp, entry.key
+    return log_index
 
 
 def _build_client_rows(
@@ -184,16 +190,19 @@ def _build_client_rows(
     is_safe = getattr(run.scenario.protocol, "promise", None) is Consistency.SAFE
     # each client has its own disk, but all clients share the keys of the other stores
     is_disk = hasattr(run, "audits")
-    stores = list(commands.values()) if is_disk else [history]
+    store_histories = list(commands.values()) if is_disk else [history]
     wrong_answers = {
-        read for store in stores for read in wrong_reads(store, initial=0, overlapping=not is_safe)
+        read
+        for store_history in store_histories
+        for read in wrong_reads(store_history, initial=0, overlapping=not is_safe)
     }
 
     lies = []
-    if is_disk and hasattr(run, "told"):
-        lies = [answer.claim.believed for answer in run.told() if answer.is_lie]  # a truth value for each lie
+    if is_disk and hasattr(run, "told"):  # `told` returns the answers of the servers
+        lies = [answer for answer in run.told() if answer.is_lie]
     if lies:
-        summary.append(f"Servers told {plural(len(lies), 'lie')}, and clients believed {sum(lies):,}.")
+        believed = sum(lie.claim.believed for lie in lies)
+        summary.append(f"Servers told {plural(len(lies), 'lie')}, and clients believed {believed:,}.")
     elif wrong_answers:
         summary.append(f"{plural(len(wrong_answers), 'read')} got a wrong answer.")
 
@@ -205,7 +214,7 @@ def _build_client_rows(
                 meaning, text = _READ, f"R{_shorten_value(command.result) or '?'}"
             else:
                 meaning, text = _WRITE, f"W{_shorten_value(command.value)}"
-            if command.returned is None:
+            if command.returned is None:  # the client still waits for the answer
                 meaning = _EMPTY
             elif command in wrong_answers:
                 meaning = _WRONG
@@ -237,7 +246,8 @@ def _list_spans(
                 unreachable = sum(
                     stage.crosses(server, other) or stage.crosses(other, server) for other in range(n)
                 )
-                if 2 * unreachable >= n:
+                lacks_majority = 2 * unreachable >= n
+                if lacks_majority:
                     latest_spans = deque(stage.spans(run.clock), maxlen=_RECENT)
                     yield from ((_CUT, server, *span) for span in latest_spans)
 
@@ -250,20 +260,21 @@ def _draw_time_line(
 ) -> None:
     """Add a thin row for each server, with time from left to right."""
     now = max(run.clock, 1)
-    rows = {server: top + 0.075 + _TIME_ROW * index for index, server in enumerate(servers)}
+    y_by_server = {server: top + 0.075 + _TIME_ROW * index for index, server in enumerate(servers)}
     sketch.texts += [
         Text((_LEFT, top + 0.03), "Leaders and faults over time", "left"),
         Text((_LEFT, 0.97), "step 0", "left", size=10),
         Text((1, 0.97), f"step {now}", "right", size=10),
     ]
-    for server, y in rows.items():
+    for server, y in y_by_server.items():
         sketch.texts.append(Text((_LEFT - 0.04, y), _name_party(run, server), "right", size=10))
         sketch.strokes.append(Stroke((_LEFT, y + 0.015), (1, y + 0.015), GREY, 0.5))
 
-    for meaning, server, *times in spans:
-        left, right = (_LEFT + (1 - _LEFT) * min(time / now, 1) for time in times)
+    for meaning, server, begin, end in spans:
+        left, right = (_LEFT + (1 - _LEFT) * min(time / now, 1) for time in (begin, end))
         left = min(left, right - 0.004)  # a short span stays visible
         # A leader can be cut off, and both must be visible, so a cut fills only the lower half of the row.
-        upper = rows[server] - (0 if meaning == _CUT else 0.013)
-        sketch.boxes.append(Box((left, upper), (right, rows[server] + 0.013), _COLOURS[meaning]))
+        middle = y_by_server[server]
+        upper = middle if meaning == _CUT else middle - 0.013
+        sketch.boxes.append(Box((left, upper), (right, middle + 0.013), _COLOURS[meaning]))
         sketch.key["★ leader" if meaning == _LEADS else meaning] = _COLOURS[meaning]

@@ -16,7 +16,8 @@ if TYPE_CHECKING:
 
 __all__ = ["settled_blocks"]
 
-_MAX_PERIODS, _MAX_SERVERS, _MAX_BIDS = 4, 7, 40  # largest numbers that are drawn; bids for each side
+# The largest numbers that are drawn. The limit for bids applies to buyers and to sellers separately.
+_MAX_PERIODS, _MAX_SERVERS, _MAX_BIDS = 4, 7, 40
 # The coordinates of a sketch run from 0 to 1, from left to right and from top to bottom.
 _LEFT, _RIGHT, _TOP = 0.2, 0.72, 0.07  # the frame of the bids
 _LEDGER_Y = 0.88  # the middle of the row of blocks
@@ -47,10 +48,11 @@ def _describe_harm(model: "Settlement", outcome: dict[str, Any]) -> str:
         failed = f"{plural(outcome['missed_blocks'], 'block')} failed"
         servers = model.committee.servers
         n = servers.network.n
-        f = servers.party_setup.f
-        voters = int(np.count_nonzero(servers.simulation.sent[:n]))
+        f = servers.party_setup.f  # the number of faulty servers that the protocol is set to tolerate
+        voters = int(np.count_nonzero(servers.simulation.sent[:n]))  # servers that have sent any message
+        has_too_few_votes = model.committee.votes and voters < n - f
         # The number n - f is stated only if the protocol's thresholds are the proven ones.
-        if model.committee.votes and voters < n - f and not servers.scenario.protocol.unproven(n, f):
+        if has_too_few_votes and not servers.scenario.protocol.unproven(n, f):
             return f"{failed} with {plural(voters, 'vote')}; {n - f} would be enough."
         return f"{failed}."
     if model.clock and abs(outcome["price_bias"]) >= 0.005:  # half of the last printed digit
@@ -86,19 +88,22 @@ def _draw_bids(sketch: Sketch, model: "Settlement", bottom: float) -> None:
     worths = model.endowments.worths
 
     def y(price: float) -> float:
-        return float(bottom - (bottom - _TOP) * np.clip((price - low) / (high - low or 1), 0, 1))
+        """Return the vertical position of a price. Prices outside the range lie on the edge of the frame."""
+        share_of_range = np.clip((price - low) / ((high - low) or 1), 0, 1)
+        return float(bottom - (bottom - _TOP) * share_of_range)
 
     buyers = _list_bids(model, of_buyers=True)
     sellers = _list_bids(model, of_buyers=False)
     longer_side = max(len(buyers), len(sellers), 1)
     stride = ceil(longer_side / _MAX_BIDS)
+    # Each rank has a column. The shift is the position within it, so that buyers stand to the left of sellers.
     for bids, colour, meaning, shift in ((buyers, BLUE, "buyer", 0.4), (sellers, ORANGE, "seller", 0.6)):
         sketch.key[meaning] = colour
         for rank, (node, unit, least, greatest) in list(enumerate(bids))[::stride]:
             x = _LEFT + (_RIGHT - _LEFT) * (rank + shift) / longer_side
             for price in {least, greatest}:
                 sketch.dot((x, y(price)), colour, 7, is_traitor=node in liars)
-                if node in liars:
+                if node in liars:  # a red line leads from the true value or cost to the false bid
                     truth = worths[node][min(unit, len(worths[node]) - 1)]
                     if price != truth:
                         sketch.strokes.append(Stroke((x, y(truth)), (x, y(price)), VERMILION, 1.5))
@@ -107,7 +112,7 @@ def _draw_bids(sketch: Sketch, model: "Settlement", bottom: float) -> None:
     sketch.strokes.append(Stroke((_LEFT, _TOP), (_LEFT, bottom)))
     sketch.texts += [Text((_LEFT - 0.01, y(end)), number(end), "right", size=10) for end in (low, high)]
     heading = "Bids, one for each unit" if model.clock else "True values and costs, before the first bid"
-    convicted = len(liars.intersection(model.evidence))
+    convicted = len(liars.intersection(model.evidence))  # the liars against whom there is evidence
     if convicted:
         heading = f"Bids; those of {plural(convicted, 'convicted trader')} count no more"
     sketch.texts += [
@@ -119,28 +124,28 @@ def _draw_bids(sketch: Sketch, model: "Settlement", bottom: float) -> None:
     if model.clock:
         lines.append(("price", model.price, PURPLE))
     lines = [(name, price, colour) for name, price, colour in lines if np.isfinite(price)]
+    # The text of the higher line moves up, and the other one down. If the prices are equal, the names decide.
+    highest_line = max(((price, name) for name, price, _ in lines), default=None)
     for name, price, colour in lines:
         sketch.strokes.append(Stroke((_LEFT, y(price)), (_RIGHT, y(price)), colour, 2))
-        is_lower = (price, name) < max((other_price, other_name) for other_name, other_price, _ in lines)
-        offset = 0.02 if is_lower else -0.02  # the two texts move apart
+        offset = -0.02 if (price, name) == highest_line else 0.02
         sketch.texts.append(Text((_RIGHT + 0.01, y(price) + offset), f"{name} {price:.2f}", "left"))
 
 
 def _draw_ledger(sketch: Sketch, model: "Settlement", *, has_server_rows: bool) -> None:
-    """Add a column for the latest periods, or those with thefts: what each server entered, and the block."""
+    """Add a column for each of a few periods, with what each server entered, and below it the committed block."""
     committee = model.committee
     servers = committee.servers
     n = servers.network.n
     faulty = set(servers.traitors.tolist())
     # If not all servers fit, those of the earlier groups are preferred.
-    shown = first_of(
-        _MAX_SERVERS if has_server_rows else 1, sorted(faulty)[:3], servers.honest_servers, range(n)
-    )
+    max_rows = _MAX_SERVERS if has_server_rows else 1
+    shown = first_of(max_rows, sorted(faulty)[:3], servers.honest_servers, range(n))
 
     top = 0.47 if has_server_rows else 0.76
     width = (1 - _LEFT) / _MAX_PERIODS
     height = (0.81 - top) / len(shown)
-    rows = {server: top + height * (index + 0.5) for index, server in enumerate(shown)}
+    y_by_server = {server: top + height * (index + 0.5) for index, server in enumerate(shown)}
     selection = f"{len(shown)} of the {n} servers" if has_server_rows and len(shown) < n else "the servers"
     sketch.texts += [
         Text((0, top - 0.08), f"2. Did {selection} agree on the traders' block?", "left"),
@@ -148,7 +153,7 @@ def _draw_ledger(sketch: Sketch, model: "Settlement", *, has_server_rows: bool) 
     ]
 
     entered_hashes = {}  # for each server, the hash that it entered for each period, counted from 0
-    for server, y in rows.items():
+    for server, y in y_by_server.items():
         name = shortened(party_name(servers.label(server), "server"), 12) if has_server_rows else "servers"
         sketch.name((_LEFT - 0.02, y), name, is_traitor=server in faulty)
         entered_hashes[server] = {
@@ -157,25 +162,29 @@ def _draw_ledger(sketch: Sketch, model: "Settlement", *, has_server_rows: bool) 
 
     stolen = [0, *model.clearing.stolen]  # periods are counted from 1
     missed_periods = model.clearing.missing
-    latest = range(model.clock, 0, -1)
-    periods = first_of(_MAX_PERIODS, latest[:1], (period for period in latest if stolen[period]), latest)
+    # Prefer the present period, then those with thefts, and then the latest ones.
+    latest_first = range(model.clock, 0, -1)
+    theft_periods = [period for period in latest_first if stolen[period]]
+    periods = first_of(_MAX_PERIODS, latest_first[:1], theft_periods, latest_first)
     for column, period in enumerate(periods):
         x = _LEFT + (column + 0.5) * width
         # the hash of the traders' block, and the server that committed it without a vote, if there is one
         proposed_hash, sole_committer = committee.proposals[period - 1]
         sketch.texts.append(Text((x, top - 0.025), f"period {period}", size=10))
-        for server, y in rows.items():
-            block_hash = (
-                proposed_hash
-                if server == sole_committer or not has_server_rows
-                else entered_hashes[server].get(period - 1)
-            )
+        for server, y in y_by_server.items():
+            block_hash = entered_hashes[server].get(period - 1)
+            if server == sole_committer or not has_server_rows:
+                block_hash = proposed_hash
+
+            # `committee.votes` is true if the servers vote on blocks. Otherwise, one server commits each block.
+            has_a_say = committee.votes or server == sole_committer
             if committee.votes and server in faulty and not servers.simulation.sent[server]:
                 colour, text = VERMILION, "no vote"
-            elif server in committee.liars and (committee.votes or server == sole_committer):
+            elif server in committee.liars and has_a_say:
                 colour, text = VERMILION, "lies"
             elif block_hash is None:
-                colour, text = _PALE, "waits" if period in missed_periods and server not in faulty else "–"
+                is_waiting = period in missed_periods and server not in faulty
+                colour, text = _PALE, ("waits" if is_waiting else "–")
             elif block_hash == proposed_hash:
                 colour, text = GREEN, "yes"
             else:
@@ -193,8 +202,9 @@ def _draw_ledger(sketch: Sketch, model: "Settlement", *, has_server_rows: bool) 
 
 def _draw_block(sketch: Sketch, model: "Settlement", period: int, x: float, width: float) -> None:
     """Add the block that was committed in a period, in the column with the centre `x`."""
-    earlier_gaps = sum(gap < period for gap in model.clearing.missing)
-    header = model.book.blocks[period - 1 - earlier_gaps].header
+    # `missing` lists the periods whose block failed. They have no entry in `blocks`.
+    earlier_failures = sum(missed_period < period for missed_period in model.clearing.missing)
+    header = model.book.blocks[period - 1 - earlier_failures].header
     # A believed lie that names no traders means that the servers committed another block than the proposed one.
     is_false = any(lie_period == period and not traders for lie_period, traders, _ in model.lies.believed)
     colour, meaning = (VERMILION, "false block") if is_false else (PURPLE, "block")
@@ -209,7 +219,9 @@ def _draw_block(sketch: Sketch, model: "Settlement", period: int, x: float, widt
 def _describe_proof(model: "Settlement") -> str:
     """Check the receipt for the first transfer of the latest block that has one, and return the result."""
     block = next((block for block in reversed(model.book.blocks) if len(block.transfers)), None)
-    if block is None or not model.scenario.proofs:
-        return "No transfer has been settled." if model.scenario.proofs else "Traders check no proofs."
+    if not model.scenario.proofs:
+        return "Traders check no proofs."
+    if block is None:
+        return "No transfer has been settled."
     result = "rejected" if block.receipt(0).failure(block.header) else "✓ accepted"
     return f"Proof of a transfer in block {block.header.height}: {result}"

@@ -32,7 +32,11 @@ _DECISION_X = 0.905
 
 
 class _Told(NamedTuple):
-    """A message that has arrived. Honest parties tell everybody the same value about a topic."""
+    """A message that has arrived.
+
+    The `topic` is the class of the message with its round, ballot and similar fields. Honest parties tell everybody the
+    same value about a topic.
+    """
 
     sender: int
     to: int
@@ -57,21 +61,21 @@ def told_values(model: "Generals") -> Sketch:
 
     # If not all generals fit, prefer three traitors, and three honest generals with different decisions.
     node_by_decision = {value: node for node, value in decided.items()}
-    examples = list(node_by_decision.values())
-    shown = first_of(_MAX_ROWS, sorted(traitors)[:3], examples[:3], run.honest, range(n))
+    one_per_decision = list(node_by_decision.values())
+    shown = first_of(_MAX_ROWS, sorted(traitors)[:3], one_per_decision[:3], run.honest, range(n))
     row_height = (1 - _TOP) / len(shown)
     y_by_node = {node: _TOP + row_height * (row + 0.5) for row, node in enumerate(shown)}
     names = {node: shortened(party_name(run.label(node), "general"), 12) for node in shown}
-    steps = _read_latest_steps(run, y_by_node, traitors)
+    messages_by_step = _read_latest_steps(run, y_by_node, traitors)
 
     sketch = Sketch([_describe_decisions(decided.values(), n - len(traitors))], scale=(1.2, 1.25))
     if len(shown) < n:
         sketch.texts.append(Text((1, _HEADER_Y), f"{len(shown)} of {n:,}", "right"))
-    sent_values = [message.value for messages in steps.values() for message in messages]
+    sent_values = [message.value for messages in messages_by_step.values() for message in messages]
     colours = _choose_colours([*run.inputs, *decided.values(), *sent_values], sketch)
 
-    width = (_RIGHT - _LEFT) / max(len(steps), 1)
-    for column, (step, messages) in enumerate(steps.items()):
+    width = (_RIGHT - _LEFT) / max(len(messages_by_step), 1)
+    for column, (step, messages) in enumerate(messages_by_step.items()):
         left = _LEFT + column * width
         sketch.texts.append(Text((left + width / 2, _HEADER_Y), f"step {step}", size=10))
         _draw_arrows(sketch, messages, traitors, colours, y_by_node, left=left, size=(width, row_height))
@@ -88,7 +92,8 @@ def told_values(model: "Generals") -> Sketch:
         is_traitor = node in traitors
         text_colour = VERMILION if is_traitor else ""
         sketch.texts.append(Text((_LEFT - 0.06, y), names[node], "right", text_colour))
-        sketch.strokes.insert(0, Stroke((_LEFT, y), (_RIGHT, y), VERMILION if is_traitor else GREY, 0.5))
+        row_line = Stroke((_LEFT, y), (_RIGHT, y), VERMILION if is_traitor else GREY, 0.5)
+        sketch.strokes.insert(0, row_line)  # it is drawn first, behind the arrows
 
         initial = run.inputs[node]
         dot_text = number(initial) if len(number(initial)) <= 2 else ""
@@ -114,15 +119,21 @@ def _draw_arrows(
     left: float,
     size: tuple[float, float],
 ) -> None:
-    """Draw the messages of one step in the column that begins at `left`. `size` is that of one row of the column."""
+    """Draw the messages of one step in the column that begins at `left`.
+
+    `size` is the width of the column and the height of one row.
+    """
     width, row_height = size
     are_all_labelled = len(y_by_node) <= _MAX_LABELLED_ROWS
     honest_thickness = 1 if are_all_labelled else 0.4
+    # messages with the same sender, recipient and value share an arrow
     arrows = dict.fromkeys((message.sender, message.to, message.value) for message in messages)
+    honest_arrows = [(sender, to, value) for sender, to, value in arrows if sender not in traitors]
+    traitor_arrows = [(sender, to, value) for sender, to, value in arrows if sender in traitors]
     earlier_arrows: Counter[tuple[int, int]] = Counter()
 
     # the arrows of traitors are drawn last, so that nothing hides them
-    for sender, to, value in sorted(arrows, key=lambda arrow: arrow[0] in traitors):
+    for sender, to, value in [*honest_arrows, *traitor_arrows]:
         # the second and the third arrow between the same generals are a little lower
         shift = 0.22 * row_height * min(earlier_arrows[sender, to], 2)
         earlier_arrows[sender, to] += 1
@@ -133,8 +144,11 @@ def _draw_arrows(
         sketch.strokes.append(stroke)
 
         if value is not None and (sender in traitors or are_all_labelled):
-            # Each traitor has its labels at another share of the arrow's length, so that they do not cover each other.
-            share = 0.8 if are_all_labelled else 0.88 - 0.22 * (sorted(traitors).index(sender) % 3)
+            share = 0.8  # the position of the label, as a share of the arrow's length
+            if not are_all_labelled:
+                # The traitors take turns among three positions, so that their labels do not cover each other.
+                traitor_rank = sorted(traitors).index(sender)
+                share = 0.88 - 0.22 * (traitor_rank % 3)
             label_at = (start_x + share * (end_x - start_x), start_y + share * (end_y - start_y))
             if len(number(value)) <= 2:
                 sketch.dot(label_at, colours[value], 12, number(value))
@@ -143,13 +157,17 @@ def _draw_arrows(
 
 
 def _read_latest_steps(run: "Generals", shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
-    """Return the messages between the shown generals for the steps in the sketch, in the order of time."""
+    """Return the messages between the shown generals in the latest steps, by step and in the order of time.
+
+    If no traitor contradicts itself in these steps, the latest step in which one does replaces the earliest of them.
+    """
     assert run.simulation.trace is not None
     # The trace is read backwards. A `Choice` in it is an event: the arrival of a message, a timer or a start.
     events = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
     steps: dict[int, list[_Told]] = {}
     searched_events = 0
     has_found_lie = False
+    # Step k has the events after the time k - 1 and up to the time k. Step 1 also has those at the time 0.
     for step, group in groupby(events, lambda event: max(ceil(event.time), 1)):
         step_events = list(group)
         searched_events += len(step_events)
@@ -174,15 +192,13 @@ def _is_between(event: Choice, generals: Collection[int]) -> bool:
 
 def _read_told_value(event: Choice) -> _Told:
     """Return the value and the topic of a message. The value is None unless it is a finite number."""
+    # `event.what` is the message, and its attribute `about` is the value that it carries.
     value = getattr(event.what, "about", None)
+    finite_value = float(value) if isinstance(value, Real) and isfinite(value) else None
+
     message = getattr(event.what, "message", event.what)  # a message can be wrapped in another one
-    topic = (
-        type(message),
-        *(repr(getattr(message, name, None)) for name in ("round", "ballot", "path", "topic")),
-    )
-    return _Told(
-        event.sender, event.node, float(value) if isinstance(value, Real) and isfinite(value) else None, topic
-    )
+    topic_fields = [repr(getattr(message, name, None)) for name in ("round", "ballot", "path", "topic")]
+    return _Told(event.sender, event.node, finite_value, topic=(type(message), *topic_fields))
 
 
 def _find_contradiction(messages: Iterable[_Told], traitors: set[int]) -> tuple[_Told, _Told] | None:
@@ -193,19 +209,23 @@ def _find_contradiction(messages: Iterable[_Told], traitors: set[int]) -> tuple[
         if message.sender in traitors and message.to not in traitors and message.value is not None:
             heard[message.sender, message.topic][message.to].add(message)
     for by_recipient in heard.values():
-        for one, other in combinations(by_recipient.values(), 2):
-            if {message.value for message in one}.isdisjoint(message.value for message in other):
-                return min(one), min(other)
+        # A general can get several values about a topic. It is a contradiction only if two generals share none.
+        for to_one, to_other in combinations(by_recipient.values(), 2):
+            values_of_one = {message.value for message in to_one}
+            values_of_other = {message.value for message in to_other}
+            if values_of_one.isdisjoint(values_of_other):
+                return min(to_one), min(to_other)  # the message with the smallest value in each set
     return None
 
 
 def _choose_colours(values: Collection[Any], sketch: Sketch) -> dict[Any, str]:
-    """Return the colour of each value, and add the lowest and the highest one to the key."""
+    """Return the colour of each value, and add the values to the key; of more than five, only the two extremes."""
     numbers = sorted({value for value in values if value is not None})
     low, high = numbers[0], numbers[-1]
     colours: dict[Any, str] = {0: BLUE, 1: ORANGE}
-    if not {*numbers} <= {0, 1}:
-        span = high - low or 1.0
+    is_binary = set(numbers) <= {0, 1}
+    if not is_binary:
+        span = (high - low) or 1.0
         colours = {value: to_hex(colormaps[VALUES]((value - low) / span)) for value in numbers}
 
     in_key = numbers if len(numbers) <= 5 else [low, high]

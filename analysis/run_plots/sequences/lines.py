@@ -83,24 +83,31 @@ def lines_of(run: "MessageModel", lost: bool) -> tuple[Line, ...]:
     The run needs the attribute `simulation`. `lost` includes messages that never arrived. The run must then follow a
     schedule.
     """
-    lost_lines = _find_lost_messages(run) if lost else {}
+    lost_lines = _find_lost_messages(run) if lost else {}  # by the number of events before they were sent
     assert run.simulation.trace is not None
     # A `Choice` in the trace is an event, and `deeds` has the list of effects of each event.
     events = (entry for entry in run.simulation.trace if isinstance(entry, Choice))
     lines: list[Line] = []
-    for count, (event, effects) in enumerate(zip(events, run.simulation.deeds, strict=True), 1):
+    for events_so_far, (event, effects) in enumerate(zip(events, run.simulation.deeds, strict=True), 1):
         lines += _build_event_lines(event, effects)
-        lines += lost_lines.get(count, ())
-    return tuple(_add_outages(_merge_lines(_add_partitions(lines, run))))
+        lines += lost_lines.get(events_so_far, ())
+    merged_lines = _merge_lines(_add_partitions(lines, run))
+    return tuple(_add_outages(merged_lines))
 
 
 def latest_lines(run: "MessageModel", most: int) -> tuple[Line, ...]:
     """Return at most `most` latest lines. The function reads only the end of the trace, so it is fast for long runs."""
     assert run.simulation.trace is not None
     events = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
-    latest = islice(zip(events, reversed(run.simulation.deeds), strict=False), _LATEST_EVENTS)
-    backwards = (line for event, effects in latest for line in reversed(_build_event_lines(event, effects)))
-    lines = tuple(islice(_merge_lines(backwards), most))[::-1]
+    # Events and lines are read from the latest to the earliest, and only as far as they are needed.
+    events_with_effects = islice(zip(events, reversed(run.simulation.deeds), strict=False), _LATEST_EVENTS)
+    all_lines_backwards = (
+        line
+        for event, effects in events_with_effects
+        for line in reversed(_build_event_lines(event, effects))
+    )
+    lines_backwards = tuple(islice(_merge_lines(all_lines_backwards), most))
+    lines = lines_backwards[::-1]
     return tuple(_add_partitions(lines, run))[-most:]
 
 
@@ -109,8 +116,8 @@ def latest_lines(run: "MessageModel", most: int) -> tuple[Line, ...]:
 
 def _build_event_lines(event: Choice, effects: Sequence[Effect]) -> list[Line]:
     """Return the lines of an event and of its results."""
-    lines = (_build_result_line(event, effect) for effect in effects)
-    results = [line for line in lines if line is not None]
+    lines_or_none = (_build_result_line(event, effect) for effect in effects)
+    results = [line for line in lines_or_none if line is not None]
     if event.sender == event.node:  # a message to oneself has no line
         return results
 
@@ -124,6 +131,7 @@ def _build_event_lines(event: Choice, effects: Sequence[Effect]) -> list[Line]:
 
 
 def _build_cause_line(event: Choice) -> Line:
+    """Return the line for the event itself. `event.what` is the name of the timer, or the message."""
     if event.sender == START:
         return Line(event.time, "start", (event.node,), "start")
     if event.sender == TIMER:
@@ -153,26 +161,27 @@ def _build_result_line(event: Choice, effect: Effect) -> Line | None:
 def _find_lost_messages(run: "MessageModel") -> dict[int, list[Line]]:
     """Return the messages that never arrived. Each key is the number of events before these messages were sent."""
     assert run.script is not None
-    # The `place` of an event is its index in `script.sent`.
+    # The script follows the run's schedule. `sent` lists all events that were scheduled, and `happened` those that
+    # took place. The `place` of an event is its index in `sent`.
     arrived = {event.place for event in run.script.happened}
     lost: dict[int, list[Line]] = {}
-    for place, (events_before, (time, _, node, sender, what)) in enumerate(run.script.sent):
-        is_message_to_other = sender >= 0 and sender != node  # timers and starts have negative senders
-        if is_message_to_other and place not in arrived:
-            lost.setdefault(events_before, []).append(Line(time, "lost", (node,), str(what), sender))
+    for index, (events_before, event) in enumerate(run.script.sent):
+        time, _, recipient, sender, message = event
+        is_message_to_other = sender >= 0 and sender != recipient  # timers and starts have negative senders
+        if is_message_to_other and index not in arrived:
+            line = Line(time, "lost", (recipient,), str(message), sender)
+            lost.setdefault(events_before, []).append(line)
     return lost
 
 
 def _merge_lines(lines: Iterable[Line]) -> Iterator[Line]:
     """Yield the lines, and merge consecutive lines that differ only in their parties."""
+    # the first line of the group that is being merged, and the parties of all its lines
     pending: Line | None = None
     parties: set[int] = set()
     for line in lines:
-        if (
-            pending is not None
-            and line._replace(parties=pending.parties) == pending
-            and parties.isdisjoint(line.parties)
-        ):
+        is_otherwise_equal = pending is not None and line._replace(parties=pending.parties) == pending
+        if is_otherwise_equal and parties.isdisjoint(line.parties):
             parties.update(line.parties)
             continue
         if pending is not None:
@@ -209,8 +218,9 @@ def _add_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Line
 
     channel = run.scenario.channel
     changes: list[Line] = []
-    # A channel is a row of stages. `among` adapts them to the parties, and can change their class: a bridge becomes
-    # a partition. The line has the name that the user wrote.
+    # A channel is a sequence (`Row`) of stages, such as delays and losses. A `Border` is a stage that blocks some links
+    # during its spans of time. `among` adapts the stages to the parties, and can change their class: a bridge becomes
+    # a partition. The line has the name of the stage that the user wrote.
     applied_stages = Row.of(channel.among(run.network.n, run.party_setup.parties)).stages
     for written_stage, stage in zip(Row.of(channel).stages, applied_stages, strict=True):
         if isinstance(stage, Border):
@@ -229,12 +239,17 @@ def _add_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Line
 
 
 def _describe_sides(border: Border, parties: Sequence[int], label: Callable[[int], str]) -> str:
-    """Return the sides of a border, such as "0, 1 | 2, 3"; empty if the border does not have such sides."""
+    """Return the sides of a border, such as "0, 1 | 2, 3" or "0 cannot send to 1, 2".
+
+    The result is empty if neither form describes the links that the border blocks.
+    """
     blocked_pairs = {pair for pair in product(parties, repeat=2) if border.crosses(*pair)}
     # Parties form a side if they are cut off from the same other parties, in at least one direction.
     side_by_cut_off: dict[frozenset[int], list[int]] = {}
     for party in parties:
-        cut_off = frozenset(other for other in parties if {(party, other), (other, party)} & blocked_pairs)
+        cut_off = frozenset(
+            other for other in parties if (party, other) in blocked_pairs or (other, party) in blocked_pairs
+        )
         if cut_off:
             side_by_cut_off.setdefault(cut_off, []).append(party)
 
@@ -253,10 +268,12 @@ def _describe_sides(border: Border, parties: Sequence[int], label: Callable[[int
     if len(blocked_pairs) == pairs_across:  # the border blocks both directions
         return " | ".join(names)
 
+    # Otherwise, there must be two sides, and only the messages of one of them may be blocked.
     senders = {sender for sender, _ in blocked_pairs}
     recipients = {recipient for _, recipient in blocked_pairs}
-    if len(sides) > 2 or senders & recipients:
+    if len(sides) > 2 or not senders.isdisjoint(recipients):
         return ""
-    is_first_side_blocked = sides[0][0] in senders
+    first_side = sides[0]
+    is_first_side_blocked = first_side[0] in senders
     sending_side, receiving_side = names if is_first_side_blocked else reversed(names)
     return f"{sending_side} cannot send to {receiving_side}"
