@@ -174,7 +174,8 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     runs = runs.loc[buyer_count.index]
 
     # In a stable outcome, no buyer and seller would both gain by dealing with each other instead. `stable_low` and
-    # `stable_high` are a party's least and greatest gain in such outcomes.
+    # `stable_high` are a party's lower and higher gain in the two stable outcomes that deferred acceptance
+    # finds if one side or the other proposes.
     for new_column, party_column in (("least_stable", "stable_low"), ("most_stable", "stable_high")):
         if party_column in final_rows.columns and final_rows[party_column].notna().any():
             stable_gain = runs["run"].map(seller_rows_by_run[party_column].first())
