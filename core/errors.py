@@ -46,9 +46,9 @@ EXTRAS = {
 """The packages of the extras in pyproject.toml. Advice names them, because accord is not on PyPI."""
 
 _TYPE_NAME = re.compile(r"int|float|str|bool|none|constrained-\w+|[\w-]+\[.*\]")
-"""The names of types that pydantic adds to its errors if a field accepts several types."""
+"""The names of types that pydantic adds to its errors if a field accepts several types, such as "list[float]"."""
 _PREFIX = re.compile(r"([\w.-]+): ")
-"""The name of a part or a parameter at the start of a message."""
+"""The name of a component or a parameter at the start of a message, such as "ring: "."""
 _MAX_LISTED_ERRORS = 5  # largest number of errors that a message lists
 _MAX_QUOTED_LENGTH = 80  # largest number of characters of a value that a message quotes
 _QUOTED_END_LENGTH = 24  # number of characters from the end of a longer value
@@ -86,6 +86,7 @@ def escape_control_characters(message: str) -> str:
     text = re.sub(r"\s", " ", message)
     if text.isprintable():
         return text
+    # `ascii` writes a control character as an escape sequence in quotes, and the slice removes the quotes
     return "".join(letter if letter.isprintable() else ascii(letter)[1:-1] for letter in text)
 
 
@@ -113,9 +114,10 @@ class InputError(ValueError):
 
         `owner` is the name of the object that pydantic has checked, and `known` are the names of its fields.
         """
+        # if `known` maps the names to pydantic's fields, a message can also quote the description of a field
         fields = known if isinstance(known, Mapping) else dict.fromkeys(known)
         reports = _select_likeliest_errors([dict(report) for report in error.errors()])
-        # a value that can have several types has a report for each of them
+        # a value that can have several types has a report for each of them, and only the last one is kept
         last_by_location = {tuple(map(str, report["loc"])): report for report in reports}
         reports = list(last_by_location.values())
 
@@ -199,20 +201,30 @@ class UnknownNameError(InputError, KeyError):
 
 
 def _suggest_name(name: str, known: Sequence[str], meant: Sequence[str]) -> str:
-    """Return the sentences that suggest a replacement for an unknown name; empty if none is likely."""
-    closest = find_similar_names(name, known, cutoff=0.8 if meant else 0)[:1]
-    # A term from the literature, such as "patience", applies unless the name is almost a known one.
+    """Return the sentences that suggest a replacement for an unknown name; empty if none is likely.
+
+    The arguments are those of `UnknownNameError`. A cutoff is the least similarity of two spellings, from 0 to 1.
+    """
+    # A term from the literature, such as "patience", is translated to accord's names for it,
+    # unless it looks like a typing error in a known name.
     for term in find_terms(name):
-        if {*term.names} <= {*known} and not find_similar_names(name, known, cutoff=0.9):
+        are_translations_known = set(term.names).issubset(known)
+        if are_translations_known and not find_similar_names(name, known, cutoff=0.9):
             names = " or ".join(map(quote_value, term.names))
             return f"did you mean {names}?"
 
-    # a name from the literature can stand for certain values of the entry's parameters
-    if meant and closest in ([], [meant[0]]):
-        names = " or ".join(map(quote_value, closest or meant))
-        command = format_shell_command("accord", "show", meant[0])
-        return f"did you mean {names}? Check the settings with {command}."
-    return f"did you mean {quote_value(closest[0])}?" if closest else ""
+    # another spelling must be very similar to overrule the names in `meant`
+    similar = find_similar_names(name, known, cutoff=0.8 if meant else 0)
+    if similar and not (meant and similar[0] == meant[0]):
+        return f"did you mean {quote_value(similar[0])}?"
+    if not meant:
+        return ""
+
+    # the user's name can stand for certain parameter values of the suggested entry, so advise a look at them
+    suggestions = meant[:1] if similar else meant
+    names = " or ".join(map(quote_value, suggestions))
+    command = format_shell_command("accord", "show", meant[0])
+    return f"did you mean {names}? Check the settings with {command}."
 
 
 @contextmanager
@@ -244,10 +256,11 @@ def optional(package: str, need: str, extra: str) -> Iterator[None]:
     try:
         yield
     except ModuleNotFoundError as error:
-        if find_spec(str(error.name).partition(".")[0]) is None:
+        missing_package = str(error.name).partition(".")[0]
+        if find_spec(missing_package) is None:
             raise MissingPackageError(need, extra) from None
         raise _build_import_error(package, need, error) from None
-    except Exception as error:  # whatever a package raises that does not fit the others
+    except Exception as error:  # a package that conflicts with another one can raise any error
         raise _build_import_error(package, need, error) from None
 
 
@@ -264,17 +277,25 @@ def _select_likeliest_errors(errors: list[dict[str, Any]]) -> list[dict[str, Any
     If a field accepts several types, pydantic reports errors for each type. The user probably meant the type with the
     fewest errors. If two types have equally many errors, the user probably meant the type whose error is nested more
     deeply. For the value ``[0.1, "x"]`` of a field for a number or a list of numbers, pydantic says that the value is
-    no number, and that its second entry is none. Only the second error is returned.
+    not a number, and that its second entry is not a number. Only the second error is returned.
     """
     # The location "loc" of such an error is (field, name of the type, index or key, ...).
     depths: dict[tuple[Any, Any], list[int]] = {}  # the depth of each error, by field and type
     for error in errors:
-        if len(error["loc"]) > 1 and _TYPE_NAME.fullmatch(str(error["loc"][1])):
-            depths.setdefault(error["loc"][:2], []).append(len(error["loc"]))
+        location = error["loc"]
+        if len(location) > 1 and _TYPE_NAME.fullmatch(str(location[1])):
+            field, type_name = location[:2]
+            depths.setdefault((field, type_name), []).append(len(location))
 
-    meant_types: dict[Any, Any] = {}
-    for field, type_name in sorted(depths, key=lambda key: (len(depths[key]), -max(depths[key]))):
-        meant_types.setdefault(field, type_name)
+    def rank_type(field_and_type: tuple[Any, Any]) -> tuple[int, int]:
+        """Sort types with few errors first, and among them those with deep errors."""
+        error_depths = depths[field_and_type]
+        return len(error_depths), -max(error_depths)
+
+    meant_types: dict[Any, Any] = {}  # the name of the first type in this order, by field
+    for field, type_name in sorted(depths, key=rank_type):
+        if field not in meant_types:
+            meant_types[field] = type_name
 
     likeliest = []
     for error in errors:
@@ -298,7 +319,7 @@ def _describe_error(owner: str, fields: Mapping[str, Any], report: dict[str, Any
         return f"{owner}: {field} is missing; give {field}=..."
     if isinstance(context.get("error"), Exception):
         return _add_prefixes([owner, field] if field else [owner], str(context["error"]))
-    for bound, words in BOUNDS.items():
+    for bound, words in BOUNDS.items():  # pydantic's name of a bound, such as "ge", and its English words
         if bound in context:
             return f"{owner}: {field}={quote_value(value)} must be {words} {context[bound]}"
     for bound, words in _LENGTH_BOUNDS.items():
@@ -316,8 +337,9 @@ def _describe_error(owner: str, fields: Mapping[str, Any], report: dict[str, Any
 
 def _add_prefixes(prefixes: list[str], message: str) -> str:
     """Put prefixes before a message. If the message starts with prefixes itself, each prefix is written only once."""
-    names = dict.fromkeys(prefixes)
-    while prefix := _PREFIX.match(message):
-        names[prefix[1]] = None
-        message = message[prefix.end() :]
-    return ": ".join([*names, message])
+    all_prefixes = list(prefixes)
+    while match := _PREFIX.match(message):
+        all_prefixes.append(match[1])
+        message = message[match.end() :]
+    distinct_prefixes = dict.fromkeys(all_prefixes)
+    return ": ".join([*distinct_prefixes, message])

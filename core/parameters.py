@@ -38,11 +38,11 @@ __all__ = [
 OWN_NAME = "__accord_name__"
 """The attribute with the name of a class from the user's own file, such as "mine.py:MyRule"."""
 
-_MAX_JOINED_PARTS = 100
+_MAX_JOINED_PARTS = 100  # `has_own_code` searches only tuples that are shorter than this
 _first_user_class: list[type] = []
-"""Empty until a user defines a subclass of `Parameters`; then it has this one class. `has_own_code` reads it."""
+"""The first subclass of `Parameters` that a user defines. While the list is empty, `has_own_code` needs no search."""
 
-_checks: list[Callable[["Parameters"], None]] = []
+_extra_checks: list[Callable[["Parameters"], None]] = []  # those of the open `also_checked` blocks
 
 
 @contextmanager
@@ -52,11 +52,11 @@ def also_checked(check: Callable[["Parameters"], None]) -> Iterator[None]:
     `check` raises an InputError if it refuses an object. A scenario's parts are checked before the scenario itself is
     validated. The check applies in all threads.
     """
-    _checks.append(check)
+    _extra_checks.append(check)
     try:
         yield
     finally:
-        _checks.remove(check)
+        _extra_checks.remove(check)
 
 
 _is_complete: ContextVar[bool] = ContextVar("is_complete", default=True)
@@ -85,7 +85,7 @@ def is_complete() -> bool:
 
 def check_again(made: "Parameters") -> None:
     """Apply the checks of `also_checked` to an object that may have been made before the ``with`` block."""
-    for check in _checks:
+    for check in _extra_checks:
         check(made)
 
 
@@ -141,19 +141,20 @@ class Parameters(BaseModel):
             check_again(self)
 
         def __setattr__(self, name: str, value: Any) -> None:
-            if not name.startswith("_") and name not in type(self).model_fields:
+            if name.startswith("_"):  # a private attribute holds a state, which may change
+                super().__setattr__(name, value)
+                return
+
+            if name not in type(self).model_fields:
                 type_name = type(value).__name__
                 raise InputError(
                     f"{get_name_for_errors(type(self))}: {name} is not a parameter; declare it in the class, such as "
                     f"{name}: {type_name} = {quote_value(value)}, or use _{name} for a state"
                 )
-            if not name.startswith("_"):
-                raise InputError(
-                    f"{get_name_for_errors(type(self))}: {name}={quote_value(value)}: parameters cannot change; "
-                    f"use but({name}=...) "
-                    f"for a changed copy, or _{name} for a state"
-                )
-            super().__setattr__(name, value)
+            raise InputError(
+                f"{get_name_for_errors(type(self))}: {name}={quote_value(value)}: parameters cannot change; "
+                f"use but({name}=...) for a changed copy, or _{name} for a state"
+            )
 
     def __eq__(self, other: object) -> bool:
         """Return whether both objects have the same type and parameters. A state, such as `_memory`, does not count."""
@@ -190,7 +191,8 @@ class Parameters(BaseModel):
         unknown = next((field for field in changes if field not in fields), None)
         if unknown is not None:
             raise UnknownNameError(f"{get_name_for_errors(type(self))} parameter", unknown, fields)
-        return type(self)(**{**self.as_given_for(changes), **changes})
+        parameters = {**self.as_given_for(changes), **changes}
+        return type(self)(**parameters)
 
     def as_given_for(self, changes: Collection[str]) -> dict[str, Any]:
         """Return the given parameters that a copy keeps if some parameters change; by default, all of them."""
@@ -217,16 +219,20 @@ class Derived:
     Programs read the value that applies. `vars`, copies and text forms have the given value, which can be None.
     """
 
+    # This is a descriptor, like `property`. `value_of` gets the object, and returns the value that applies.
+
     def __init__(self, value_of: Callable[[Any], Any]) -> None:
         self._value_of = value_of
 
     def __get__(self, part: Parameters | None, kind: type | None = None) -> Any:
-        if part is None:  # pydantic would take this object for the default in a subclass
+        # On the class, the attribute must seem absent. Otherwise, pydantic would make it the default in a subclass.
+        if part is None:
             raise AttributeError
         return self._value_of(part)
 
     def __set__(self, part: Parameters, value: Any) -> None:
-        raise AttributeError  # without this method, the given value would hide the derived one
+        # Python prefers a descriptor to the given value in the object's `__dict__` only if it has this method.
+        raise AttributeError
 
 
 def get_public_name(kind: type) -> str:
@@ -243,16 +249,19 @@ def get_public_name(kind: type) -> str:
     if own_name is not None:
         return str(own_name)
     module = sys.modules.get(kind.__module__)
-    file = kind.__module__.rpartition(".")[2]
-    # a file of a catalogue exports exactly one class
-    if file != "_base" and getattr(module, "__all__", None) == [kind.__name__]:
-        return file.replace("_", "-")
+    _, _, file_name = kind.__module__.rpartition(".")
+    # Each entry of a catalogue has a file that exports only its class. `_base.py` has the base class of the entries.
+    is_only_export = getattr(module, "__all__", None) == [kind.__name__]
+    if is_only_export and file_name != "_base":
+        return file_name.replace("_", "-")
     return _to_kebab_case(kind.__name__)
 
 
 @lru_cache(maxsize=1_000)
 def _to_kebab_case(name: str) -> str:
-    return re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "-", name).lower()
+    after_word = r"(?<=[a-z0-9])(?=[A-Z])"  # My|Rule
+    after_acronym = r"(?<=[A-Z])(?=[A-Z][a-z])"  # MSR|Rule
+    return re.sub(f"{after_word}|{after_acronym}", "-", name).lower()
 
 
 def is_of_accord(kind: Any) -> bool:
@@ -283,7 +292,7 @@ def has_own_code(part: object) -> bool:
         values = [*(part.__dict__[name] for name in type(part).model_fields), part.__pydantic_extra__]
         return not is_of_accord(type(part)) or any(map(has_own_code, values))
     if isinstance(part, str):
-        return ".py:" in part
+        return ".py:" in part  # the address of a class in a user's file, such as "mine.py:Mine"
     if isinstance(part, dict):
         return any(map(has_own_code, part.values()))
     # A short tuple can hold the parts that were joined with `+`. Long tuples hold numbers, and are not searched.
@@ -300,7 +309,12 @@ def get_name_for_errors(kind: type) -> str:
     ('averaging', 'settlement')
     """
     model = kind.__name__.removesuffix("Scenario")
-    return _to_kebab_case(model) if model not in ("", kind.__name__) else get_public_name(kind)
+    # AveragingScenario is the scenario of a model, but Scenario and Ring are not
+    is_scenario_of_model = model not in (
+        "",
+        kind.__name__,
+    )
+    return _to_kebab_case(model) if is_scenario_of_model else get_public_name(kind)
 
 
 def list_changed_parameters(part: Parameters) -> set[str]:
@@ -326,9 +340,8 @@ def spelled(part: Parameters, also: Mapping[str, Collection[str]] | None = None)
     """
     calls = []
     for component in part.joined:
-        if (
-            type(component).__str__ is not Parameters.__str__
-        ):  # an object made in Python has its own text form
+        has_own_text_form = type(component).__str__ is not Parameters.__str__
+        if has_own_text_form:
             calls.append(str(component))
             continue
 

@@ -37,24 +37,40 @@ _KEY_AND_VALUE = re.compile(rf"([^:]+|{_CLASS_ADDRESS}):({_CLASS_ADDRESS}|\s*(?:
 # a text that needs no quotes
 _BARE_WORD = re.compile(r"[A-Za-z_][\w./-]*\Z")
 _KEYWORDS = {"true": True, "false": False, "none": None}
-# name or name(arguments); the groups are the name, which can begin with a file, and the arguments
-_CALL = re.compile(r"\s*((?:[\w.-]+\.py:)?[A-Za-z0-9_][\w.-]*)\s*(?:\((.*)\))?\s*\Z", re.DOTALL)
-# A text in double quotes, or in single quotes. An apostrophe inside a word neither opens nor closes the quotes.
+# name or name(arguments)
+_CALL = re.compile(
+    r"""\s* ( (?:[\w.-]+\.py:)? [A-Za-z0-9_][\w.-]* )  # group 1: the name, perhaps after a file such as mine.py:
+        \s* (?: \( (.*) \) )?                          # group 2: the arguments, if there are brackets
+        \s* \Z
+    """,
+    re.VERBOSE | re.DOTALL,
+)
+# a piece of text in which commas and brackets have no special meaning
 _QUOTED = re.compile(
-    r"""(?<!\\)"(?:[^"\\]|\\.)*"
-      | (?:(?<![\w\\])|(?<![^\s,=(\[{:])[rR])'(?:[^'\\]|\\.|(?<=\w)'(?=\w))*'
-      # two apostrophes in a sentence keep its comma, as in: Don't give in, don't lie
-      | (?<=\w)'\w*\ [^'",=:.()\[\]{}]*,\ [^'"=:()\[\]{}]*\w'
+    r"""# Either a text in double quotes, which can contain escapes,
+        (?<!\\) " (?: [^"\\] | \\. )* "
+      | # or a text in single quotes,
+        (?: (?<![\w\\])               # which opens neither inside a word nor after a backslash,
+          | (?<![^\s,=(\[{:]) [rR]    # except after the r of a raw string,
+        )
+        ' (?: [^'\\] | \\.            # and contains ordinary characters, escapes
+            | (?<=\w)'(?=\w)          # and apostrophes inside words,
+          )* '
+      | # or the piece between two apostrophes around a comma, as in: Don't give in, don't lie
+        (?<=\w) ' \w* [ ]             # the first apostrophe and the end of its word
+        [^'",=:.()\[\]{}]* , [ ]      # plain words and the comma
+        [^'"=:()\[\]{}]* \w '         # plain words and the second apostrophe
     """,
     re.VERBOSE | re.DOTALL,
 )
 # a quote at the start of a value
 _OPENING_QUOTE = re.compile(r"""(?:\A|[,=(\[{])\s*['"]""")
+# a backslash with the next character, or an apostrophe inside a word
 _ESCAPE_OR_APOSTROPHE = re.compile(r"""\\.|(?<=\w)'(?=\w)""", re.DOTALL)
 # an escape that Python knows (group 1), or else a backslash, a quote or a line break
 _ESCAPE_OR_SPECIAL = re.compile(r"""(\\[\n\\'"abfnrtv0-7xNuU])|[\\'"\n\r]""")
 _ESCAPED_BACKSLASH_OR_QUOTE = re.compile(r"""\\[\\'"]""")
-_CONTROL = re.compile(r"[\x00-\x1f]")
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x1f]")
 
 LONGEST_ADVICE = 200
 """Length of the longest text that a message repeats with the right quotes."""
@@ -109,10 +125,10 @@ def _advise_quotes(setting: str, later_arguments: list[str]) -> str:
     The advice is empty if the value of the setting is not a text without quotes, or if the whole value is too long.
     """
     key, _, value = (piece.strip() for piece in setting.partition("="))
-    whole_value = ",".join(
-        [value, *takewhile(lambda argument: "=" not in argument, later_arguments)]
-    ).rstrip()
-    if text_to_value(value) != value or len(whole_value) > LONGEST_ADVICE:
+    split_off_pieces = takewhile(lambda argument: "=" not in argument, later_arguments)
+    whole_value = ",".join([value, *split_off_pieces]).rstrip()
+    is_unquoted_text = text_to_value(value) == value
+    if not is_unquoted_text or len(whole_value) > LONGEST_ADVICE:
         return ""
     return f", or put a string with a comma in quotes: {key}={json.dumps(whole_value, ensure_ascii=False)}"
 
@@ -172,6 +188,7 @@ def split_outside_brackets(inside: str, separator: str, whole: str | None = None
         If a bracket or a quote is missing, or a part is empty.
     """
     whole = inside if whole is None else whole
+    # the masked text has the same length, so the lengths of its pieces show where to cut the original
     start = 0
     parts = []
     for piece in outermost(inside, whole).split(separator):
@@ -188,11 +205,17 @@ def split_outside_brackets(inside: str, separator: str, whole: str | None = None
 def _split_key_and_value(entry: str) -> list[str]:
     """Return the key and the value of an entry of a mapping. Each of them can name a class in a file.
 
+    If the entry has another form, the result has its pieces between colons, and their number is not two.
+
     >>> tuple(map(_split_key_and_value, ["ann: mine.py:Thief", "mine.py:Buyer: 0.5", "mine.py:a"]))
     (['ann', ' mine.py:Thief'], ['mine.py:Buyer', ' 0.5'], ['mine.py', 'a'])
     """
     parts = split_outside_brackets(entry, ":")
-    match = _KEY_AND_VALUE.fullmatch(outermost(entry)) if len(parts) > 2 else None
+    if len(parts) <= 2:
+        return parts
+
+    # there are several colons, and all but one may belong to addresses of classes or to drives
+    match = _KEY_AND_VALUE.fullmatch(outermost(entry))
     if match is None:
         return parts
     return [entry[: match.end(1)], entry[match.start(2) :]]
@@ -234,18 +257,24 @@ def text_to_value(text: str, *, is_path: bool = False) -> Any:
         if text[:1] == "{" and text[-1:] == "}":
             pairs = [_split_key_and_value(entry) for entry in split_outside_brackets(text[1:-1], ",")]
             if all(len(pair) == 2 for pair in pairs):
-                return {
-                    text_to_value(key.strip()): text_to_value(
-                        value.strip(), is_path=is_path_parameter(key.strip(" '\""))
-                    )
-                    for key, value in pairs
-                }
-        if "#" in _mask_quoted_texts(text):  # Python would ignore a comment
+                return _read_mapping(pairs)
+        if "#" in _mask_quoted_texts(text):  # Python would take the rest for a comment, and drop it
             return text
         return ast.literal_eval(text)
-    # a TypeError if a list is a key; Python's parser raises the last two if brackets or signs are nested too deeply
     except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
+        # The text is no literal. A list as a key raises TypeError, and Python's parser raises MemoryError or
+        # RecursionError if brackets or signs are nested too deeply.
         return text
+
+
+def _read_mapping(pairs: list[list[str]]) -> dict[Any, Any]:
+    """Return the mapping for which some pairs of a key's text and a value's text stand."""
+    mapping = {}
+    for key_text, value_text in pairs:
+        key = text_to_value(key_text.strip())
+        is_path = is_path_parameter(key_text.strip(" '\""))
+        mapping[key] = text_to_value(value_text.strip(), is_path=is_path)
+    return mapping
 
 
 def written(value: Any) -> str:
@@ -300,9 +329,12 @@ def _strip_quotes(text: str, *, is_path: bool = False) -> str | None:
     'data\\new.csv'
     """
     quote, typed = text[:1], text[1:-1]
-    if len(text) < 2 or quote not in "'\"" or text[-1] != quote or typed.startswith(quote * 2):
+    is_in_quotes = len(text) >= 2 and quote in "'\"" and text[-1] == quote
+    has_triple_quotes = typed.startswith(quote * 2)
+    if not is_in_quotes or has_triple_quotes:
         return None
-    if quote in _ESCAPE_OR_APOSTROPHE.sub("", typed) and not is_path:
+    has_inner_quote = quote in _ESCAPE_OR_APOSTROPHE.sub("", typed)  # as in: 'a', 'b'
+    if has_inner_quote and not is_path:
         return None
     if "\\" not in typed:
         return typed
@@ -316,8 +348,13 @@ def _strip_quotes(text: str, *, is_path: bool = False) -> str | None:
     if is_existing_permitted_file(as_python):
         return as_python
 
-    # accord writes paths with `repr`, so these two forms show that the backslashes are escapes
-    has_only_doubled = "\\" not in _ESCAPED_BACKSLASH_OR_QUOTE.sub("", typed)
-    is_repr = repr(as_python) == text and not _CONTROL.search(as_python)
-    is_typed_path = is_path and not (has_only_doubled or is_repr)
-    return typed if is_existing_permitted_file(typed) or is_typed_path else as_python
+    if is_existing_permitted_file(typed):
+        return typed
+    if not is_path:
+        return as_python
+
+    # Neither reading names a file. accord writes paths with `repr`, so the backslashes are escapes if the path looks
+    # like the output of `repr`. Otherwise, a user has typed them to separate folders.
+    escapes_only_backslashes_and_quotes = "\\" not in _ESCAPED_BACKSLASH_OR_QUOTE.sub("", typed)
+    is_repr = repr(as_python) == text and not _CONTROL_CHARACTER.search(as_python)
+    return as_python if escapes_only_backslashes_and_quotes or is_repr else typed

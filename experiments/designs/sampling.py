@@ -23,6 +23,7 @@ from .levels import MOST_LEVELS, NUMBER
 
 __all__ = ["METHODS", "Range", "draw_sample", "read_range"]
 
+# "0.1..0.9" or "1..1000..log"; the three groups are the two ends and the optional "..log"
 _RANGE_TEXT = re.compile(rf"{NUMBER}\.\.{NUMBER}(\.\.\s*log\s*)?")
 
 
@@ -40,8 +41,9 @@ def _latin_hypercube(rng: np.random.Generator, points: int, dimensions: int) -> 
 def _sobol(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[np.float64]:
     from scipy.stats import qmc
 
-    if points & (points - 1):  # zero only for powers of 2
-        next_power = 1 << points.bit_length()
+    is_power_of_two = (points & (points - 1)) == 0
+    if not is_power_of_two:
+        next_power = 2 ** points.bit_length()
         raise InputError(
             f"points={points}: a Sobol sequence covers the ranges evenly only if the number of points is a power of 2; "
             f"use points={next_power // 2}, points={next_power} or design='latin-hypercube'"
@@ -112,22 +114,25 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
         match = _RANGE_TEXT.fullmatch(given)
         if match is None:
             return None
-        first, last, log_scale = match.groups()
-    elif isinstance(given, Mapping) and "from" in given and not {"name", "step", "num"} & set(given):
+        first, last, log_suffix = match.groups()
+        is_log = log_suffix is not None
+    elif _is_range_mapping(given):
         if unknown := set(given) - {"from", "to", "scale"}:
             raise InputError(
                 f"{factor}: unknown key {quote_value(min(unknown))} of a range; use from, to and scale"
             )
         if given.get("scale", "linear") not in ("linear", "log"):
             raise InputError(f"{factor}: scale={quote_value(given['scale'])} must be 'linear' or 'log'")
-        first, last, log_scale = given["from"], given.get("to"), given.get("scale") == "log"
+        first, last = given["from"], given.get("to")
+        is_log = given.get("scale") == "log"
     else:
         return None
 
+    # `first` and `last` are the ends as the user wrote them, and `low` and `high` are their numbers
     try:
         low, high = float(first), float(last)
     except (TypeError, ValueError):
-        low = high = np.nan
+        low = high = np.nan  # refused below
     setting = f"{factor}={first}..{last}"
     if not np.isfinite([low, high]).all():
         raise InputError(f"{setting}: the ends of a range must be finite numbers, such as {factor}=0.1..0.9")
@@ -135,20 +140,29 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
         raise InputError(f"{setting}: the range is reversed; write {factor}={last}..{first}")
     if low == high:
         raise InputError(f"{setting}: the range has only one number; write {factor}={first}")
-    if log_scale and low <= 0:
+    if is_log and low <= 0:
         raise InputError(
             f"{setting}: a logarithmic scale needs a range above 0; begin with a positive number"
         )
 
     if is_whole is None:
+        # the spelling decides: 1 is whole, but 1.0 and 1e3 are not
         is_whole = all("." not in str(end) and "e" not in str(end).lower() for end in (first, last))
     if is_whole and not (low.is_integer() and high.is_integer()):
         raise InputError(
             f"{setting}: {factor} takes only whole numbers; give whole numbers as the ends of its range"
         )
     if is_whole:
-        return Range(int(low), int(high), bool(log_scale), is_whole)
-    return Range(low, high, bool(log_scale), is_whole)
+        return Range(int(low), int(high), is_log, is_whole)
+    return Range(low, high, is_log, is_whole)
+
+
+def _is_range_mapping(levels: Any) -> bool:
+    """Return whether a mapping states a range.
+
+    With "step" or "num", it states a list of levels instead. With "name", it states one object, such as a network.
+    """
+    return isinstance(levels, Mapping) and "from" in levels and {"name", "step", "num"}.isdisjoint(levels)
 
 
 def draw_sample(
@@ -191,11 +205,11 @@ def draw_sample(
             "each of them once"
         )
 
-    # (points, varied factors), with numbers from 0 to less than 1
+    # A share is a coordinate in the unit cube. The array has a row for each point and a column for each varied factor.
     shares = METHODS[method](np.random.default_rng(seed), int(points), len(varied))
-    columns = dict(zip(varied, shares.T, strict=True))
+    shares_by_factor = dict(zip(varied, shares.T, strict=True))
     return {
-        factor: _map_shares_to_levels(space, columns[factor]) if factor in varied else space  # type: ignore[misc]
+        factor: _map_shares_to_levels(space, shares_by_factor[factor]) if factor in varied else space  # type: ignore[misc]
         for factor, space in spaces.items()
     }
 
@@ -207,4 +221,6 @@ def _count_levels(space: Range | tuple[Any, ...]) -> float:
 def _map_shares_to_levels(space: Range | tuple[Any, ...], shares: NDArray[np.float64]) -> tuple[Any, ...]:
     if isinstance(space, Range):
         return tuple(space.at(shares))
-    return pick_levels(space, (shares * len(space)).astype(int))
+    # each level has an equal part of the interval from 0 to 1
+    level_indices = (shares * len(space)).astype(int)
+    return pick_levels(space, level_indices)

@@ -28,26 +28,36 @@ class SettingCautions:
     """The cautions about settings, which are collected from the scenarios of a sweep."""
 
     def __init__(self) -> None:
-        # Idle settings cannot change the runs, and decisive ones decide them unnoticed. The key of a caution is its
-        # text without numbers, so cautions that differ only in a swept number count as one.
+        # A caution is a sentence with a `kind` and a `subject`, which names the parameter that it is about. A point is
+        # one combination of the factors' levels, and the points are numbered in the order in which they are added.
+
+        # An idle setting cannot change the runs. A decisive one determines their results in a way that the user may
+        # overlook. The key of a caution is its text without numbers, so cautions that differ only in them count as one.
         self._idle_cautions: dict[str, Caution] = {}
         self._decisive_cautions: dict[str, Caution] = {}
-        self._points: dict[Caution, list[int]] = {}  # the points at which each caution arose
+        self._points_by_caution: dict[Caution, list[int]] = {}
         self._point_count = 0
-        self._attack_points: dict[str, set[int]] = {}  # the points of each of the model's standard attacks
-        # for each of `Scenario.switched_rules`: True if it applies at some point, and False if it does not at some
+        # the points that use each of the model's standard attacks, which are the conducts that "byzantine" stands for
+        self._attack_points: dict[str, set[int]] = {}
+
+        # A setting can switch a rule of the model on or off as a side effect. For the sentence about each such rule,
+        # the set has True if the rule is on at some point, and False if it is off at some point.
         self._rule_states: dict[str, set[bool]] = {}
-        # the names in `Scenario.sometimes_idle` and in `Scenario.idle_in_baselines` that have an effect at some point
-        self._used_parameters: set[str] = set()
-        self._needed_subjects: set[str] = set()
+        # Parameters that have an effect at some point, and may therefore be idle at the others without a caution.
+        # The first set applies only if the sweep does not vary the parameter, and the second one always applies.
+        self._excused_if_fixed: set[str] = set()
+        self._always_excused: set[str] = set()
         # an ordered set of the methods of the user's classes that some point calls, as (class, name)
         self._called_hooks: dict[tuple[type, str], None] = {}
+
         self._max_traitors: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
-        self._unmarked_column = ""  # a column for `placement` that marks nobody
-        self._default_sizes: dict[str, int] = {}  # the nodes of each topology that has its default size
-        self._stated_sizes: dict[
-            str, set[int]
-        ] = {}  # the numbers of nodes that the user gave to each topology
+        self._unmarked_column = (
+            ""  # the column of the user's table that should mark the traitors, but marks nobody
+        )
+
+        # numbers of nodes by the name of the topology: its default if some point uses it, and those that the user gave
+        self._default_sizes: dict[str, int] = {}
+        self._stated_sizes: dict[str, set[int]] = {}
 
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of the next point."""
@@ -57,8 +67,8 @@ class SettingCautions:
 
         for sentence, applies in scenario.switched_rules().items():
             self._rule_states.setdefault(sentence, set()).add(applies)
-        self._used_parameters |= set(scenario.sometimes_idle) - idle_subjects
-        self._needed_subjects |= set(scenario.idle_in_baselines) - idle_subjects
+        self._excused_if_fixed |= set(scenario.sometimes_idle) - idle_subjects
+        self._always_excused |= set(scenario.idle_in_baselines) - idle_subjects
 
         self._note_traitor_counts(scenario)
         self._note_network_size(scenario)
@@ -70,7 +80,7 @@ class SettingCautions:
             called += scenario.list_called_hooks()
         self._called_hooks |= dict.fromkeys(called)
 
-        # hooks are judged at the end, because it is enough if one point calls them
+        # Leave out the cautions about hooks that this point never calls, because a later point may call them.
         about_hooks = ignored_hooks(called)
         idle = [caution for caution in scenario._list_idle_cautions() if caution not in about_hooks]
         self._add_cautions(self._idle_cautions, idle)
@@ -78,15 +88,19 @@ class SettingCautions:
         return {caution.subject for caution in idle}
 
     def _add_cautions(self, cautions_by_text: dict[str, Caution], sentences: Iterable[str]) -> None:
+        """Record the cautions that arose at the present point. Of those that differ only in numbers, keep the first."""
         for sentence in sentences:
-            caution = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
-            first = cautions_by_text.setdefault(_NUMBER.sub("", sentence), caution)
-            self._points.setdefault(first, []).append(self._point_count)
+            text_without_numbers = _NUMBER.sub("", sentence)
+            if text_without_numbers not in cautions_by_text:
+                cautions_by_text[text_without_numbers] = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
+            caution = cautions_by_text[text_without_numbers]
+            self._points_by_caution.setdefault(caution, []).append(self._point_count)
 
     def _note_standard_attack(self, scenario: Scenario) -> None:
         """Record which standard attack the present point uses. An attack that the sweep lacks keeps an empty set.
 
-        A sweep counts as complete without the `LATER_ATTACKS`, so these get no empty set.
+        `LATER_ATTACKS` are those that version 0.9.0 lacked. A sweep without them still counts as having all standard
+        attacks, so they get no empty set.
         """
         for attack in scenario.standard_attacks:
             if str(vars(scenario)["conduct"]) == attack:
@@ -103,16 +117,17 @@ class SettingCautions:
     def _note_network_size(self, scenario: Scenario) -> None:
         network = scenario.__dict__.get("network")
         if isinstance(network, Topology) and network.size is not None:
-            name = get_public_name(type(find_innermost_topology(network)))
+            topology = find_innermost_topology(network)  # such as the ring in failing(of=ring)
+            name = get_public_name(type(topology))
             nodes = int(network.size[0])  # the size is (nodes, edges)
             if network.has_default_size:
                 self._default_sizes[name] = nodes
-            elif find_innermost_topology(network).size_parameters:
+            elif topology.size_parameters:
                 self._stated_sizes.setdefault(name, set()).add(nodes)
 
     def get_points(self, caution: Caution) -> list[int]:
         """Return the points that a caution concerns; empty if it is about the sweep as a whole."""
-        return self._points.get(caution, [])
+        return self._points_by_caution.get(caution, [])
 
     def accept_default_sizes(self) -> None:
         """Treat the sizes of all networks so far as chosen by the user."""
@@ -122,50 +137,45 @@ class SettingCautions:
         """Treat parameters such as `domain.steps` as chosen by the user, unless a stored caution is about them."""
         subjects = {caution.subject for caution in stored}
         for text, caution in list(self._decisive_cautions.items()):
-            if "." in caution.subject and caution.subject not in subjects:
+            is_about_part = "." in caution.subject
+            if is_about_part and caution.subject not in subjects:
                 del self._decisive_cautions[text]
 
     def of_default_sizes(self) -> list[Caution]:
         """Return a caution if a topology has its default size, and another topology has a different size."""
-        defaults = {*self._default_sizes.values()}
-        without_default = {
-            name: nodes for name, nodes in self._stated_sizes.items() if name not in self._default_sizes
-        }
-        of_other_sizes = {name: nodes for name, nodes in without_default.items() if not nodes & defaults}
-        if not defaults or (len(defaults) == 1 and not of_other_sizes):
-            return []
-        if len(defaults) == 1:
-            name, nodes = next(iter(self._default_sizes.items()))
-            other, sizes_of_other = next(iter(of_other_sizes.items()))
-            return [
-                Caution(
-                    f"{name} has its default of {nodes} nodes, but {other} has {min(sizes_of_other)}, so the results "
-                    "mix the effects of size and topology; state both sizes, or give them one size with network.n",
-                    CautionKind.DECISIVE_SETTING,
-                    subject="network",
-                )
-            ]
-        sizes = ", ".join(f"{name} {nodes}" for name, nodes in self._default_sizes.items())
-        return [
-            Caution(
+        sentence = self._describe_unequal_sizes()
+        return [Caution(sentence, CautionKind.DECISIVE_SETTING, subject="network")] if sentence else []
+
+    def _describe_unequal_sizes(self) -> str:
+        """Return the sentence for `of_default_sizes`; empty if no caution is needed."""
+        if not self._default_sizes:
+            return ""
+        if len(set(self._default_sizes.values())) > 1:
+            sizes = ", ".join(f"{name} {nodes}" for name, nodes in self._default_sizes.items())
+            return (
                 f"the networks have different default numbers of nodes ({sizes}), so the results mix the effects of "
-                "size and topology; give them one size, such as network.n=64",
-                CautionKind.DECISIVE_SETTING,
-                subject="network",
+                "size and topology; give them one size, such as network.n=64"
             )
-        ]
+
+        # all defaults are equal, so look for another topology that never has this size
+        name, nodes = next(iter(self._default_sizes.items()))
+        for other, sizes_of_other in self._stated_sizes.items():
+            if other not in self._default_sizes and nodes not in sizes_of_other:
+                return (
+                    f"{name} has its default of {nodes} nodes, but {other} has {min(sizes_of_other)}, so the results "
+                    "mix the effects of size and topology; state both sizes, or give them one size with network.n"
+                )
+        return ""
 
     def of_sweep(self, levels: Mapping[str, Sized]) -> list[Caution]:
         """Return the cautions for a sweep whose factors have these levels."""
+        # these rules are on at some points, and off at others
         switched = [sentence for sentence, states in self._rule_states.items() if len(states) > 1]
         decisive = [*self._decisive_cautions.values(), *switched]
-        return [
-            *(
-                Caution.of(sentence, CautionKind.IDLE_SETTING)
-                for sentence in self._list_idle_sentences(levels)
-            ),
-            *(Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in decisive),
-        ]
+        idle = self._list_idle_sentences(levels)
+        cautions = [Caution.of(sentence, CautionKind.IDLE_SETTING) for sentence in idle]
+        cautions += [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in decisive]
+        return cautions
 
     def _list_idle_sentences(self, levels: Mapping[str, Sized]) -> list[str]:
         """Return the sentences about settings without effect.
@@ -175,33 +185,38 @@ class SettingCautions:
         """
         parameters = {factor.partition(".")[0] for factor in levels}
         varied = {factor.partition(".")[0] for factor, values in levels.items() if len(values) > 1}
-        fixes = {count_parameter: f"add {count_parameter}=1" for count_parameter in TRAITOR_COUNTS.values()}
-        if SHARE in parameters:
-            fixes["traitors"] = f"use a larger {SHARE}"
-        if self._unmarked_column:
-            fixes["traitors"] = (
-                f"the column {quote_value(self._unmarked_column)} marks nobody, so mark the traitors there with 1, "
-                "yes, true or traitor"
-            )
 
-        excused_subjects = (self._used_parameters - varied) | self._needed_subjects
+        excused_subjects = (self._excused_if_fixed - varied) | self._always_excused
         idle = [
             caution for caution in self._idle_cautions.values() if caution.subject not in excused_subjects
         ]
 
         sentences: list[str] = [*ignored_hooks(self._called_hooks)]
         sentences += [caution for caution in idle if not self._is_about_standard_attack(caution)]
+        # `TRAITOR_COUNTS` maps a parameter such as "conduct" to the one that counts its parties, such as "traitors"
         for name, count_parameter in TRAITOR_COUNTS.items():
             if name in parameters and self._max_traitors.get(count_parameter) == 0:
-                sentence = f"{name} has no effect, because all runs have {count_parameter}=0; {fixes[count_parameter]}"
+                advice = self._advise_adding_traitors(count_parameter, has_share=SHARE in parameters)
+                sentence = f"{name} has no effect, because all runs have {count_parameter}=0; {advice}"
                 sentences.append(Caution.idle(name, sentence))
         return sentences
 
+    def _advise_adding_traitors(self, count_parameter: str, *, has_share: bool) -> str:
+        if count_parameter == "traitors" and self._unmarked_column:
+            return (
+                f"the column {quote_value(self._unmarked_column)} marks nobody, so mark the traitors there with 1, "
+                "yes, true or traitor"
+            )
+        if count_parameter == "traitors" and has_share:
+            return f"use a larger {SHARE}"
+        return f"add {count_parameter}=1"
+
     def _is_about_standard_attack(self, caution: Caution) -> bool:
         """Return whether a caution about the conduct arose only for standard attacks, in a sweep that has them all."""
-        if caution.subject != "conduct" or not all(self._attack_points.values()):
+        has_all_attacks = all(self._attack_points.values())
+        if caution.subject != "conduct" or not has_all_attacks:
             return False
-        other_points = set(self._points[caution]).difference(*self._attack_points.values())
+        other_points = set(self._points_by_caution[caution]).difference(*self._attack_points.values())
         return not other_points
 
 
@@ -216,16 +231,22 @@ def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[s
 
     Such a text matches no point. It cannot be given another meaning, because folders store the condition.
     """
-    where = replace_network_synonyms(design.where, design.levels.get("network", ())) if design.where else ""
-    # a match has one group for single quotes and one for double quotes, and one of them is empty
-    texts = dict.fromkeys(map("".join, _QUOTED_TEXT.findall(where)))
+    if not design.where:
+        return
+    # `where` is the condition that selects the points of the design, such as: network == 'ring(20)'
+    where = replace_network_synonyms(design.where, design.levels.get("network", ()))
+    texts = dict.fromkeys(in_single or in_double for in_single, in_double in _QUOTED_TEXT.findall(where))
     if not texts:
         return
 
     for factor, levels in design.levels.items():
+        # a user can write a tuple as Python prints it, but its label has another form
         for level in levels:
             if isinstance(level, tuple) and str(level) in texts:
-                yield f"where: no level of {factor} is written as {str(level)!r}; write {levels_to_cells([level])[0]!r}"
+                label = levels_to_cells([level])[0]
+                yield f"where: no level of {factor} is written as {str(level)!r}; write {label!r}"
+
+        # a user can write an object in several ways, such as ring(30) for the label ring(n=30)
         if factor not in kind.model_fields or not any(isinstance(level, Parameters) for level in levels):
             continue
         labels = set(map(str, levels))

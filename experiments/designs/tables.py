@@ -27,9 +27,9 @@ if TYPE_CHECKING:
 
 __all__ = ["Points", "is_table", "parts_of_table", "read_table_points"]
 
-_MOST_BYTES: Final = 100_000_000
+_MAX_FILE_BYTES: Final = 100_000_000
 _FORMULA_ERROR: Final = re.compile(r"#[A-Z/0]+[!?]?", re.IGNORECASE)  # such as #DIV/0! in a spreadsheet
-_MISSING: Any = object()
+_MISSING: Any = object()  # marks a cell without a value, because None is a valid level
 
 
 class Points(dict[str, tuple[Any, ...]]):
@@ -57,26 +57,31 @@ def parts_of_table(given: Any) -> tuple[str, str | None, str | None, str | None]
     >>> parts_of_table("points.csv"), parts_of_table("file(path=points.xlsx, sheet=2, where='f > 1')")
     (('points.csv', None, None, None), ('points.xlsx', '2', 'f > 1', None))
     """
-    if not isinstance(given, Mapping):
+    if isinstance(given, Mapping):
+        settings = given
+    else:
         text = fspath(given)
         if not (text.startswith("file(") and text.endswith(")")):
             return text, None, None, None
         _, positional, named = parse_text_form(text)
         # a third positional value gets the key "further", which is refused below
-        given = dict(zip(("path", "sheet", "further"), positional, strict=False)) | named
-    unknown = given.keys() - {"name", "path", "sheet", "where", "encoding"}
+        settings = dict(zip(("path", "sheet", "further"), positional, strict=False)) | named
+
+    # a mapping can also have the name of its text form, as in {"name": "file", "path": ...}
+    unknown = settings.keys() - {"name", "path", "sheet", "where", "encoding"}
     if unknown:
         raise UnknownNameError("parameter of a table", unknown.pop(), ("path", "sheet", "where", "encoding"))
-    if "path" not in given:
+    if "path" not in settings:
         raise InputError("the table has no path; write file(path=FILE, sheet=SHEET)")
     sheet, where, encoding = (
-        None if given.get(key) is None else str(given[key]) for key in ("sheet", "where", "encoding")
+        None if settings.get(key) is None else str(settings[key]) for key in ("sheet", "where", "encoding")
     )
     try:
         TypeAdapter(Encoding).validate_python(encoding)
     except ValidationError as error:
-        raise InputError(error.errors()[0]["msg"].removeprefix("Value error, ")) from None
-    return str(given["path"]), sheet, where, encoding
+        message = error.errors()[0]["msg"]
+        raise InputError(message.removeprefix("Value error, ")) from None  # pydantic adds this prefix
+    return str(settings["path"]), sheet, where, encoding
 
 
 def read_table_points(
@@ -92,30 +97,37 @@ def read_table_points(
     equal, or there are more than a million rows.
     """
     parameters = list(factors)
-    # a field such as `run_parameter` also has the name of the constructor's parameter, `run`
+    # If a Mesa model's parameter has a reserved name such as `run`, its field is `run_parameter`.
+    # A column can have either name.
     constructor_names = [remove_suffix(name, ()) for name in parameters]
     parameters = list(dict.fromkeys([*parameters, *constructor_names]))
     if not isinstance(table, str | PathLike | Mapping):
-        sheet, objects = _convert_frame(table, parameters, "the table")
-        return _read_points(sheet, objects, parameters, "the table")
+        sheet, frame_columns = _convert_frame(table, parameters, "the table")
+        return _read_points(sheet, frame_columns, parameters, "the table")
 
     path, sheet_name, where, encoding = parts_of_table(table)
-    file = checked_table(path, _MOST_BYTES, "a file with fewer points")
-    refuse_encoding(file, encoding)
+    file = checked_table(path, _MAX_FILE_BYTES, "a file with fewer points")
+    refuse_encoding(file, encoding)  # only a text file can have one
+    # `with_other_sheets` adds notes on the workbook's sheets to each InputError
     with with_other_sheets(file, sheet_name), use_encoding(encoding):
-        sheet = Spreadsheet.of(file, parameters, sheet=sheet_name, most=_MOST_BYTES)
-        return _read_points(sheet.chosen(where), None, parameters, path)
+        sheet = Spreadsheet.of(file, parameters, sheet=sheet_name, most=_MAX_FILE_BYTES)
+        selected_rows = sheet.chosen(where)
+        return _read_points(selected_rows, None, parameters, path)
 
 
 def _read_points(
-    sheet: Spreadsheet, objects: dict[str, list[Any]] | None, parameters: list[str], name: str
+    sheet: Spreadsheet, frame_columns: dict[str, list[Any]] | None, parameters: list[str], name: str
 ) -> Points:
-    """Return the points of a table. `objects` has the columns of a data frame, and is None for a file."""
+    """Return the points of a table, which messages call `name`.
+
+    `sheet` has the cells as texts. For a data frame, `frame_columns` has the original values; for a file, it is None.
+    """
     if len(sheet.rows) > MOST_LEVELS:
         raise InputError(
             f"{name} has {len(sheet.rows)} points and can have at most {MOST_LEVELS}; split the sweep"
         )
     unused = [column for column in sheet.columns if column.partition(".")[0] not in parameters]
+    # a column that is no parameter must number the rows, or occur in the condition `where`
     for column in unused:
         is_in_condition = column in sheet.tested
         if not sheet.is_index(column) and not is_in_condition:
@@ -130,14 +142,18 @@ def _read_points(
 
     points = Points()
     for column in sheet.columns:
-        if column not in unused:
-            points[column] = (
-                _read_file_column(sheet, column) if objects is None else _read_frame_column(objects[column])
-            )
+        if column in unused:
+            continue
+        if frame_columns is None:
+            points[column] = _read_file_column(sheet, column)
+        else:
+            points[column] = _read_frame_column(frame_columns[column])
     _check_rows(sheet, points, name)
 
-    with_texts = [column for column, levels in points.items() if _has_text(levels)]
-    if notes := (*sheet.notes_with(unused), *sheet.notes_on_names(*with_texts)):
+    # tell the user how the table was read, which columns are unused, and which names look the same but differ
+    text_columns = [column for column, levels in points.items() if _has_text(levels)]
+    notes = (*sheet.notes_with(unused), *sheet.notes_on_names(*text_columns))
+    if notes:
         points.notes = (f"notes on {sheet.file.name}: {'; '.join(notes)}",)
         getLogger(__name__).warning("%s", *points.notes)
     return points
@@ -149,7 +165,7 @@ def _has_text(levels: Iterable[Any]) -> bool:
 
 def _check_rows(sheet: Spreadsheet, points: Points, name: str) -> None:
     """Raise InputError if a row lacks a value, or repeats an earlier row."""
-    first_rows: dict[tuple[str, ...], int] = {}
+    first_rows: dict[tuple[str, ...], int] = {}  # the first row with each combination of levels
     for row, values in enumerate(zip(*points.values(), strict=True)):
         for column, value in zip(points, values, strict=True):
             if value is _MISSING:
@@ -161,19 +177,21 @@ def _check_rows(sheet: Spreadsheet, points: Points, name: str) -> None:
                     )
                 raise sheet.fault(row, f"{shorten_text(column)} is missing; give a value in each row")
 
-        first = first_rows.setdefault(tuple(map(level_to_key, values)), row)
-        if first != row:
+        combination = tuple(map(level_to_key, values))
+        if combination in first_rows:
+            first = first_rows[combination]
             raise InputError(
                 f"{name}, {sheet.place(row)} repeats {sheet.place(first)}, and would have equal results; remove it, "
                 "and use replicates"
             )
+        first_rows[combination] = row
 
 
 def _convert_frame(
     frame: "pd.DataFrame", parameters: Collection[str], name: str
 ) -> tuple[Spreadsheet, dict[str, list[Any]]]:
-    """Return the table of a data frame, and the objects in each of its columns."""
-    labels = [*frame.index] if frame.index.is_unique else [*range(len(frame))]
+    """Return a data frame as a spreadsheet of texts, and the original values in each of its columns."""
+    row_labels = [*frame.index] if frame.index.is_unique else [*range(len(frame))]  # for messages
 
     # a level of the index that is named after a parameter becomes a column
     lower_case_parameters = {factor.lower() for factor in parameters}
@@ -190,10 +208,11 @@ def _convert_frame(
     names = [str(label).strip() or f"Unnamed: {position}" for position, label in enumerate(frame.columns)]
     frame = frame.set_axis(names, axis=1).reset_index(drop=True)
     sheet = Spreadsheet.of_frame(frame, parameters, name)
-    objects = {
+    # `sheet.lines` has the positions in the frame of the rows that the spreadsheet has kept
+    frame_columns = {
         column: frame.iloc[sheet.lines, position].tolist() for position, column in enumerate(sheet.columns)
     }
-    return replace(sheet, labels=labels), objects
+    return replace(sheet, labels=row_labels), frame_columns
 
 
 def _read_frame_column(values: list[Any]) -> tuple[Any, ...]:
@@ -201,9 +220,10 @@ def _read_frame_column(values: list[Any]) -> tuple[Any, ...]:
     texts = [value for value in values if isinstance(value, str)]
     # `with_points` writes numbers as Python does, so "1,5" becomes "1.5"
     pairs = zip(texts, with_points(texts, money=False), strict=True)
+    # an amount is a number in any usual form, such as "1,5" or "20%"
     amounts = [(text, rewritten) for text, rewritten in pairs if is_amount(text)]
-    numbers = {}
-    # the scenario reads plain numbers in texts itself
+    numbers = {}  # the number that replaces each text
+    # If all amounts are already written as in Python, they stay texts, because the scenario can read them.
     if any(text != rewritten for text, rewritten in amounts):
         numbers = {text: text_to_value(rewritten) for text, rewritten in amounts if "," not in rewritten}
 
@@ -218,8 +238,10 @@ def _read_frame_column(values: list[Any]) -> tuple[Any, ...]:
 
 def _read_file_column(sheet: Spreadsheet, column: str) -> tuple[Any, ...]:
     """Return the levels in a column of a file. Among words, NA is a word, such as the code of Namibia."""
-    texts = sheet.numbers(column, money=False)
-    ordinary_words = () if any(map(is_amount, texts)) else ("na", "null", ".")
+    texts = sheet.numbers(column, money=False)  # all cells as texts, with numbers written as in Python
+    has_numbers = any(map(is_amount, texts))
+    # these texts mark a missing value only in a column with numbers
+    ordinary_words = () if has_numbers else ("na", "null", ".")
 
     def read_level(text: str) -> Any:
         is_empty = is_missing(text) and text.lower() not in ordinary_words

@@ -1,5 +1,9 @@
 """Blocks: the units of work of a sweep. A block has one or more runs with the same factor levels."""
 
+# A speaker is a language model or a person that decides for a party. An `Outcome` is one finished run, and a `Packet`
+# has the outcomes of a block as bytes. A sweep can state a share of traitors (`SHARE`) in place of their number; the
+# runs then get the column `traitors` with this number.
+
 import traceback
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager, nullcontext, suppress
@@ -34,9 +38,9 @@ from .workload import Workload
 
 __all__ = ["Block", "Job", "isolate_repeat", "join_blocks", "perform", "perform_in_worker", "status_of"]
 
-_MAX_TRACEBACK_LENGTH = (
-    20_000  # in characters; longer tracebacks are shortened, because deep recursions produce megabytes
-)
+# Deep recursions produce tracebacks of megabytes. Of a long one, only so many first and last characters are kept.
+_TRACEBACK_HEAD_LENGTH = 1_000
+_MAX_TRACEBACK_LENGTH = 20_000
 _NO_DEBUGGER = (
     "the run reached a breakpoint, but a worker process cannot read your commands; "
     "use workers=1 without a time limit or a cluster, or replay this run"
@@ -58,17 +62,19 @@ class Job:
     workload: Workload | None = None
     features: list[frozenset[str]] = field(default_factory=list, init=False, compare=False)
     """The features of the first successful run in this process, if the model does not declare them."""
+    # A feature is something that a model has, such as a network. The list has at most one entry. It is a list because
+    # the job is frozen, and the first run adds the entry.
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Send a Mesa model as the class that the user wrote, because a worker can import this class.
 
         The finder comes first, so that the worker finds the modules that the model needs.
         """
-        kind = getattr(self.model, "mesa_class", self.model)
-        # the arguments of `_job`, in its order
-        return _job, (
+        model_class = getattr(self.model, "mesa_class", self.model)
+        # the arguments of `_rebuild_job`, in its order
+        return _rebuild_job, (
             FINDER,
-            kind,
+            model_class,
             self.record,
             getattr(self.model, "others", ()),
             self.answers,
@@ -86,15 +92,16 @@ class Job:
     @property
     def side_by_side(self) -> bool:
         """Whether the model simulates many runs in one batch. If not, only brief runs share a block."""
-        owner = next(kind for kind in self.model.__mro__ if "run_many" in vars(kind))
+        # it does so if it overrides `run_many`
+        owner = next(base for base in self.model.__mro__ if "run_many" in vars(base))
         return vars(owner)["run_many"] is not vars(AgreementModel)["run_many"]
 
 
-def _job(
+def _rebuild_job(
     _finder: object,
     model: type,
     record: tuple[str, ...],
-    others: tuple[str, ...],
+    open_parameters: tuple[str, ...],
     answers: Records | None,
     meter: Meter | None,
     guests: Mapping[str, Any],
@@ -103,13 +110,16 @@ def _job(
 ) -> Job:
     """Rebuild a pickled job in a worker.
 
-    The finder of the user's modules is an argument only so that it is unpickled before the model. `others` are the
-    further parameters of a Mesa model, and `guests` the negotiators of NegMAS that the user has allowed.
+    The finder of the user's modules is an argument only so that it is unpickled before the model.
+    `open_parameters` are those that the constructor of a Mesa model accepts without declaring them. `guests` are the
+    negotiators from the package NegMAS that the user has allowed.
     """
     GUESTS.update(guests)
-    kind = adapted(model)
-    assert kind is not None
-    return Job(add_open_parameters(kind, others), record, answers, meter, is_repeat, workload)
+    accord_model = adapted(model)  # wraps a plain Mesa model in a model of accord
+    assert accord_model is not None
+    return Job(
+        add_open_parameters(accord_model, open_parameters), record, answers, meter, is_repeat, workload
+    )
 
 
 @dataclass(frozen=True)
@@ -141,16 +151,18 @@ class Block:
         return Record(column) if column else None
 
 
-class _ByRun(dict[Any, Any]):
-    """The values of a block whose runs have different levels, by the number of the run."""
+class _ValuesByRun(dict[Any, Any]):
+    """The `values` of a joined block. Its runs can have different levels, so each run number maps to its own values."""
 
 
 def join_blocks(blocks: Iterable[Block], size: int) -> Iterator[Block]:
     """Join blocks of single runs with speakers. A worker process computes the runs of a joined block in threads."""
     remaining = iter(blocks)
     while group := list(islice(remaining, size)):
-        values = _ByRun({block.runs[0]: block.values for block in group})
-        yield Block(values, tuple(values), tuple(block.seeds[0] for block in group))
+        values_by_run = _ValuesByRun({block.runs[0]: block.values for block in group})
+        runs = tuple(values_by_run)
+        seeds = tuple(block.seeds[0] for block in group)
+        yield Block(values_by_run, runs, seeds)
 
 
 def perform(job: Job, block: Block) -> Packet | None:
@@ -163,8 +175,9 @@ def perform(job: Job, block: Block) -> Packet | None:
         job.workload.begin_block(len(block.runs))
 
     start = perf_counter()
+    isolation = isolate_repeat() if job.is_repeat else nullcontext()
     try:
-        with interrupt_on_quit(), isolate_repeat() if job.is_repeat else nullcontext():
+        with interrupt_on_quit(), isolation:
             return _compute_packet(job, block)
     except (Exception, SystemExit) as error:  # a model that calls sys.exit() must not end the sweep
         return _report_failure(job, block, error, start)
@@ -182,9 +195,11 @@ def perform_in_worker(job: Job, block: Block) -> Packet | None:
 
 
 def _report_failure(job: Job, block: Block, error: BaseException, start: float) -> Packet | None:
+    """Return the packet of a single failed run; None for several runs, which the caller must repeat one by one."""
     if len(block.runs) > 1:
         return None
-    return Packet.of([_build_failed_outcome(block.runs[0], error, start, block.record_count(job.model))])
+    record = block.record_count(job.model)
+    return Packet.of([_build_failed_outcome(block.runs[0], error, start, record)])
 
 
 @contextmanager
@@ -202,17 +217,18 @@ def _compute_packet(job: Job, block: Block) -> Packet:
     if len(block.runs) > 1 and isinstance(values, Scenario) and not job.model.involves_user_code(values):
         columns = job.model.run_columns(values, block.seeds, job.record)
         if columns is not None:
-            counts = {
+            traitor_column = {
                 name: [count] * len(block.runs) for name, count in _build_traitor_column(values).items()
             }
-            columns = replace(columns, runs={**counts, **columns.runs})
-            return Packet.of_columns(block.runs, (perf_counter() - start) / len(block.runs), columns)
+            columns = replace(columns, runs={**traitor_column, **columns.runs})
+            seconds_per_run = (perf_counter() - start) / len(block.runs)
+            return Packet.of_columns(block.runs, seconds_per_run, columns)
 
     declares_features = job.model.has is not None
     if declares_features:
         return Packet.of(_compute_outcomes(job, block))
 
-    with collect_features(job.features):
+    with collect_features(job.features):  # if the list is empty, the first finished run adds its features
         packet = Packet.of(_compute_outcomes(job, block))
     return replace(packet, features=job.features[0]) if job.features else packet
 
@@ -220,7 +236,7 @@ def _compute_packet(job: Job, block: Block) -> Packet:
 def _compute_outcomes(job: Job, block: Block) -> list[Outcome]:
     start = perf_counter()
     values = block.values
-    if isinstance(values, _ByRun):
+    if isinstance(values, _ValuesByRun):  # a joined block: compute each run in a thread of its own
         singles = [Block(values[single.runs[0]], single.runs, single.seeds) for single in block.split()]
         with closing(in_threads(partial(_compute_outcomes, job), singles, len(singles))) as finished:
             return [outcome for outcomes in finished for outcome in outcomes]
@@ -242,7 +258,8 @@ def _compute_outcomes(job: Job, block: Block) -> list[Outcome]:
 def _build_traitor_column(scenario: Scenario) -> dict[str, int]:
     """Return the column `traitors` if the sweep gives only their share."""
     given_fields = scenario.model_fields_set
-    if SHARE in given_fields and "traitors" not in given_fields and has_traitor_share(type(scenario)):
+    gives_only_share = SHARE in given_fields and "traitors" not in given_fields
+    if gives_only_share and has_traitor_share(type(scenario)):
         return {"traitors": vars(scenario)["traitors"]}
     return {}
 
@@ -260,38 +277,36 @@ def _run_with_speakers(job: Job, scenario: Scenario, run: int, seed: Seed) -> Ou
     """
     start = perf_counter()
     with (
-        using(job.answers) if job.answers else nullcontext(),
+        using(job.answers) if job.answers else nullcontext(),  # read and record the speakers' answers there
         count_requests_with(job.meter),
-        Usage() as usage,
+        Usage() as usage,  # counts the answers of this run
     ):
         try:
             with interrupt_on_quit():
                 record = job.model(scenario, rng=seed, record=job.record).run().recorded()
         except InvalidAnswers as error:
-            return Outcome(
-                run,
-                status_of(error),
-                perf_counter() - start,
-                _add_traitor_column(Record(usage.counts), scenario),
-                one_line(error),
-            )
+            seconds = perf_counter() - start
+            usage_record = _add_traitor_column(Record(usage.counts), scenario)
+            return Outcome(run, status_of(error), seconds, usage_record, error=one_line(error))
         except (Exception, SystemExit) as error:
             if isinstance(error, HaltError) and job.meter is not None:
                 job.meter.stop(str(error))
                 return None
-            return _build_failed_outcome(run, error, start, Block(scenario, (run,), (seed,)).record_count())
+            traitor_record = Block(scenario, (run,), (seed,)).record_count()
+            return _build_failed_outcome(run, error, start, traitor_record)
 
     record = _add_traitor_column(record, scenario)
+    # A run can finish although a negotiation in it ended for lack of a valid answer. Its status then says so, and its
+    # error is the first of the exceptions in `usage.stops` that has this status.
     status = RunStatus(status_by_ending(record.run) or RunStatus.OK)
     reasons = (one_line(stop) for stop in usage.stops if status_of(stop) is status)
-    return Outcome(run, status, perf_counter() - start, record, next(reasons, None))
+    return Outcome(run, status, perf_counter() - start, record, error=next(reasons, None))
 
 
 def _build_failed_outcome(run: int, error: BaseException, start: float, record: Record | None) -> Outcome:
     text = "".join(traceback.format_exception(error))
-    text = (
-        text if len(text) <= _MAX_TRACEBACK_LENGTH else f"{text[:1000]}\n...\n{text[-_MAX_TRACEBACK_LENGTH:]}"
-    )
+    if len(text) > _MAX_TRACEBACK_LENGTH:
+        text = f"{text[:_TRACEBACK_HEAD_LENGTH]}\n...\n{text[-_MAX_TRACEBACK_LENGTH:]}"
     return Outcome(
         run, RunStatus.FAILED, perf_counter() - start, record, error=one_line(error), traceback=text
     )

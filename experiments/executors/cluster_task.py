@@ -128,15 +128,20 @@ def compute(
         pool.close()
         raise
     _keep_idle_pool(pool)
+    # `pool.differing` names the variables of the user's modules that the process could not make equal to the user's
     return packets, perf_counter() - start, pool.differing
 
 
 def stored(packet: Packet, order: Order) -> Packet | StoredPacket:
     """Write a large packet to the folder of results, if this machine sees this folder. Otherwise, return the packet."""
-    manifest, checksum = order.results
-    if len(packet.payload) < order.large or not has_checksum(manifest, checksum):
+    if len(packet.payload) < order.large:
         return packet
-    file = Path(manifest).with_name(DRAFTS.replace("*", uuid4().hex))
+    manifest_path, checksum = order.results
+    sees_results_folder = has_checksum(manifest_path, checksum)
+    if not sees_results_folder:
+        return packet
+
+    file = Path(manifest_path).with_name(DRAFTS.replace("*", uuid4().hex))
     try:
         file.write_bytes(packet.payload)
     except OSError:  # the folder is read-only on this machine, or the disk is full
@@ -165,12 +170,13 @@ class _Pool(Pool):
         local_path = search_path()
         path = [*local_path, *(folder for folder in order.path if folder not in local_path)]
         working_folder = order.current if Path(order.current).is_dir() else None
-        super().__init__(hello=pickle.dumps(path) + order.job, size=1, folder=working_folder)
+        first_message = pickle.dumps(path) + order.job  # the process reads these pickles one after the other
+        super().__init__(hello=first_message, size=1, folder=working_folder)
         self.program = order.program
         self.closing_timer: Timer | None = None  # closes the pool if no further task comes
 
     def wait(self) -> Any:
-        """Return the next message of the process, or None after a short wait."""
+        """Return the next message of the process, or None after a short wait. Raises `_Cancelled` to end the task."""
         from distributed import get_worker
 
         worker = get_worker()
@@ -180,7 +186,7 @@ class _Pool(Pool):
         return super().wait()
 
 
-_lock = Lock()
+_idle_pools_lock = Lock()  # a Dask worker computes its tasks in several threads
 _idle_pools: list[_Pool] = []
 
 
@@ -188,7 +194,7 @@ def _take_pool(order: Order) -> _Pool:
     """Return a pool that an earlier task has left, or a new one if this worker has the right versions and files."""
     from distributed import get_worker
 
-    with _lock:
+    with _idle_pools_lock:
         for pool in _idle_pools:
             if pool.program == order.program and pool.closing_timer is not None:
                 _idle_pools.remove(pool)
@@ -196,11 +202,13 @@ def _take_pool(order: Order) -> _Pool:
                 return pool
 
     worker = get_worker().address
-    problem = difference(worker, software(), order.software)
+    # The user reads these messages, so "here" is the user's process, and "there" is this worker.
+    problem = difference(worker, there=software(), here=order.software)
     if problem:
         raise InputError(problem)
     for path, checksum in order.files.items():
-        if not has_checksum(str(order.current / Path(path).expanduser()), checksum):
+        full_path = Path(order.current) / Path(path).expanduser()
+        if not has_checksum(str(full_path), checksum):
             raise InputError(
                 f"the Dask worker {worker} has no file {path} with the same content as here; move the file to a folder "
                 "that all machines share"
@@ -209,14 +217,15 @@ def _take_pool(order: Order) -> _Pool:
 
 
 def _keep_idle_pool(pool: _Pool) -> None:
+    """Keep a pool for the next task, and close it if none comes in time."""
     pool.closing_timer = Timer(_IDLE_SECONDS, _close_idle_pool, (pool,))
     pool.closing_timer.daemon = True
-    with _lock:
+    with _idle_pools_lock:
         _idle_pools.append(pool)
     pool.closing_timer.start()
 
 
 def _close_idle_pool(pool: _Pool) -> None:
-    with _lock, suppress(ValueError):  # a task has taken the pool in the meantime
+    with _idle_pools_lock, suppress(ValueError):  # `remove` raises it if a task has taken the pool meanwhile
         _idle_pools.remove(pool)
         pool.close()

@@ -8,6 +8,13 @@ differ afterwards.
 The modules are those of the model and the levels, and those that their members refer to or import.
 """
 
+# A member is a global variable of a module, or an attribute of one of its classes. Its `Key` is a tuple of names, such
+# as ("config", "RENT") or ("shop", "Buyer", "step"). Each class also has a member whose name is `DEFINITION`, an empty
+# text. It stands for the bases and fields of the class, which a worker can compare but not replace.
+#
+# A named object is an object in a factor's level that the model's code can also reach, for example through a global
+# variable. A worker must have only one copy of it. The argument `named` has the ids of these objects.
+
 import os
 import pickle
 import sys
@@ -77,8 +84,8 @@ class ModuleState:
     @classmethod
     def of(cls, roots: Iterable[Any], largest: int, named: Collection[int] = ()) -> "ModuleState":
         """Return the state that some objects need. Members of more than `largest` bytes are only compared."""
-        # `named` has the ids of the objects in the levels that the model's code can also refer to.
-        # Pickling and checksums tell the search about the user's modules that they meet.
+        # The search collects the user's modules that are met while values are pickled or their checksums computed.
+        # The pickles of the roots serve only this purpose.
         search = Search()
         for root in roots:
             with suppress(Exception):  # the error is reported when the object itself is sent
@@ -89,27 +96,17 @@ class ModuleState:
         checksums: dict[Key, str] = {}
         pickles: dict[Key, bytes] = {}
         # Members can lead to further modules, so repeat until no new one appears.
-        # The key of a member is a tuple: its module, perhaps classes, and its name.
         while new_modules := sorted(search.modules().difference(modules)):
             modules += new_modules
             for name in new_modules:
                 for key, value in members_of(sys.modules[name], (name,)):
                     members[key] = value
                     checksums[key] = member_checksum(value, search)
-            # pickles refer to other members by their keys, so first collect the members of all known modules
-            if search.modules().difference(modules):
-                continue
-            # if several members are the same object, the first key wins
-            keys_by_id = {id(value): key for key, value in reversed(members.items())}
-            pickles = {}
-            for key, value in members.items():
-                if key[-1] == DEFINITION:  # the bases and fields of a class cannot be replaced
-                    continue
-                pickler = _MemberPickler(search, keys_by_id, key, named)
-                with suppress(Exception):  # objects can raise any error if they are pickled
-                    pickled = pickler.dumps(value)
-                    if len(pickled) <= largest:
-                        pickles[key] = pickled
+            # Pickles refer to other members by their keys, so they wait until all known modules are read.
+            # If pickling then meets a further module, the loop continues, and all pickles are made again.
+            has_unread_modules = bool(search.modules().difference(modules))
+            if not has_unread_modules:
+                pickles = _pickle_members(members, search, named, max_bytes=largest)
 
         holders: tuple[Key, ...] = ()
         if named:
@@ -126,10 +123,11 @@ class ModuleState:
         for key, checksum in self.checksums.items():
             if key not in local_members or member_checksum(local_members[key]) != checksum:
                 changed.add(key)
-        # a worker keeps its generators, because all workers would otherwise draw the same numbers
+        # a worker keeps its random generators, because all workers would otherwise draw the same numbers
         generators = {key for key in changed if isinstance(local_members.get(key), _GENERATORS)}
         outdated = changed - generators
-        keys_to_keep = self.checksums.keys() - outdated - {*self.holders}
+        keys_to_replace = outdated.union(self.holders)
+        keys_to_keep = self.checksums.keys() - keys_to_replace
 
         differing = [
             f"the environment variable {name}"
@@ -158,6 +156,7 @@ class ModuleState:
 
     def _list_stale_caches(self, outdated: Iterable[Key]) -> list[str]:
         """Return the cached functions whose entries in the main process may come from earlier values."""
+        # if a module's member has changed, each cache may have entries from before the change
         if any(module in sys.modules for module, *_ in outdated):
             return sorted(self.caches)
         return sorted(name for name, reads_script in self.caches.items() if reads_script)
@@ -165,8 +164,9 @@ class ModuleState:
     def _delete_extra_members(self, local_members: Mapping[Key, Any]) -> None:
         """Delete the members that this worker has and the main process lacks, except modules."""
         for key in local_members.keys() - self.checksums.keys():
-            with suppress(Exception):  # its class is gone already
-                if not isinstance(local_members[key], ModuleType):  # such as a module of a package
+            with suppress(Exception):  # the member's class may have been deleted before it
+                # an import adds a submodule to its package
+                if not isinstance(local_members[key], ModuleType):
                     delattr(owner_of(key), key[-1])
 
     def _replace_members(self, members_to_keep: Mapping[Key, Any]) -> list[str]:
@@ -183,26 +183,52 @@ class ModuleState:
             module, name = key[0], key[-1]
             if key in members_to_keep or module not in sys.modules:
                 continue
-            with suppress(Exception):  # it was not sent, cannot be loaded, or is read-only
+            try:
                 setattr(owner_of(key), name, load_member(key))
-                if member_checksum(values[key]) == checksum:
-                    continue
-            failed.append(".".join(filter(None, key)))
+                is_equal_now = member_checksum(values[key]) == checksum
+            except Exception:  # it was not sent, cannot be loaded, or is read-only
+                is_equal_now = False
+            if not is_equal_now:
+                failed.append(".".join(piece for piece in key if piece != DEFINITION))
         return failed
 
 
+def _pickle_members(
+    members: dict[Key, Any], search: Search, named: Collection[int], max_bytes: int
+) -> dict[Key, bytes]:
+    """Return the pickle of each member that can be pickled and is not too large."""
+    # if several members are the same object, the first key wins
+    keys_by_id = {id(value): key for key, value in reversed(members.items())}
+    pickles = {}
+    for key, value in members.items():
+        if key[-1] == DEFINITION:
+            continue
+        pickler = _MemberPickler(search, keys_by_id, key, named)
+        with suppress(Exception):  # objects can raise any error if they are pickled
+            pickled = pickler.dumps(value)
+            if len(pickled) <= max_bytes:
+                pickles[key] = pickled
+    return pickles
+
+
 class _NotingPickler(Pickler):
-    """Tells a search about the code in a value."""
+    """A pickler that tells a search about the classes, functions and modules that it meets."""
 
     def __init__(self, search: Search, named: Collection[int] = ()) -> None:
         super().__init__(named)
         self._search = search
 
     def reducer_override(self, value: Any) -> Any:
-        if type(value) is CACHED and value.cache_info().currsize and is_user_code(str(value.__module__)):
-            self._search.caches[getattr(value, "__qualname__", "a function")] = _reads_script(value)
+        # `CACHED` is the type of the functions that `functools.cache` returns
+        has_cache_entries = type(value) is CACHED and value.cache_info().currsize > 0
+        if has_cache_entries and is_user_code(str(value.__module__)):
+            name = getattr(value, "__qualname__", "a function")
+            self._search.caches[name] = _reads_script(value)
+
         reduced = super().reducer_override(value)
-        if reduced is NotImplemented:  # otherwise, the pickle has the code, and the worker needs no module
+        # NotImplemented selects standard pickling, which stores only the name of a class or a function. The worker
+        # then needs its module, and that of the function behind a decorator.
+        if reduced is NotImplemented:
             self._search.add(getattr(value, "__wrapped__", value) if callable(value) else value)
             self._search.add(value)
         return reduced
@@ -224,6 +250,7 @@ class _MemberPickler(_NotingPickler):
         return None if key is None or key == self._key or isinstance(value, IMMUTABLE) else key
 
     def imports(self, cached: Any) -> bool:
+        """Return whether a worker imports a cached function. Those of the user's modules are sent instead."""
         return not is_shared(cached.__module__) and super().imports(cached)
 
     def reducer_override(self, value: Any) -> Any:
@@ -232,6 +259,7 @@ class _MemberPickler(_NotingPickler):
         if module is not None and is_shared(module):
             self._search.add(sys.modules[module])
             names = ("__name__", "__qualname__", "__module__", "__defaults__", "__kwdefaults__")
+            # pickle restores a pair as the object's `__dict__` and as attributes that it sets one by one
             state = vars(value), {name: getattr(value, name) for name in names}
             return _rebuild_function, (value.__code__, module, value.__closure__), state
         return super().reducer_override(value)

@@ -4,6 +4,10 @@ The parent and the workers communicate through pipes. The workers do not import 
 needs no ``if __name__ == "__main__"``, and notebooks work too.
 """
 
+# A block has one or more runs with the same factor levels. It goes to a worker as a `Parcel`, in which the levels are
+# pickled, and its results come back as a `Packet`. Each worker has a thread in the parent that puts the worker's
+# messages into the pool's queue of events.
+
 import os
 import pickle
 import signal
@@ -38,7 +42,7 @@ if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster with
 
 __all__ = ["Pool", "compute_in_workers", "packed", "search_path", "warn_of_differing"]
 
-_PROGRAM = "from accord.experiments.executors.worker import main; main()"
+_WORKER_PROGRAM = "from accord.experiments.executors.worker import main; main()"
 _THREADED_LIBRARIES = ("OMP", "OPENBLAS", "MKL", "NUMEXPR", "VECLIB_MAXIMUM", "BLIS")
 # the exit code of a process that a signal has ended is the negative number of the signal
 _EXIT_CODES_OF_KILLS = tuple(
@@ -46,7 +50,7 @@ _EXIT_CODES_OF_KILLS = tuple(
 )
 _MAX_VALUE_BYTES = 2**27  # size in bytes of the largest value of a user's module that workers receive
 _MAX_WAIT_SECONDS = 1.0  # on Windows, Ctrl-C has no effect during a wait
-_WAY_OUT = "see its output above; try workers=1, or move the model to a separate file"
+_START_ADVICE = "see its output above; try workers=1, or move the model to a separate file"
 
 
 def compute_in_workers(
@@ -70,7 +74,7 @@ def compute_in_workers(
     named = named_in(levels, job.model)
     pool = Pool(_hello(job, levels, named), workers, report=warn_of_differing)
     if can_fork() and job.is_of_accord:  # other models may use CUDA or threads
-        pool.fork()  # now, because the thread of the progress bar starts later
+        pool.fork()  # a process with threads cannot fork safely, and the progress bar starts a thread later
     return _collect_packets(pool, parcels(blocks, named), time_limit)
 
 
@@ -107,35 +111,39 @@ class Pool:
         size: int,
         folder: str | None = None,
         *,
-        report: Callable[[Collection[str]], object] = len,  # `len` has no effect, so nothing is reported
+        report: Callable[[Collection[str]], object] = len,  # by default, a harmless call that reports nothing
     ) -> None:
+        # the names of the variables in the user's modules that some worker could not make equal to the parent's
         self.differing: set[str] = set()
         self._report = report
         self._hello = hello
         self._size = size
         self._folder = folder
-        self._blocks: Iterator[Parcel] = iter(())
         self._time_limit: float | None = None
-        self._split_blocks: deque[Parcel] = deque()  # the single runs of failed blocks, which come first
-        self._killed_blocks: deque[Parcel] = (
-            deque()
-        )  # single runs that were killed from outside, which come last
+
+        # The waiting blocks are started in this order: the single runs of failed blocks, the new blocks, and the
+        # single runs that were killed from outside.
+        self._split_blocks: deque[Parcel] = deque()
+        self._new_blocks: Iterator[Parcel] = iter(())
+        self._killed_blocks: deque[Parcel] = deque()
         self._runs_killed_once: set[int] = set()  # after a second kill, a run counts as crashed
-        self._events: SimpleQueue[tuple[_Worker, Any]] = SimpleQueue()
+
+        self._events: SimpleQueue[tuple[_Worker, Any]] = SimpleQueue()  # pairs of a worker and its message
         self._workers: list[_Worker] = []
 
     def fork(self) -> None:
         """Start all workers as forks of this process. They need no time for imports."""
         try:
             with postponed_interrupts():
-                forks = [Fork(_work_quietly if number else _work) for number in range(self._size)]
+                # only the first worker shows the messages that all workers would show
+                forks = [Fork(_work if number == 0 else _work_quietly) for number in range(self._size)]
                 self._workers = [_Worker(fork, self._hello, self._events) for fork in forks]
         except KeyboardInterrupt:
             self.close()
             raise
 
     def prepare(self) -> None:
-        """Start a worker if there is none, and wait until it has said what differs."""
+        """Start a worker if there is none, and wait until it has loaded the model and `differing` is known."""
         if not self._workers:
             self._workers.append(_Worker(_new_process(self._folder, quiet=False), self._hello, self._events))
             while not self._workers[0].ready:
@@ -144,7 +152,7 @@ class Pool:
 
     def packets(self, blocks: Iterable[Parcel], time_limit: float | None) -> Iterator[Packet]:
         """Yield packets until all blocks are finished. The workers then wait for the next call."""
-        self._blocks = iter(blocks)
+        self._new_blocks = iter(blocks)
         self._time_limit = time_limit
         self._runs_killed_once.clear()
         next_block = self._take_next_block()
@@ -154,7 +162,7 @@ class Pool:
                 self._workers.append(_Worker(process, self._hello, self._events))
 
             for worker in self._workers:
-                is_free = worker.ready and worker.block is None and not worker.late
+                is_free = worker.ready and worker.block is None and not worker.timed_out
                 if next_block is not None and is_free:
                     worker.start(next_block, self._time_limit)
                     next_block = self._take_next_block()
@@ -186,20 +194,23 @@ class Pool:
     def _take_next_block(self) -> Parcel | None:
         if self._split_blocks:
             return self._split_blocks.popleft()
-        block = next(self._blocks, None)
-        return self._killed_blocks.popleft() if block is None and self._killed_blocks else block
+        new_block = next(self._new_blocks, None)
+        if new_block is not None:
+            return new_block
+        return self._killed_blocks.popleft() if self._killed_blocks else None
 
     def wait(self) -> "tuple[_Worker, Any] | None":
         """Return the next message, or None after a short wait. Kill the workers that exceed the time limit."""
         now = monotonic()
         time_left = [worker.deadline - now for worker in self._workers if worker.deadline is not None]
+        timeout = min([_MAX_WAIT_SECONDS, *time_left])  # negative if a deadline has passed
         try:
-            return self._events.get(timeout=max(min([_MAX_WAIT_SECONDS, *time_left]), 0.0))
+            return self._events.get(timeout=max(timeout, 0.0))
         except Empty:
             for worker in self._workers:
                 if worker.deadline is not None and worker.deadline <= monotonic():
                     worker.deadline = None
-                    worker.late = True
+                    worker.timed_out = True
                     worker.kill()
                 elif worker.has_died:
                     # its thread still waits for output, because a child of the dead process keeps the pipe open
@@ -212,12 +223,13 @@ class Pool:
         The first message is the text of an error, or the names of the user's values that differ in the worker. Each
         later one is the packet of a block, or None if one of the block's several runs has failed.
         """
-        if isinstance(message, _Gone):
+        if isinstance(message, _EndOfOutput):
             return self._handle_end(worker)
         if not worker.ready:
             if isinstance(message, str):
-                raise InputError(f"a worker process cannot load the model: {message}; {_WAY_OUT}")
-            self._report({*message} - self.differing)
+                raise InputError(f"a worker process cannot load the model: {message}; {_START_ADVICE}")
+            newly_differing = set(message) - self.differing
+            self._report(newly_differing)
             self.differing.update(message)
             worker.ready = True
             return None
@@ -235,7 +247,7 @@ class Pool:
         code = worker.bury()
         if not worker.ready:
             raise InputError(
-                f"a worker process ended during its start ({_describe_exit_code(code)}); {_WAY_OUT}"
+                f"a worker process ended during its start ({_describe_exit_code(code)}); {_START_ADVICE}"
             )
 
         block = worker.block
@@ -246,14 +258,14 @@ class Pool:
             return None
 
         run = block.runs[0]
-        is_killed_from_outside = code in _EXIT_CODES_OF_KILLS and not worker.late
+        is_killed_from_outside = code in _EXIT_CODES_OF_KILLS and not worker.timed_out
         if is_killed_from_outside and run not in self._runs_killed_once:
             self._runs_killed_once.add(run)
             self._killed_blocks.append(block)
             return None
 
         seconds = monotonic() - worker.started
-        if worker.late:
+        if worker.timed_out:
             status = RunStatus.TIMEOUT
             error = f"killed at the time limit of {self._time_limit:g} s"
         else:
@@ -263,8 +275,8 @@ class Pool:
         return Packet.of([Outcome(run, status, seconds, block.record, error=error)])
 
 
-class _Gone:
-    """Reports that the output of a worker has ended."""
+class _EndOfOutput:
+    """The last event of a worker, which its reading thread adds when the pipe closes."""
 
 
 class _Worker:
@@ -277,10 +289,10 @@ class _Worker:
         events: "SimpleQueue[tuple[_Worker, Any]]",
     ) -> None:
         self.ready = False  # whether it has loaded the model
-        self.late = False  # whether it was killed at the time limit
+        self.timed_out = False  # whether it was killed at the time limit
         self.block: Parcel | None = None
-        self._last_values: bytes | None = None
-        self.started = 0.0
+        self._last_values: bytes | None = None  # the pickled levels of the latest block
+        self.started = 0.0  # the time at which its block was sent
         self.deadline: float | None = None
         self._process = process
         self._thread = threading.Thread(target=self._listen, args=(events,), daemon=True)
@@ -293,9 +305,9 @@ class _Worker:
         self.started = monotonic()
         self.deadline = None if time_limit is None else self.started + time_limit
         # a worker keeps the values of its last block, so the same values are not sent again
-        has_values = block.values is self._last_values
+        repeats_values = block.values is self._last_values
         self._last_values = block.values
-        self._write(pickle.dumps(replace(block, values=None) if has_values else block))
+        self._write(pickle.dumps(replace(block, values=None) if repeats_values else block))
 
     @property
     def has_died(self) -> bool:
@@ -334,7 +346,7 @@ class _Worker:
             while True:
                 events.put((self, pickle.load(self._process.stdout)))  # type: ignore[arg-type]
         except Exception:  # the output ended, perhaps in the middle of a message
-            events.put((self, _Gone()))
+            events.put((self, _EndOfOutput()))
 
 
 def _work() -> None:
@@ -350,7 +362,7 @@ def _work_quietly() -> None:
 def _new_process(folder: str | None, *, quiet: bool) -> subprocess.Popen[bytes]:
     """Start a worker. If it is not the first one, it is quiet about messages that all workers have."""
     return subprocess.Popen(
-        [sys.executable, "-P", "-c", _PROGRAM],
+        [sys.executable, "-P", "-c", _WORKER_PROGRAM],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         cwd=folder,
@@ -372,6 +384,7 @@ def warn_of_differing(names: Collection[str]) -> None:
 
 def _hello(job: "Job", levels: Iterable[Any] = (), named: Collection[int] = ()) -> bytes:
     """Return the first message to a worker, which `worker.main` reads."""
+    # the message is a series of pickles; `REPEAT` announces a job that only repeats earlier runs
     opening = pickle.dumps(REPEAT) if job.is_repeat else b""
     return opening + pickle.dumps(search_path()) + packed(job, levels, named)
 
@@ -388,8 +401,7 @@ def packed(
 
     module = sys.modules[job.model.__module__]
     package = module.__name__.partition(".")[0]
-    # packages that were installed in editable mode have finders of their own, which the worker has as well
-    if is_own_module(module.__name__) or not any(finder.find_spec(package, None) for finder in sys.meta_path):
+    if is_own_module(module.__name__) or not _can_find_package(package):
         # the module was loaded from a path or by a test runner, so the worker cannot import it
         cloudpickle.register_pickle_by_value(module)
 
@@ -401,6 +413,11 @@ def packed(
             "the model to a separate file"
         ) from error
     return pickle.dumps(ModuleState.of([job, *levels], largest, named)) + pickled_job
+
+
+def _can_find_package(package: str) -> bool:
+    """Return whether a new process could import a package. Editable installations have finders of their own."""
+    return any(finder.find_spec(package, None) for finder in sys.meta_path)
 
 
 def search_path() -> list[str]:

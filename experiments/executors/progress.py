@@ -18,9 +18,11 @@ __all__ = ["Clock", "open_progress_bar"]
 
 _MINUTE = 60.0
 _REDRAW_SECONDS = 0.2  # seconds between two pictures of the bar in a notebook
-_WARM_UP_SHARE = 0.05  # of the missing runs
+# The warm-up ends after this share of the missing runs, or after these seconds if that is earlier.
+_WARM_UP_SHARE = 0.05
 _MAX_WARM_UP_SECONDS = 30.0
-_MIN_MEASURED_SECONDS = 1.0  # several workers can deliver their runs at almost the same time
+# A shorter measurement gives no reliable speed, because several workers can deliver their runs at almost the same time.
+_MIN_MEASURED_SECONDS = 1.0
 _FAILURE_WORDS = {
     "failed": "failed",
     "invalid": "invalid",
@@ -29,6 +31,8 @@ _FAILURE_WORDS = {
     "timeout": "timed out",
     "crashed": "crashed",
 }
+
+_ShowProgress = Callable[[Mapping[str, int]], None]  # gets the number of finished runs by status
 
 
 class Clock:
@@ -39,9 +43,10 @@ class Clock:
 
 
 class _Pace:
-    """The speed of a sweep after its first runs, which also wait for workers to start and for loops to compile.
+    """The speed of a sweep after its warm-up.
 
-    The measurement begins at the time `start`, when `done_at_start` runs had finished.
+    The first runs are slow, because they wait for workers to start and for numba to compile. The measurement therefore
+    begins after them, at the time `start`, when `done_at_start` runs had finished.
     """
 
     def __init__(self, total: int, done_before: int) -> None:
@@ -60,7 +65,8 @@ class _Pace:
     def describe_time_left(self, done: int) -> str:
         """Return a text such as "about 3 min left", which is empty at the end and while the speed is unknown."""
         elapsed = monotonic() - self.start
-        if elapsed < _MIN_MEASURED_SECONDS or not self.done_at_start < done < self._total:
+        is_speed_known = elapsed >= _MIN_MEASURED_SECONDS and done > self.done_at_start
+        if not is_speed_known or done >= self._total:
             return ""
         return _describe_time_left(_estimate_seconds_left(self._total, self.done_at_start, done, elapsed))
 
@@ -87,7 +93,8 @@ def open_progress_bar(
         return
 
     is_terminal = sys.stderr.isatty()
-    no_display: AbstractContextManager[Callable[[Mapping[str, int]], None]] = nullcontext(lambda counts: None)
+    no_display: AbstractContextManager[_ShowProgress] = nullcontext(lambda counts: None)
+    # Without a terminal, lines are written. A bar that the user has asked for is then printed once, at the end.
     bar = _open_terminal_bar(name, total, found) if shown or is_terminal else no_display
     lines = no_display if is_terminal else _open_line_writer(name, total, found, clock or Clock())
     with bar as show_bar, lines as show_line:
@@ -101,14 +108,14 @@ def open_progress_bar(
 
 def _is_notebook() -> bool:
     """Return whether this code runs in a notebook, which IPython then controls."""
-    shell = getattr(sys.modules.get("IPython"), "get_ipython", lambda: None)()
-    return type(shell).__name__ == "ZMQInteractiveShell"
+    get_shell = getattr(sys.modules.get("IPython"), "get_ipython", None)  # does not import IPython
+    if get_shell is None:
+        return False
+    return type(get_shell()).__name__ == "ZMQInteractiveShell"  # the shell of Jupyter's kernel
 
 
 @contextmanager
-def _open_notebook_bar(
-    name: str, total: int, done_before: int
-) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _open_notebook_bar(name: str, total: int, done_before: int) -> Iterator[_ShowProgress]:
     ipython: Any = import_module("IPython.display")
 
     def draw_bar(done: int, remark: str = "") -> Any:
@@ -135,9 +142,7 @@ def _open_notebook_bar(
 
 
 @contextmanager
-def _open_terminal_bar(
-    name: str, total: int, done_before: int
-) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _open_terminal_bar(name: str, total: int, done_before: int) -> Iterator[_ShowProgress]:
     from rich.console import Console
     from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
@@ -145,28 +150,30 @@ def _open_terminal_bar(
         TextColumn("{task.description}", markup=False),
         BarColumn(),
         MofNCompleteColumn(),
-        TextColumn("{task.fields[trouble]}"),
+        TextColumn("{task.fields[failures]}"),
         TimeElapsedColumn(),
-        TextColumn("{task.fields[left]}"),
+        TextColumn("{task.fields[time_left]}"),
     )
     with Progress(*columns, console=Console(stderr=True)) as progress:
-        task = progress.add_task(name, total=total, completed=done_before, trouble="", left="")
+        task = progress.add_task(name, total=total, completed=done_before, failures="", time_left="")
         pace = _Pace(total, done_before)
 
         def show(counts: Mapping[str, int]) -> None:
             done = sum(counts.values())
             pace.record_progress(done)
             progress.update(
-                task, completed=done, trouble=_describe_failures(counts), left=pace.describe_time_left(done)
+                task,
+                completed=done,
+                failures=_describe_failures(counts),
+                time_left=pace.describe_time_left(done),
             )
 
         yield show
 
 
 @contextmanager
-def _open_line_writer(
-    name: str, total: int, done_before: int, clock: Clock
-) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _open_line_writer(name: str, total: int, done_before: int, clock: Clock) -> Iterator[_ShowProgress]:
+    """Write a line each minute, in a thread. The yielded function only stores the counts for the next line."""
     start = monotonic()
     pace = _Pace(total, done_before)
     ended = Event()
@@ -175,10 +182,11 @@ def _open_line_writer(
     def build_line() -> str:
         if sum(latest_counts.values()) > pace.done_at_start:
             return line(name, total, pace.done_at_start, latest_counts, monotonic() - pace.start)
-        # no run has finished since the warm-up
+        # no run has finished since the warm-up, so use the speed since the very start
         return line(name, total, done_before, latest_counts, monotonic() - start)
 
-    def write() -> None:
+    def write_lines() -> None:
+        # `wait` returns False when the next line is due, and True as soon as the sweep has ended
         while not ended.wait(max(clock.due - monotonic(), 0)):
             clock.due = monotonic() + _MINUTE
             with suppress(OSError, ValueError):  # somebody has closed the stream
@@ -190,7 +198,7 @@ def _open_line_writer(
         pace.record_progress(sum(counts.values()))
         latest_counts = dict(counts)
 
-    thread = Thread(target=write, daemon=True)  # a line also appears if no run finishes
+    thread = Thread(target=write_lines, daemon=True)  # a line also appears if no run finishes
     thread.start()
     try:
         yield show

@@ -8,7 +8,7 @@ import json
 from collections.abc import Sequence
 from contextlib import suppress
 from logging import getLogger
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -25,7 +25,20 @@ __all__ = ["check_workers_suit_language_models", "preview_requests", "rehearse_r
 
 _LOG = getLogger(__name__)
 _SAMPLE_SIZE = 12  # number of runs for the estimate
-_ENDING_MOVES = ("accept", "leave")  # random negotiators would end a session after two moves
+_CHARACTERS_PER_TOKEN = 4
+# Stand-ins avoid these moves, because random negotiators would otherwise end a session after about two moves.
+_ENDING_MOVES = ("accept", "leave")
+
+
+class _TestRequest(NamedTuple):
+    """A request that tests the server of a language model.
+
+    `is_real` says that the sweep will send the same request. This is certain only for the first missing request of a
+    run, because the later ones can depend on stand-ins.
+    """
+
+    request: Request
+    is_real: bool
 
 
 def check_workers_suit_language_models(
@@ -37,12 +50,13 @@ def check_workers_suit_language_models(
             "runs with a language model or a person cannot use a cluster, because they share their answers through "
             "the results folder; remove the cluster, and raise ACCORD_LLM_PARALLEL for more simultaneous requests"
         )
+    # a speaker is a language model or a person that decides for a party
     speakers = (speaker for point_speakers in plan.points.speakers.values() for speaker in point_speakers)
-    needs_main_process = next((speaker for speaker in speakers if not speaker.in_threads), None)
-    if needs_main_process is not None and (workers > 1 or time_limit is not None):
+    main_process_speaker = next((speaker for speaker in speakers if not speaker.in_threads), None)
+    if main_process_speaker is not None and (workers > 1 or time_limit is not None):
         setting = f"workers={workers}" if workers > 1 else f"time_limit={time_limit:g}"
         raise InputError(
-            f"{setting}: {needs_main_process} can only answer in the main process; remove {setting}"
+            f"{setting}: {main_process_speaker} can only answer in the main process; remove {setting}"
         )
 
 
@@ -56,10 +70,10 @@ def rehearse_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records
     """
     costs, test_requests = _sample_runs(plan, runs, records)
     usable_answers = _Rehearsal(records)
-    model_names = {}
+    model_names = {}  # for each tested model, the name in the request and the name in the server's answer
     token_ratios = []
     for name, (request, is_real) in test_requests.items():
-        # later requests of a run contain stand-ins, so their answers are of no use
+        # the answer is kept only if the sweep will send the same request
         store = usable_answers if is_real else _Rehearsal(records)
         try:
             with using(store):
@@ -72,7 +86,7 @@ def rehearse_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records
         token_ratios.append(token_ratio or 1)  # 1 if the server reports no tokens
 
     if model_names:
-        # the tokens that the servers have counted correct the estimate; the number of requests stays
+        # Scale the column of tokens by the ratio of counted to estimated tokens. The column of requests stays.
         corrected_costs = costs * [1, np.mean(token_ratios)]
         _LOG.warning(
             "%s answered a test request; %s",
@@ -105,12 +119,13 @@ def _blank_unprintable(line: str) -> str:
 
 def _sample_runs(
     plan: Plan, runs: Sequence[int], records: Sequence[Records]
-) -> tuple[Any, dict[str, tuple[Request, bool]]]:
+) -> tuple[Any, dict[str, _TestRequest]]:
     """Make some runs with stand-ins.
 
-    Return the expected numbers of requests and tokens, as an array (runs, 2), and a test request for each model. The
-    flag beside a request says whether the sweep will really send it. This is certain only for a run's first request.
+    Return the costs, and a test request for each language model by its label. The costs are an array with a row for
+    each run that uses a server. All rows are equal: the mean numbers of requests and of tokens in the sampled runs.
     """
+    # a label names a language model and its server, and a point is one combination of the factors' levels
     models_by_point: dict[int, set[str]] = {}
     for point, speakers in plan.points.speakers.items():
         served = [speaker for speaker in speakers if speaker.needs_server]
@@ -118,24 +133,28 @@ def _sample_runs(
             label({"model": speaker.model, "server": speaker.server}) for speaker in served
         }
 
+    # keep the runs that use a server; the point of a run is its number divided by the replicates
     runs = [run for run in runs if models_by_point.get(run // plan.replicates)]
     # a random sample, because evenly spaced runs can meet the same level of a factor every time
     shuffled_runs = [runs[index] for index in np.random.default_rng(0).permutation(len(runs))]
 
     costs = []
-    test_requests: dict[str, tuple[Request, bool]] = {}
+    test_requests: dict[str, _TestRequest] = {}
     blocked_actions: set[str] = set()
     for number, run in enumerate(shuffled_runs):
         models = models_by_point[run // plan.replicates]
-        # after the sample, a run is only made to find a request for a model that has none yet
-        if number >= _SAMPLE_SIZE and (blocked_actions or models <= test_requests.keys()):
+        is_in_sample = number < _SAMPLE_SIZE
+        # After the sample, a run is only made to find a request for a model that has none yet. This search ends once a
+        # run has been stopped before a side effect.
+        seeks_request = not blocked_actions and not models.issubset(test_requests)
+        if not is_in_sample and not seeks_request:
             continue
         missing = _list_missing_requests(plan, run, records, blocked_actions)
         asked = [request for request in missing if label(request) in models]
-        if number < _SAMPLE_SIZE:
+        if is_in_sample:
             costs.append((len(asked), sum(map(_estimate_tokens, asked))))
         for request in asked:
-            test_requests.setdefault(label(request), (request, request is missing[0]))
+            test_requests.setdefault(label(request), _TestRequest(request, is_real=request is missing[0]))
 
     if blocked_actions:
         _LOG.warning(
@@ -164,12 +183,15 @@ def _log_other_model_names(reported: dict[str, tuple[str, str]]) -> None:
             _LOG.warning(
                 "the server answers for %s with another model, %s; the results would have a wrong label, unless these "
                 "are two names of one model",
-                *(name, quote_value(answering)),
+                name,
+                quote_value(answering),
             )
         elif answering not in ("", asked):
             _LOG.warning("the server reports %s as %s", name, quote_value(answering))
 
-    for model in sorted({answering for _, answering in reported.values() if answering}):
+    # warn if one model answers for several requested ones
+    answering_models = {answering for _, answering in reported.values() if answering}
+    for model in sorted(answering_models):
         names = sorted({asked for asked, answering in reported.values() if answering == model})
         if len(names) > 1:
             _LOG.warning(
@@ -185,13 +207,16 @@ class _Rehearsal(InMemory):
     def __init__(self, records: Sequence[Records]) -> None:
         super().__init__({})
         self._records = records
-        # the edition is the number of the default set of prompts, and the oldest one applies
+        # Records state the edition of accord's default prompts with which they were made. The oldest edition applies.
         self.edition = min((store.edition for store in records), default=self.edition)
 
     def find(self, key: str) -> Answer | None:
         with suppress(InputError):
-            answers = (records.find(key) for records in self._records)
-            return super().find(key) or next(filter(None, answers), None)
+            if new_answer := super().find(key):
+                return new_answer
+            for records in self._records:
+                if recorded_answer := records.find(key):
+                    return recorded_answer
         return None
 
     def __str__(self) -> str:
@@ -228,6 +253,7 @@ def _make_stand_in(request: Request) -> str:
     from ...agents.language.scripted import any_valid  # other sweeps start faster without its HTTP server
 
     def remove_ending_moves(schema: dict[str, Any]) -> dict[str, Any]:
+        # in a JSON schema, "enum" lists the allowed values
         if not isinstance(schema.get("enum"), list):
             return schema
         moves = [move for move in schema["enum"] if move not in _ENDING_MOVES]
@@ -238,7 +264,7 @@ def _make_stand_in(request: Request) -> str:
 
 
 def _estimate_tokens(request: Request) -> int:
-    """Return the tokens of a request and its answer, if a token has four characters."""
-    return (
-        sum(len(message["content"]) for message in request["messages"]) + len(_make_stand_in(request))
-    ) // 4
+    """Return the approximate number of tokens in a request and its answer."""
+    prompt_length = sum(len(message["content"]) for message in request["messages"])
+    answer_length = len(_make_stand_in(request))
+    return (prompt_length + answer_length) // _CHARACTERS_PER_TOKEN

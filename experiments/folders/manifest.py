@@ -9,13 +9,16 @@ The key `checksum` has the SHA-256 checksum of all other keys, and the folder ha
 therefore find and repair a damaged manifest.
 """
 
+# The key `plan` describes the sweep for reading its results: the address of the model, the labels of the levels, and
+# the columns of each frame. The runs themselves are in shards, which are groups of Parquet files.
+
 import json
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import lru_cache
 from hashlib import sha256
 from logging import getLogger
-from operator import index
+from operator import index as require_integer
 from pathlib import Path
 from typing import Any
 
@@ -70,17 +73,18 @@ def write_manifest(folder: Path, manifest: Mapping[str, Any], draft: Path | None
     With a `draft`, the manifest is written to this folder, from which it is later moved.
     """
     plan = {**manifest["plan"], "model": relative(manifest["plan"]["model"], folder)}
-    content = manifest_text(with_relative_paths({**manifest, "plan": plan}, folder)).encode()
-    write_file_atomically((draft or folder) / MANIFEST, lambda file: file.write(content))
+    movable_manifest = with_relative_paths({**manifest, "plan": plan}, folder)
+    content = manifest_text(movable_manifest).encode()
+    destination = draft or folder
+    write_file_atomically(destination / MANIFEST, lambda file: file.write(content))
     with suppress(OSError):  # the copy is needed only if the manifest is lost
-        write_file_atomically(
-            (draft or folder) / MANIFEST_COPY, lambda file: file.write(content), synced=False
-        )
+        write_file_atomically(destination / MANIFEST_COPY, lambda file: file.write(content), synced=False)
     protect(folder)  # keeps git from converting line ends
 
 
 def manifest_text(manifest: Mapping[str, Any]) -> str:
     """Return the text of a manifest, with its checksum."""
+    # compute the checksum of the values as they will be read again, with texts in place of other objects
     plain = json.loads(json.dumps(manifest, default=str))
     return json.dumps({**plain, "checksum": _compute_checksum(plain)}, indent=1)
 
@@ -115,10 +119,10 @@ def _is_damaged(folder: Path) -> bool:
     manifest = _try_parse_manifest(path)
     if not manifest:
         return True
-    # an edited manifest usually has another length, but damage to a disk does not change the length
-    return (
-        manifest.get("checksum") != _compute_checksum(manifest) and path.stat().st_size == copy.stat().st_size
-    )
+    if manifest.get("checksum") == _compute_checksum(manifest):
+        return False
+    # The manifest has changed. An edit by the user is no damage, and usually changes the length; a disk fault does not.
+    return path.stat().st_size == copy.stat().st_size
 
 
 def restore_manifest(folder: Path) -> None:
@@ -177,13 +181,7 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
     check_complete(folder)
     search_in(folder.absolute() / NETWORKS)  # from now on, stored networks are looked up in this folder first
     try:
-        recorded = json.loads(path.read_text(encoding="utf-8"))
-        checksum = recorded.pop("checksum", None)
-        if checksum is not None and checksum != _compute_checksum(recorded):
-            if _is_damaged(folder):
-                raise ValueError("damaged")  # the handler below advises restoring the copy
-            _report_edit(path, _compute_checksum(recorded))
-        manifest = with_absolute_paths(recorded, folder)
+        manifest = with_absolute_paths(_read_checked_manifest(folder), folder)
         plan = manifest["plan"]
         format_number = manifest["format"]
         if format_number == FORMAT:
@@ -191,16 +189,17 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
             plan["model_name"] = name_model_for_results(plan["model"], plan.get("model_name"))
             return manifest, _build_layout(folder, manifest)
     except FileNotFoundError:
-        missing = without_manifest(folder)
+        missing_error = without_manifest(folder)
         if path.exists():  # another process has just written it
             return read_manifest_and_layout(folder)
-        raise missing from None
+        raise missing_error from None
     except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
         reason = f"{path} cannot be read ({type(error).__name__}: {error})"
         if _is_damaged(folder):
             resume = format_shell_command("accord", "resume", folder)
             raise InputError(f"{reason}; restore it from its copy with {resume}") from error
-        # a fault of the disk or the network can pass, and is no reason to start afresh
+        # An error with a folder allows the advice to start this folder afresh. A fault of the disk or the network can
+        # be temporary, so its error gets no folder.
         refused_folder = None if isinstance(error, OSError) else folder
         raise CannotContinueError(reason, "check that a sweep wrote this file", refused_folder) from error
     raise CannotContinueError(
@@ -210,6 +209,18 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
     )
 
 
+def _read_checked_manifest(folder: Path) -> Any:
+    """Return the stored manifest without its checksum. Raise ValueError if it is damaged, and warn if it is edited."""
+    path = folder / MANIFEST
+    manifest = json.loads(path.read_text(encoding="utf-8"))
+    checksum = manifest.pop("checksum", None)
+    if checksum is not None and checksum != _compute_checksum(manifest):
+        if _is_damaged(folder):
+            raise ValueError("damaged")
+        _report_edit(path, _compute_checksum(manifest))
+    return manifest
+
+
 def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
     """Return the layout that a manifest describes. The caller reports the errors that an invalid one causes."""
     plan = manifest["plan"]
@@ -217,7 +228,6 @@ def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
         frame: {name: Column(*fields) for name, fields in frame_columns.items()}
         for frame, frame_columns in plan["columns"].items()
     }
-    # `operator.index`, which is used below, raises a TypeError for anything but a whole number
     levels = {factor: tuple(labels) for factor, labels in plan["factors"].items()}
     design = Design(
         levels,
@@ -225,11 +235,11 @@ def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
         plan.get("where"),
         tuple(plan.get("control", ())),
         own_seeds=plan.get("seeds", "common") == "own",
-        block=max(index(plan.get("block", 1)), 1),
+        block=max(require_integer(plan.get("block", 1)), 1),
     )
-    replicates = index(plan["replicates"])
-    seed = index(plan["seed"])
-    if replicates < 1 or not all(levels.values()) or not columns["runs"].keys() >= levels.keys():
+    replicates = require_integer(plan["replicates"])
+    seed = require_integer(plan["seed"])
+    if replicates < 1 or not all(levels.values()) or not set(levels).issubset(columns["runs"]):
         raise ValueError("the number of replicates, the levels of a factor or its column is missing")
 
     # folders of earlier versions do not declare the column `model`
@@ -237,10 +247,12 @@ def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
     if _do_rows_need_folder(folder, manifest):
         columns["runs"].setdefault("results_folder", RESULTS_FOLDER)
 
+    # A folder can hold only some runs of its sweep: a `Part`, such as 3 of 40, or the replicates that each point
+    # has `Needed`. None stands for all runs.
     part: Part | Needed | None = Part.of(manifest["part"]) if manifest.get("part") else None
     if manifest.get("needed"):
-        part = Needed(tuple(map(index, manifest["needed"])))
-    listed_seeds = tuple(map(index, plan.get("listed_seeds", ())))
+        part = Needed(tuple(map(require_integer, manifest["needed"])))
+    listed_seeds = tuple(map(require_integer, plan.get("listed_seeds", ())))
     if len(listed_seeds) not in (0, replicates):
         raise ValueError("the number of seeds differs from that of the replicates")
     return Layout(
@@ -249,7 +261,10 @@ def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
 
 
 def _do_rows_need_folder(folder: Path, manifest: Mapping[str, Any]) -> bool:
-    """Return whether a run can be rebuilt only with the folder's copies of files, or with its exact levels."""
+    """Return whether the cells of a run's row are not enough to rebuild it, so that the row must name its folder.
+
+    This is so if the runs read files of the user, or if the text in a cell does not determine its level.
+    """
     return bool(
         get_stored_files(folder, manifest).checksums
         or has_doubtful_texts(manifest["identity"]["factors"])
@@ -295,10 +310,11 @@ def get_original_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
     defaults = {}
     if "default" in fields.get("max_steps", {}):
         defaults["max_steps"] = fields["max_steps"]["default"]
-    # earlier versions had a fixed default, whereas the present one grows if messages are relayed
+    # In models with a scheduler of messages, `max_events` once had a fixed default. Today it is derived, and grows if
+    # messages are relayed.
     if "scheduler" in fields and fields.get("max_events", {}).get("default"):
         defaults["max_events"] = fields["max_events"]["default"]
-    # the model `servers` without the parameter `warmup` is from the time when `f` defaulted to the traitors
+    # `clients` marks the model `servers`. Before it had `warmup`, its `f` defaulted to the number of traitors.
     if "clients" in fields and "warmup" not in fields:
         defaults["f"] = "traitors"
     return {name: value for name, value in defaults.items() if name not in plan["factors"]}

@@ -3,6 +3,10 @@
 A shard has one file for each recorded frame.
 """
 
+# A frame is a table of results, such as "runs" (one row for each run) or "steps". A sweep first appends its finished
+# runs to a journal, which is a file of packets. The journal later becomes the shard with the same number, so readers
+# must handle both. The `Layout` of a sweep has its design and the declared columns of each frame.
+
 import os
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
@@ -58,7 +62,7 @@ __all__ = [
     "write_tables",
 ]
 
-_LARGE = 10_000_000  # bytes of a file that several threads read faster
+_MAX_BYTES_FOR_ONE_THREAD = 10_000_000  # several threads read a larger file faster
 
 
 class DamageError(InputError):
@@ -67,7 +71,8 @@ class DamageError(InputError):
 
 def write_shards(folder: Path, number: int, layout: Layout) -> None:
     """Convert the journal with the given number to Parquet files with the same number."""
-    write_tables(folder, number, tables_of(read_journal(folder / journal_file(number)), layout, FRAMES))
+    entries = read_journal(folder / journal_file(number))
+    write_tables(folder, number, tables_of(entries, layout, FRAMES))
 
 
 def write_tables(folder: Path, number: int, tables: Tables) -> None:
@@ -75,15 +80,14 @@ def write_tables(folder: Path, number: int, tables: Tables) -> None:
     for frame, table in tables.items():
         path = folder / shard_file(frame, number)
         if len(table):
-            _write(path, table)
+            _write_table(path, table)
         else:
-            retry_while_in_use(
-                path.unlink, missing_ok=True
-            )  # it belongs to an earlier shard whose runs were deleted
+            # a file with this name belongs to an earlier shard whose runs were deleted
+            retry_while_in_use(path.unlink, missing_ok=True)
 
 
-def _write(path: Path, table: pa.Table) -> None:
-    """Write a file of a shard, and before it its checksum."""
+def _write_table(path: Path, table: pa.Table) -> None:
+    """Record the checksum of a shard's file, and then write the file."""
     buffer = BytesIO()
     pq.write_table(table, buffer, compression="zstd", write_page_checksum=True)
     content = buffer.getvalue()
@@ -92,9 +96,9 @@ def _write(path: Path, table: pa.Table) -> None:
 
 
 def _record_checksum(path: Path, content: bytes) -> None:
-    sums = path.with_name(CHECKSUMS)
-    with retry_while_in_use(sums.open, "a+b") as lines:
-        # a kill or a full disk can leave an incomplete line at the end
+    checksums_file = path.with_name(CHECKSUMS)
+    with retry_while_in_use(checksums_file.open, "a+b") as lines:
+        # a kill or a full disk can leave an incomplete line at the end, which must be closed first
         if lines.tell():
             lines.seek(-1, os.SEEK_END)
             if lines.read() != b"\n":
@@ -120,41 +124,69 @@ def read_frame(
     import pandas as pd
 
     table = read_table(folder, frame, layout, kept, columns)
+    table = _complete_table(table, folder, frame, layout)
+    declared = layout.columns[frame]
+    names = _order_columns(table.column_names, declared, frame, keeps_hidden=keeps_hidden)
+    names = [name for name in names if columns is None or name in columns]
+    series = {name: _convert_column(table.column(name), declared.get(name)) for name in names}
+    # Converting a column from several shards has already made a new array, so the long frame of steps needs no second
+    # copy. Other arrays can be read-only, and are copied.
+    has_new_arrays = frame == "steps" and all(column.num_chunks > 1 for column in table.columns)
+    rows = pd.DataFrame(series, copy=not has_new_arrays)
+
+    # If a language model gave no valid answer in a negotiation, the results of the run do not count. The run keeps
+    # its row in "runs", with a status that says so, and loses its rows in "steps" and "parties".
+    if not has_llm_negotiation_columns(layout.columns["runs"]):
+        return rows
+    if frame == "runs":
+        return without_unanswered(rows)
+    if frame in ("steps", "parties"):
+        successful_runs = read_frame(folder, "runs", layout, kept).query("status == 'ok'")["run"]
+        return rows[rows["run"].isin(successful_runs)].reset_index(drop=True)
+    return rows
+
+
+def _complete_table(table: pa.Table, folder: Path, frame: str, layout: Layout) -> pa.Table:
+    """Return a stored table with the present labels of the levels, and with the columns that shards do not store."""
     declared = layout.columns[frame]
     # the paths in levels change if the folder moves, and further levels can change the type of a factor's column
     has_other_labels = "results_folder" in declared or (frame == "runs" and layout.growth is not None)
     if has_other_labels and table.num_columns:
         table = layout.replace_levels(table)
+
     # shards do not store the model and the folder, because they are the same for all runs
-    same = {"model": layout.model_name or layout.model} if frame == "runs" else {}
+    constants = {"model": layout.model_name or layout.model} if frame == "runs" else {}
     if "results_folder" in declared:
-        same["results_folder"] = str(folder.absolute())
-    for name in same.keys() - set(table.column_names):
-        table = table.append_column(name, pa.array([same[name]] * len(table), pa.string()))
-    if frame == "runs" or not table.num_columns:  # the other frames have only the recorded columns
+        constants["results_folder"] = str(folder.absolute())
+    for name in constants.keys() - set(table.column_names):
+        table = table.append_column(name, pa.array([constants[name]] * len(table), pa.string()))
+
+    # "runs" and an empty frame get all declared columns; other frames have only those that were recorded
+    if frame == "runs" or not table.num_columns:
         for name in declared.keys() - set(table.column_names):
             table = table.append_column(name, pa.nulls(len(table), ARROW.get(declared[name].dtype)))
-    present = set(table.column_names)
-    order = [name for name in declared if name in present]
-    others = [name for name in table.column_names if name not in declared and name != CAUTIONS_COLUMN]
+    return table
+
+
+def _order_columns(
+    stored: list[str], declared: Collection[str], frame: str, *, keeps_hidden: bool
+) -> list[str]:
+    """Return the names of the columns that a frame shows: first the declared ones in their order, then the others."""
+    present = set(stored)
+    declared_names = [name for name in declared if name in present]
+    undeclared_names = [name for name in stored if name not in declared and name != CAUTIONS_COLUMN]
     if not keeps_hidden:
-        others = [name for name in others if not is_hidden_column(name)]
-    # domains have different issues, whose order must not depend on the run that finished first
-    names = order + (sorted(others) if frame == "deals" else others)
-    if frame == "runs":  # columns that the model does not declare come before the last three columns
-        ending = [name for name in ("seconds", "error", "traceback") if name in order]
-        names = [name for name in names if name not in ending] + ending
-    names = [name for name in names if columns is None or name in columns]
-    series = {name: _series(table.column(name), declared.get(name)) for name in names}
-    # Columns from several shards are new arrays, which long frames need not copy again. Others can be read-only.
-    is_new = frame == "steps" and all(column.num_chunks > 1 for column in table.columns)
-    rows = pd.DataFrame(series, copy=not is_new)
-    if frame not in ("runs", "steps", "parties") or not has_llm_negotiation_columns(layout.columns["runs"]):
-        return rows
+        undeclared_names = [name for name in undeclared_names if not is_hidden_column(name)]
+    if frame == "deals":
+        # Each negotiated issue has a column. Runs can have different issues, and the order must not depend on which
+        # run finished first.
+        undeclared_names.sort()
+
+    names = declared_names + undeclared_names
     if frame == "runs":
-        return without_unanswered(rows)
-    finished = read_frame(folder, "runs", layout, kept).query("status == 'ok'")["run"]
-    return rows[rows["run"].isin(finished)].reset_index(drop=True)
+        last_names = [name for name in ("seconds", "error", "traceback") if name in declared_names]
+        names = [name for name in names if name not in last_names] + last_names
+    return names
 
 
 def read_table(
@@ -166,37 +198,43 @@ def read_table(
 ) -> pa.Table:
     """Return the stored columns of a frame, sorted by run. The arguments are those of `read_frame`."""
     if layout.growth is not None:
+        # The folder has gained runs since the caller read its layout. Use the present layout, but skip the new runs.
         layout, earlier_runs = layout.growth
         kept = earlier_runs if kept is None else np.intersect1d(kept, earlier_runs)
 
-    numbers = None if kept is None else pa.array(kept)
-    tables = (shard for shard in _tables(folder, frame, layout, numbers, columns) if shard.num_columns)
-    if numbers is not None:  # filter each shard at once, so that the other runs never fill the memory
-        tables = (shard.filter(pc.is_in(shard["run"], numbers)) for shard in tables)
+    wanted_runs = None if kept is None else pa.array(kept)
+    all_tables = _read_tables_of_frame(folder, frame, layout, wanted_runs, columns)
+    tables = (shard for shard in all_tables if shard.num_columns)
+    if wanted_runs is not None:  # filter each shard at once, so that the other runs never fill the memory
+        tables = (shard.filter(pc.is_in(shard["run"], wanted_runs)) for shard in tables)
     table = joined(list(tables))
     if table.num_columns:
         runs = table.column("run").to_numpy()
-        if (runs[1:] < runs[:-1]).any():
+        is_unsorted = (runs[1:] < runs[:-1]).any()
+        if is_unsorted:
             table = table.take(pa.array(np.argsort(runs, kind="stable")))
         if frame == "runs":
             _check_distinct(runs, folder)
     return table
 
 
-def _tables(
-    folder: Path, frame: str, layout: Layout, kept: pa.Array | None, columns: Collection[str] | None
+def _read_tables_of_frame(
+    folder: Path, frame: str, layout: Layout, wanted_runs: pa.Array | None, columns: Collection[str] | None
 ) -> Iterator[pa.Table]:
-    """Yield the table of a frame from each journal, and from each shard that has one of the runs in `kept`."""
+    """Yield the table of a frame from each journal, and from each shard that has a wanted run. None wants all runs."""
     for number in shard_numbers(folder):
-        waiting = _waiting(folder, number)
-        if waiting is not None:
-            yield tables_of(waiting, layout, [frame])[frame]
+        journal_entries = _read_unconverted_journal(folder, number)
+        if journal_entries is not None:
+            yield tables_of(journal_entries, layout, [frame])[frame]
             continue
         runs_file = folder / shard_file("runs", number)
         if frame == "runs":
             _check_sweep(runs_file, layout)
-        if kept is not None and not pc.any(pc.is_in(_read(runs_file, ["run"])["run"], kept)).as_py():
-            continue
+        if wanted_runs is not None:
+            runs = _read(runs_file, ["run"])["run"]
+            has_wanted_run = pc.any(pc.is_in(runs, wanted_runs)).as_py()
+            if not has_wanted_run:
+                continue
         if has_rows(folder, frame, number, layout):
             yield _read(folder / shard_file(frame, number), optional=columns)
 
@@ -206,13 +244,20 @@ def has_rows(folder: Path, frame: str, number: int, layout: Layout) -> bool:
     path = folder / shard_file(frame, number)
     if path.exists() or path.name in recorded_checksums(folder):
         return True
-    # Shards of earlier versions have no checksums. But each of their successful runs has rows of these frames.
+
+    # Shards of earlier versions have no checksums that would reveal a lost file. But each successful run has rows of
+    # "steps". It also has rows of "parties" and "operations", if the model fills these frames at all.
     if frame != "steps":
-        declared = layout.columns.get(frame, {}).keys() - {"run", "step"}
-        others = any(shard_file(frame, shard) in names for shard, names in shard_files(folder).items())
-        if frame not in ("parties", "operations") or not (declared or others):
+        if frame not in ("parties", "operations"):
             return False
-    return "ok" in _read(folder / shard_file("runs", number), ["status"])["status"].unique().to_pylist()
+        model_columns = layout.columns.get(frame, {}).keys() - {"run", "step"}
+        is_in_other_shard = any(
+            shard_file(frame, shard) in names for shard, names in shard_files(folder).items()
+        )
+        if not model_columns and not is_in_other_shard:
+            return False
+    statuses = _read(folder / shard_file("runs", number), ["status"])["status"]
+    return "ok" in statuses.unique().to_pylist()
 
 
 def read_shards(folder: Path, numbers: Iterable[int], layout: Layout) -> Iterator[dict[str, pa.Table]]:
@@ -221,18 +266,19 @@ def read_shards(folder: Path, numbers: Iterable[int], layout: Layout) -> Iterato
     A damaged or missing file raises InputError. A caller that replaces the shards therefore loses no runs.
     """
     for number in numbers:
-        waiting = _waiting(folder, number)
-        if waiting is not None:
-            tables = tables_of(waiting, layout, FRAMES)
+        journal_entries = _read_unconverted_journal(folder, number)
+        if journal_entries is not None:
+            tables = tables_of(journal_entries, layout, FRAMES)
             yield {frame: table for frame, table in tables.items() if len(table)}
             continue
         paths = {frame: folder / shard_file(frame, number) for frame in FRAMES}
         _check_sweep(paths["runs"], layout)
-        recorded = recorded_checksums(folder)
-        yield {frame: _read(path) for frame, path in paths.items() if path.exists() or path.name in recorded}
+        checksums = recorded_checksums(folder)
+        # a missing file that has a checksum is lost, and `_read` raises the error
+        yield {frame: _read(path) for frame, path in paths.items() if path.exists() or path.name in checksums}
 
 
-def _waiting(folder: Path, number: int) -> list[bytes] | None:
+def _read_unconverted_journal(folder: Path, number: int) -> list[bytes] | None:
     """Return the entries of a journal that is not a shard yet; None for a shard."""
     runs_file = folder / shard_file("runs", number)
     if runs_file.exists():
@@ -244,23 +290,36 @@ def _waiting(folder: Path, number: int) -> list[bytes] | None:
 
 def find_undeclared_columns(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
     """Return the columns in the shards that the model does not declare, by frame."""
-    dtypes = {str(arrow): dtype for dtype, arrow in ARROW.items() if dtype in ("int64", "float64", "str")}
     dtypes_by_frame: dict[str, dict[str, str]] = {}
     for file in sorted(chain.from_iterable(shard_files(folder).values())):
-        frame = file.partition("-")[0]
-        if frame in layout.columns:
-            for field in _schema(folder / file):
-                dtype = "object" if pa.types.is_list(field.type) else dtypes.get(str(field.type))
-                dtype = "bool" if pa.types.is_boolean(field.type) else dtype
-                if field.name not in layout.columns[frame] and dtype:
-                    dtypes_by_frame.setdefault(frame, {}).setdefault(field.name, dtype)
+        frame, _, _ = file.partition("-")  # the name of a file is the frame, a hyphen and the shard's number
+        if frame not in layout.columns:
+            continue
+        for field in _read_schema(folder / file):
+            if field.name not in layout.columns[frame] and (dtype := _find_dtype(field.type)):
+                frame_dtypes = dtypes_by_frame.setdefault(frame, {})
+                frame_dtypes.setdefault(field.name, dtype)  # the first shard with a column decides its dtype
 
     undeclared = {}
     for frame, stored in dtypes_by_frame.items():
         shown = {name: dtype for name, dtype in stored.items() if not is_hidden_column(name)}
-        shown |= dict.fromkeys(name_honest_means([*layout.columns[frame], *stored]).values(), "float64")
-        undeclared[frame] = {name: Column(dtype, "1", name) for name, dtype in shown.items()}
+        # means over the honest agents are stored as hidden columns, and shown under names such as "honest_age"
+        visible_names = name_honest_means([*layout.columns[frame], *stored]).values()
+        shown |= dict.fromkeys(visible_names, "float64")
+        undeclared[frame] = {name: Column(dtype, unit="1", meaning=name) for name, dtype in shown.items()}
     return undeclared
+
+
+def _find_dtype(arrow_type: pa.DataType) -> str | None:
+    """Return the pandas dtype for a stored type; None for other types than lists, booleans, numbers and texts."""
+    if pa.types.is_list(arrow_type):
+        return "object"
+    if pa.types.is_boolean(arrow_type):
+        return "bool"
+    for dtype in ("int64", "float64", "str"):
+        if arrow_type == ARROW[dtype]:
+            return dtype
+    return None
 
 
 def read_runs(folder: Path, number: int, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
@@ -268,15 +327,16 @@ def read_runs(folder: Path, number: int, layout: Layout) -> tuple[NDArray[np.int
 
     Raises InputError if the file is damaged, or belongs to another sweep.
     """
-    waiting = _waiting(folder, number)
-    if waiting is not None:
-        return runs_in(waiting, folder / journal_file(number), layout)
+    journal_entries = _read_unconverted_journal(folder, number)
+    if journal_entries is not None:
+        return runs_in(journal_entries, folder / journal_file(number), layout)
     path = folder / shard_file("runs", number)
     _check_sweep(path, layout)
     table = _read(path, ["run", "status"])
-    # equal statuses are the same object, which saves memory
-    words = pc.dictionary_encode(table.column("status").combine_chunks())
-    statuses = np.array(words.dictionary.to_pylist(), dtype=object)[words.indices.to_numpy()]
+    # make one Python string for each distinct status, and not one for each run, which saves memory
+    encoded = pc.dictionary_encode(table.column("status").combine_chunks())
+    distinct_statuses = np.array(encoded.dictionary.to_pylist(), dtype=object)
+    statuses = distinct_statuses[encoded.indices.to_numpy()]
     return table.column("run").to_numpy(), statuses.tolist()
 
 
@@ -285,7 +345,7 @@ def runs_in(payloads: Iterable[bytes], journal: Path, layout: Layout) -> tuple[N
     packets = [unpack(payload).runs for payload in payloads]
     runs = np.array([run for columns in packets for run in columns["run"]], dtype=np.int64)
     if runs.max(initial=-1) >= layout.total:
-        raise _another_sweep(journal)
+        raise _build_other_sweep_error(journal)
     return runs, [status for columns in packets for status in columns["status"]]
 
 
@@ -298,18 +358,18 @@ def _check_sweep(path: Path, layout: Layout) -> None:
     if path.name in recorded_checksums(path.parent):
         return
     table = _read(path)
-    if not {"run", "status"} <= {*table.column_names} or not pa.types.is_integer(table["run"].type):
+    if not {"run", "status"}.issubset(table.column_names) or not pa.types.is_integer(table["run"].type):
         raise _build_damage_error(path)
     runs = table["run"].to_numpy()
     if runs.max(initial=-1) >= layout.total:
-        raise _another_sweep(path)
+        raise _build_other_sweep_error(path)
     for name, expected in layout.settings_of(runs).items():
-        if name in table.column_names and not _agree(table[name], expected):
-            raise _another_sweep(path)
+        if name in table.column_names and not _have_same_settings(table[name], expected):
+            raise _build_other_sweep_error(path)
 
 
-def _agree(column: pa.ChunkedArray, expected: pa.Array) -> bool:
-    """Return whether two columns have the same settings. Paths can differ, because files can move."""
+def _have_same_settings(column: pa.ChunkedArray, expected: pa.Array) -> bool:
+    """Return whether two columns have the same settings. Columns with paths always pass, because files can move."""
     texts = [array for array in (column, expected) if pa.types.is_string(array.type)]
     if any(pc.any(pc.match_substring_regex(array, r"[/\\]")).as_py() for array in texts):
         return True
@@ -317,12 +377,12 @@ def _agree(column: pa.ChunkedArray, expected: pa.Array) -> bool:
         equal = pc.equal(column, expected)  # other versions of accord can have other types of numbers
     except pa.ArrowNotImplementedError:  # pyarrow cannot compare these types, such as text and numbers
         return False
-    return pc.all(equal).as_py() is not False
+    return pc.all(equal).as_py() is not False  # None means that there were no values to compare
 
 
 def read_run_numbers_and_statuses(folder: Path, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
     """Return the numbers and statuses of the finished runs, in the order in which they were written."""
-    if layout.growth is not None:
+    if layout.growth is not None:  # skip the runs that the folder has gained since the caller read its layout
         all_numbers, all_statuses = read_run_numbers_and_statuses(folder, layout.growth.layout)
         is_earlier = np.isin(all_numbers, layout.growth.earlier_runs)
         return all_numbers[is_earlier], list(compress(all_statuses, is_earlier))
@@ -339,7 +399,10 @@ def read_run_numbers_and_statuses(folder: Path, layout: Layout) -> tuple[NDArray
 
 
 def _check_distinct(runs: NDArray[np.int64], folder: Path) -> None:
-    if len(runs) and np.count_nonzero(np.bincount(runs)) < len(runs):
+    if not len(runs):
+        return
+    distinct_count = np.count_nonzero(np.bincount(runs))
+    if distinct_count < len(runs):
         raise InputError(
             f"{folder} has some runs twice, perhaps because a shard was copied; accord verify names the shard, and "
             "accord resume removes it"
@@ -349,12 +412,12 @@ def _check_distinct(runs: NDArray[np.int64], folder: Path) -> None:
 def read_recorded_values_of_run(folder: Path, run: int) -> dict[str, Any]:
     """Return the recorded values of a run, by column. The dict is empty if the run is missing."""
     for number in shard_numbers(folder):
-        waiting = _waiting(folder, number)
-        if waiting is None:
+        journal_entries = _read_unconverted_journal(folder, number)
+        if journal_entries is None:
             table = _read(folder / shard_file("runs", number))
             rows = table.filter(pc.equal(table["run"], run)).to_pylist()
         else:
-            rows = [row for packet in map(unpack, waiting) if (row := packet.row(run))]
+            rows = [row for packet in map(unpack, journal_entries) if (row := packet.row(run))]
         if rows:
             return {name: value for name, value in rows[0].items() if not is_hidden_column(name)}
     return {}
@@ -375,13 +438,13 @@ def _read(
         file = pq.ParquetFile(pa.BufferReader(content), page_checksum_verification=True, pre_buffer=False)
         if optional is not None:
             columns = [name for name in file.schema_arrow.names if name in optional]
-        # if a program ends soon after Arrow has started threads, Arrow can abort it
-        table = file.read(columns, use_threads=len(content) > _LARGE)
+        # Avoid threads for small files: if a program ends soon after Arrow has started threads, Arrow can abort it.
+        table = file.read(columns, use_threads=len(content) > _MAX_BYTES_FOR_ONE_THREAD)
     except FileInUseError:  # the file is not damaged, so nothing may repair it
         raise
     except (pa.ArrowException, OSError) as error:
         raise _build_damage_error(path) from error
-    if not {*(columns or ())} <= {*table.column_names}:
+    if columns is not None and not set(columns).issubset(table.column_names):
         raise _build_damage_error(path)
     return table
 
@@ -393,12 +456,12 @@ def check_file(path: Path) -> None:
     """
     recorded = recorded_checksums(path.parent).get(path.name)
     if recorded is None or not path.exists():
-        _read(path)
+        _read(path)  # raises the error if the file is missing or unreadable
     elif sha256(retry_while_in_use(path.read_bytes)).hexdigest() != recorded:
         raise _build_damage_error(path)
 
 
-def _schema(path: Path) -> pa.Schema:
+def _read_schema(path: Path) -> pa.Schema:
     try:
         return pq.read_schema(path)
     except (pa.ArrowException, OSError) as error:
@@ -411,20 +474,23 @@ def _build_damage_error(path: Path) -> DamageError:
     return DamageError(f"{path} is {problem}; {resume} repeats the runs of this shard")
 
 
-def _another_sweep(path: Path) -> InputError:
+def _build_other_sweep_error(path: Path) -> InputError:
     return InputError(f"{path} belongs to another sweep; remove it from {path.parent}")
 
 
-def _series(column: pa.ChunkedArray, declared: Column | None) -> Any:
+def _convert_column(column: pa.ChunkedArray, declared: Column | None) -> Any:
     """Return a column as a series, or as an array, which takes less time, if it needs no conversion."""
     import pandas as pd
 
     if pa.types.is_list(column.type):  # pandas would make an array of arrays from a nested list
         return pd.Series(column.to_pylist(), dtype=object)
-    nullable: dict[Any, Any] = {pa.int64(): pd.Int64Dtype(), pa.bool_(): pd.BooleanDtype()}
+    # "str" also serves for undeclared columns, because it leaves the choice of the dtype to Arrow
     dtype = declared.dtype if declared else "str"
     if dtype in ("float64", "int64") and column.type == ARROW[dtype] and not column.null_count:
         return column.to_numpy()
+
+    # pandas' dtypes "Int64" and "boolean" can hold missing values
+    nullable: dict[Any, Any] = {pa.int64(): pd.Int64Dtype(), pa.bool_(): pd.BooleanDtype()}
     if column.type in nullable and nullable[column.type].name == dtype:
         return nullable[column.type].__from_arrow__(column)
     series: pd.Series[Any] = column.to_pandas(

@@ -18,6 +18,7 @@ from ..designs.levels import level_to_label
 
 __all__ = ["MODEL", "RESULTS_FOLDER", "factor_dtype", "listed", "schema", "without_own_names"]
 
+# The arguments of `Column` are the dtype, the unit ("1" for none) and the meaning.
 _RUN = Column(
     "int64",
     "1",
@@ -36,9 +37,11 @@ RESULTS_FOLDER = Column(
     "str", "1", "folder of the results, with copies of the files of yours that the runs read"
 )
 """The column `results_folder`, which a frame has only if its runs cannot be rebuilt from their cells alone."""
-_WITH_ANSWERS = Column("str", "1", "folder of the results, with the recorded answers that repeat the run")
+_FOLDER_WITH_ANSWERS = Column(
+    "str", "1", "folder of the results, with the recorded answers that repeat the run"
+)
 
-_BEFORE = {
+_LEADING_COLUMNS = {
     "replicate": Column(
         "int64",
         "1",
@@ -62,7 +65,7 @@ _WITNESSES = Column(
     "for each violated property, the parties that show the violation, by their names, or by their node ids if they "
     "have no names; empty if no party does",
 )
-_RESULT = {
+_COMMON_OUTCOMES = {
     "vacuous": Column(
         "str",
         "1",
@@ -70,20 +73,22 @@ _RESULT = {
     ),
     "steps": Column("Int64", "steps", "number of steps in the run"),
 }
-_AFTER = {
+_FINAL_COLUMNS = {
     "seconds": Column(
         "float64", "s", "wall-clock time of the run, or mean time of the runs in its batch; not reproducible"
     ),
     "error": Column("str", "1", "error message in one line; missing if the run succeeded"),
     "traceback": Column("str", "1", "Python traceback of the error; missing if the run raised no exception"),
 }
-_STEP_OF = Column(
+_PROPERTY_STEP = Column(
     "Int64", "steps", "step at which the property began to hold or was violated; missing if neither happened"
 )
 _TRAITORS = Column("int64", "parties", "number of traitors that `traitor_share` stands for")
 _STEP = Column("int64", "steps", "number of the step; 0 is the state before the first step")
-_NULLABLE = {"int64": "Int64", "bool": "boolean", "string": "str", "object": "str"}
-_OWN = frozenset(("run", *_BEFORE, *_AFTER))  # the columns of the runs that no model computes
+# for each dtype that a model can declare, the one that the frame of runs uses, because it must hold missing values
+_NULLABLE_DTYPES = {"int64": "Int64", "bool": "boolean", "string": "str", "object": "str"}
+# the columns of the runs that no model computes
+_SWEEP_COLUMN_NAMES = frozenset(("run", *_LEADING_COLUMNS, *_FINAL_COLUMNS))
 _Value = TypeVar("_Value")
 
 
@@ -107,30 +112,33 @@ def schema(
     """
     levels = dict(factors) if isinstance(factors, Mapping) else dict.fromkeys(factors, ())
     outcomes = without_own_names(model.outcomes, "runs")
+    # a sweep over the share of traitors also shows their number
     if SHARE in levels and has_traitor_share(model.Scenario):
         outcomes = {"traitors": _TRAITORS, **outcomes}
-    runs = {
-        "run": _RUN,
-        "model": MODEL,
-        **{factor: _factor(model, factor, own_levels) for factor, own_levels in levels.items()},
-        **({"control": _CONTROL} if controlled else {}),
-        **_BEFORE,
-        **_verdict(model),
-        model.witness_column: _WITNESSES,
-        **_RESULT,
-        **{name: _nullable(column) for name, column in outcomes.items() if name not in levels},
-        **({**USAGE, "results_folder": _WITH_ANSWERS} if speaking else {}),
-        **_AFTER,
-    }
-    return {
+
+    runs = {"run": _RUN, "model": MODEL}
+    for factor, factor_levels in levels.items():
+        runs[factor] = _build_factor_column(model, factor, factor_levels)
+    if controlled:
+        runs["control"] = _CONTROL
+    runs |= _LEADING_COLUMNS
+    runs |= _build_property_columns(model)
+    runs[model.witness_column] = _WITNESSES
+    runs |= _COMMON_OUTCOMES
+    runs |= {name: _make_nullable(column) for name, column in outcomes.items() if name not in levels}
+    if speaking:
+        runs |= USAGE  # the columns that count a run's answers
+        runs["results_folder"] = _FOLDER_WITH_ANSWERS
+    runs |= _FINAL_COLUMNS
+
+    frames = {
         "runs": runs,
         "steps": {"run": _RUN, "step": _STEP, **without_own_names(model.step_outcomes, "steps")},
         "parties": {"run": _RUN, "step": _STEP, **without_own_names(model.party_outcomes, "parties")},
-        **{
-            frame: {"run": _RUN, **without_own_names(columns, frame)}
-            for frame, columns in model.frame_outcomes.items()
-        },
     }
+    for frame, columns in model.frame_outcomes.items():
+        frames[frame] = {"run": _RUN, **without_own_names(columns, frame)}
+    return frames
 
 
 def without_own_names(columns: Mapping[str, _Value], frame: str) -> Mapping[str, _Value]:
@@ -139,22 +147,22 @@ def without_own_names(columns: Mapping[str, _Value], frame: str) -> Mapping[str,
     >>> without_own_names({"error": 0.5, "gini": 0.2}, "runs")
     {'error_reported': 0.5, 'gini': 0.2}
     """
-    own = _OWN if frame == "runs" else frozenset(("run",))
-    if own.isdisjoint(columns):
+    reserved_names = _SWEEP_COLUMN_NAMES if frame == "runs" else frozenset(("run",))
+    if reserved_names.isdisjoint(columns):
         return columns
-    return {
-        column: columns[name]
-        for name, column in choose_unused_column_names(columns, own, "_reported").items()
-    }
+    new_names = choose_unused_column_names(columns, reserved_names, "_reported")
+    return {new_name: columns[old_name] for old_name, new_name in new_names.items()}
 
 
 def listed(model: type[AgreementModel]) -> dict[str, dict[str, Column]]:
     """Return the columns of each frame for a list. One entry describes the steps of all properties."""
     frames = schema(model)
-    steps = {f"{judged.name}_step" for judged in model.properties}
-    runs = {name: column for name, column in frames["runs"].items() if name not in steps}
-    runs["<property>_step"] = _STEP_OF
-    if issubclass(model, DealingModel) and model._compares_gains:  # they are derived when the runs are read
+    # a printed list of the columns has one entry "<property>_step" in place of all these
+    step_columns = {f"{model_property.name}_step" for model_property in model.properties}
+    runs = {name: column for name, column in frames["runs"].items() if name not in step_columns}
+    runs["<property>_step"] = _PROPERTY_STEP
+    # the columns with changes of the parties' gains are not stored, but derived when the runs are read
+    if issubclass(model, DealingModel) and model._compares_gains:
         runs |= CHANGES | GROUP_CHANGES
     return {**frames, "runs": runs}
 
@@ -167,40 +175,52 @@ def factor_dtype(levels: Iterable[Any]) -> str:
     >>> factor_dtype([1, 2]), factor_dtype([1, 0.5]), factor_dtype(["ring", 1]), factor_dtype([1, None])
     ('int64', 'float64', 'str', 'str')
     """
-    kinds = {type(level_to_label(level)) for level in levels}
-    for allowed, dtype in (({bool}, "bool"), ({int}, "int64"), ({int, float}, "float64")):
-        if kinds and kinds <= allowed:
-            return dtype
+    types = {type(level_to_label(level)) for level in levels}
+    if types == {bool}:
+        return "bool"
+    if types == {int}:
+        return "int64"
+    if types in ({float}, {int, float}):
+        return "float64"
     return "str"
 
 
-def _factor(model: type[AgreementModel], factor: str, levels: Iterable[Any]) -> Column:
-    part, _, parameter = factor.partition(".")
-    info = model.Scenario.model_fields.get(part)
-    if parameter and info is not None:
-        inner = type(info.default).model_fields if isinstance(info.default, Parameters) else {}
-        info = inner.get(parameter)
-    extra = None if info is None else info.json_schema_extra
-    unit = str(extra.get("unit", "1")) if isinstance(extra, dict) else "1"
-    meaning = (info and info.description) or (f"{parameter} of {part}" if parameter else "")
+def _build_factor_column(model: type[AgreementModel], factor: str, levels: Iterable[Any]) -> Column:
+    """Return the column of a factor, with the unit and the description of its pydantic field if there is one.
+
+    A factor such as "network.n" names a parameter of a component. Its field is looked up in the default component.
+    """
+    name, _, inner_name = factor.partition(".")
+    field = model.Scenario.model_fields.get(name)
+    if inner_name and field is not None:
+        inner_fields = type(field.default).model_fields if isinstance(field.default, Parameters) else {}
+        field = inner_fields.get(inner_name)
+
+    unit = "1"
+    meaning = f"{inner_name} of {name}" if inner_name else ""
+    if field is not None:
+        meaning = field.description or meaning
+        if isinstance(field.json_schema_extra, dict):
+            unit = str(field.json_schema_extra.get("unit", "1"))
     return Column(factor_dtype(levels), unit, meaning)
 
 
-def _verdict(model: type[AgreementModel]) -> dict[str, Column]:
-    columns = {
-        judged.name: Column("str", "1", f"held, violated or inconclusive: {judged.meaning}")
-        for judged in model.properties
+def _build_property_columns(model: type[AgreementModel]) -> dict[str, Column]:
+    """Return the verdict of each property, such as agreement, and then the step that decided each verdict."""
+    verdicts = {
+        model_property.name: Column("str", "1", f"held, violated or inconclusive: {model_property.meaning}")
+        for model_property in model.properties
     }
     steps = {
-        f"{judged.name}_step": Column(
+        f"{model_property.name}_step": Column(
             "Int64",
             "steps",
-            f"step at which {judged.name} began to hold or was violated; missing if neither happened",
+            f"step at which {model_property.name} began to hold or was violated; missing if neither happened",
         )
-        for judged in model.properties
+        for model_property in model.properties
     }
-    return columns | steps
+    return verdicts | steps
 
 
-def _nullable(column: Column) -> Column:
-    return Column(_NULLABLE.get(column.dtype, column.dtype), column.unit, column.meaning)
+def _make_nullable(column: Column) -> Column:
+    return Column(_NULLABLE_DTYPES.get(column.dtype, column.dtype), column.unit, column.meaning)

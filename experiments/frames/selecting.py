@@ -1,5 +1,8 @@
 """Selecting runs by the levels of their factors, in any form that the parameter accepts."""
 
+# A factor is a parameter that a sweep varies, and its levels are its values. A point is one combination of levels. The
+# runs are numbered point by point, so the point of a run is its number divided by the number of replicates.
+
 from collections.abc import Iterator, Mapping, Sequence
 from math import isclose, isfinite
 from typing import TYPE_CHECKING, Any
@@ -40,46 +43,56 @@ def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np
     if model is not None:
         wanted = _expand_shorthands(model.Scenario, result, wanted)
 
-    # if other levels played than those of the design, the column decides
-    factors = {factor: shown for factor, shown in result.factors.items() if factor in wanted}
+    # A negotiation can replace the planned level of `rivals` by another tactic. Such a factor is selected by its column
+    # in the runs, which has the tactic that played, and is then removed from `wanted`.
+    factors = {factor: labels for factor, labels in result.factors.items() if factor in wanted}
     for factor, played in list_played_levels(runs, factors).items():
-        is_wanted = mark_points_with_levels(
-            Design({factor: played}), {factor: wanted.pop(factor)}, model, files
-        )
+        wanted_levels = wanted.pop(factor)
+        is_wanted = mark_points_with_levels(Design({factor: played}), {factor: wanted_levels}, model, files)
         runs = runs[runs[factor].isin(np.array(played)[is_wanted])]
 
-    is_chosen = mark_points_with_levels(result.design, wanted, model, files)
-    numbers: NDArray[np.int64] = drop_replaced_runs(runs, wanted)["run"].to_numpy()
-    return numbers[is_chosen[numbers // result.replicates]]
+    is_wanted_point = mark_points_with_levels(result.design, wanted, model, files)
+    # a factor such as "rivals.beta" has no value in runs whose tactic was replaced, so they are never selected by it
+    run_numbers: NDArray[np.int64] = drop_replaced_runs(runs, wanted)["run"].to_numpy()
+    points = run_numbers // result.replicates
+    return run_numbers[is_wanted_point[points]]
 
 
 def _expand_shorthands(
     scenario_class: type[Scenario], result: "Result", wanted: dict[str, Any]
 ) -> dict[str, Any]:
-    """Return the wanted levels with the standard attacks and placements in the place of their shorthands."""
-    # a user's class `Byzantine` is a level of its own
+    """Return the wanted levels, in which the shorthands "byzantine" and "weak-spots" have become several levels.
+
+    They stand for the model's standard attacks and standard placements.
+    """
+    # the word is no shorthand if it is itself a level, for example that of a user's class `Byzantine`
     expandable = {
         factor: wanted[factor]
         for factor, word in SHORTHANDS.items()
         if factor in wanted and word not in result.design.levels.get(factor, ())
     }
-    separate = LATER_ATTACKS - result._list_pooled_attacks(scenario_class.standard_attacks)
-    return {**wanted, **expand_attacks(scenario_class, expandable, without=separate)}
+    # `LATER_ATTACKS` became standard after version 0.9.0. Leave out those that "byzantine" did not mean in this sweep.
+    excluded = LATER_ATTACKS - result._list_pooled_attacks(scenario_class.standard_attacks)
+    return {**wanted, **expand_attacks(scenario_class, expandable, without=excluded)}
 
 
-def _resolve_level_names(result: "Result", factor: str, given: Any) -> Any:
-    """Return one or several levels of a factor, with the levels themselves in the place of their names."""
-    if isinstance(given, Iterator):  # the levels are read several times
-        given = expand_levels(given, factor, distinct=False)
-    names = {row.stored: row.name for row in result._levels.get_rows(factor) if row.name}
-    if not names:
-        return given
-    by_name = {names.get(str(level_to_label(level))): level for level in result.design.levels[factor]}
-    if isinstance(given, str):
-        return [by_name[given]] if given in by_name else given
-    if isinstance(given, list | tuple) or getattr(given, "ndim", 0) == 1:
-        return [by_name.get(level, level) if isinstance(level, str) else level for level in given]
-    return given
+def _resolve_level_names(result: "Result", factor: str, wanted: Any) -> Any:
+    """Return the wanted level or levels of a factor. A name that the user gave to a level is replaced by the level."""
+    if isinstance(wanted, Iterator):  # an iterator can be read only once
+        wanted = expand_levels(wanted, factor, distinct=False)
+    name_by_label = {row.stored: row.name for row in result._levels.get_rows(factor) if row.name}
+    if not name_by_label:
+        return wanted
+
+    level_by_name = {
+        name_by_label.get(str(level_to_label(level))): level for level in result.design.levels[factor]
+    }
+    if isinstance(wanted, str):
+        return [level_by_name[wanted]] if wanted in level_by_name else wanted
+    is_sequence = isinstance(wanted, list | tuple) or getattr(wanted, "ndim", 0) == 1
+    if is_sequence:
+        return [level_by_name.get(level, level) if isinstance(level, str) else level for level in wanted]
+    return wanted
 
 
 def mark_points_with_levels(
@@ -95,8 +108,8 @@ def mark_points_with_levels(
 
     Raises InputError if a name is not a factor, or a value is not a level of its factor.
     """
-    places = design.find_level_indices(np.arange(len(design)))
-    chosen = np.ones(len(design), dtype=bool)
+    level_indices = design.find_level_indices(np.arange(len(design)))  # by factor, for each point
+    is_wanted_point = np.ones(len(design), dtype=bool)
     for factor, wanted in given.items():
         if factor not in design.levels:
             raise InputError(
@@ -104,40 +117,60 @@ def mark_points_with_levels(
                 "result.only(...) to select runs by other columns"
             )
         field = None if model is None else find_field_of_factor(model, design, factor)
+        wanted_indices = _find_wanted_levels(factor, design.levels[factor], wanted, field, files)
+        is_wanted_point &= np.isin(level_indices[factor], wanted_indices)
+    return is_wanted_point
 
-        def meaning(level: Any, field: Any = field) -> Any:
-            plain = _read(level)
-            part = (
-                plain
-                if field is None
-                else build_part(field, files.replace_changed_files_by_copies(plain, exact=False))
-            )
-            if isinstance(part, str):
-                return _try_parse_text(part)
-            if isinstance(part, Parameters):
-                return part
-            # True equals 1 in Python, but they are different levels
-            return type(part) is bool, list(part) if isinstance(part, tuple) else level_to_label(part)
 
-        known = [meaning(level) for level in design.levels[factor]]
-        matches = []
-        texts: dict[str, list[int]] = {}
-        for place, level in enumerate(design.levels[factor]):
-            if isinstance(level, str):
-                texts.setdefault(level, []).append(place)
-        is_level = isinstance(wanted, str) and wanted in texts
-        for choice in [wanted] if is_level else expand_levels(wanted, factor, distinct=False):
-            # different texts, such as "1" and "1.0", can have the same meaning
-            exact = texts.get(choice) if isinstance(choice, str) else None
-            if isinstance(choice, type):  # the manifest has only the label of a class
-                exact = texts.get(level_to_label(choice if field is None else build_part(field, choice)))
-            same = exact or [place for place, level in enumerate(known) if level == meaning(choice)]
-            same = same or _find_rounded_level(design.levels[factor], _read(choice))
-            if not same:
-                raise InputError(_describe_unknown_level(factor, choice, design.levels[factor]))
-            matches += same
-        chosen &= np.isin(places[factor], matches)
-    return chosen
+def _find_wanted_levels(
+    factor: str, levels: Sequence[Any], wanted: Any, field: Any, files: StoredFiles
+) -> list[int]:
+    """Return the indices of the wanted levels of a factor. `field` is its pydantic field, or None if unknown."""
+    meanings = [_interpret_level(level, field, files) for level in levels]
+    indices_by_text: dict[str, list[int]] = {}
+    for index, level in enumerate(levels):
+        if isinstance(level, str):
+            indices_by_text.setdefault(level, []).append(index)
+
+    # a text that is a level stands for itself, even if it looks like a list or a range
+    is_one_level = isinstance(wanted, str) and wanted in indices_by_text
+    choices = [wanted] if is_one_level else expand_levels(wanted, factor, distinct=False)
+
+    wanted_indices = []
+    for choice in choices:
+        # An equal text comes first, because different levels, such as "1" and "1.0", can have the same meaning.
+        matches: list[int] | None = None
+        if isinstance(choice, str):
+            matches = indices_by_text.get(choice)
+        elif isinstance(choice, type):  # the manifest has only the label of a class
+            label = level_to_label(choice if field is None else build_part(field, choice))
+            matches = indices_by_text.get(label)
+        if not matches:
+            wanted_meaning = _interpret_level(choice, field, files)
+            matches = [index for index, meaning in enumerate(meanings) if meaning == wanted_meaning]
+        if not matches:
+            matches = _find_rounded_level(levels, _parse_level(choice))
+        if not matches:
+            raise InputError(_describe_unknown_level(factor, choice, levels))
+        wanted_indices += matches
+    return wanted_indices
+
+
+def _interpret_level(level: Any, field: Any, files: StoredFiles) -> Any:
+    """Return a value that is equal for all ways to write a level, such as "ring(30)" and "ring(n=30)".
+
+    The value serves only for comparisons.
+    """
+    value = _parse_level(level)
+    if field is not None:
+        value = build_part(field, files.replace_changed_files_by_copies(value, exact=False))
+    if isinstance(value, str):
+        return _try_parse_text(value)
+    if isinstance(value, Parameters):
+        return value
+    plain_value = list(value) if isinstance(value, tuple) else level_to_label(value)
+    is_boolean = type(value) is bool  # True equals 1 in Python, but they are different levels
+    return is_boolean, plain_value
 
 
 def _describe_unknown_level(factor: str, wanted: Any, levels: Sequence[Any]) -> str:
@@ -145,26 +178,27 @@ def _describe_unknown_level(factor: str, wanted: Any, levels: Sequence[Any]) -> 
     message = (
         f"{factor}={label!r:.80} is not a level of this sweep; the levels are {', '.join(map(str, levels))}"
     )
-    word = SHORTHANDS.get(factor)
-    if word and label != word and find_similar_names(str(label), [word]):
-        return f"{message}; did you mean {word!r}?"
+    shorthand = SHORTHANDS.get(factor)
+    if shorthand and label != shorthand and find_similar_names(str(label), [shorthand]):
+        return f"{message}; did you mean {shorthand!r}?"
     return message
 
 
 def _find_rounded_level(levels: Sequence[Any], wanted: Any) -> list[int]:
-    """Return the places of the level that differs from a number only by rounding; none if several levels do."""
+    """Return the indices of the level that differs from a number only by rounding; none if several levels do."""
     if not _is_finite_number(wanted):
         return []
 
-    numbers = {place: level for place, level in enumerate(levels) if _is_finite_number(level)}
-    # in a range that crosses zero, the error at zero is as large as those at the ends
+    numbers = {index: level for index, level in enumerate(levels) if _is_finite_number(level)}
+    # A range that crosses zero can have a level such as 1e-17 in place of 0. A relative tolerance never matches 0, so
+    # the width of the range gives an absolute one.
     lowest = min(numbers.values(), default=0)
     highest = max(numbers.values(), default=0)
     margin = _ROUNDING * (highest - lowest) if wanted == 0 and lowest < 0 < highest else 0.0
 
     close = {
-        place: level
-        for place, level in numbers.items()
+        index: level
+        for index, level in numbers.items()
         if isinstance(level - wanted, float)  # two integers have no rounding error
         and isclose(level, wanted, rel_tol=_ROUNDING, abs_tol=margin)
     }
@@ -175,7 +209,7 @@ def _is_finite_number(level: Any) -> bool:
     return type(level) is int or (isinstance(level, float) and isfinite(level))
 
 
-def _read(level: Any) -> Any:
+def _parse_level(level: Any) -> Any:
     """Return the value that a level stands for if it is a text form, and otherwise the level."""
     if not isinstance(level, str):
         return level

@@ -4,6 +4,11 @@ The finished runs get the numbers that they have in the larger sweep. Its result
 were computed at once. In the same way, the runs from another system get the separators that the sweep's paths have now.
 """
 
+# A design has points, each of which is one combination of the factors' levels. A `Plan` is the sweep that the user asks
+# for now, and a `Layout` describes the runs in a folder. The identity of a sweep is the mapping in its manifest with
+# everything that determines the results. Its key "factors" has the exact value of each level, whereas the design of a
+# layout has only the labels that the frames show.
+
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -35,6 +40,7 @@ from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shard_tables import Tables
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
 from ..user_code.origins import with_current_code
+from ..user_code.stored_files import StoredFiles
 from .rewriting import rewritten
 from .verifying import mend
 
@@ -54,16 +60,18 @@ def grow(folder: Path, plan: Plan) -> bool:
         return False
 
     manifest, layout = read_manifest_and_layout(folder)
-    recorded = manifest["identity"]
-    stored = get_stored_files(folder, manifest)
-    identity = stored.with_recorded_checksums(json.loads(json.dumps(plan.identity())))
+    stored_files = get_stored_files(folder, manifest)
+    new_identity = _build_identity(plan, stored_files)
     checksums = plan.inputs.hash_files()
-    files = {path: stored.recorded_checksum(path, checksum) for path, checksum in checksums.items()}
+    # an input file of which only the line ends have changed keeps its recorded checksum
+    file_checksums = {
+        path: stored_files.recorded_checksum(path, checksum) for path, checksum in checksums.items()
+    }
 
     # the number of a run is point * replicates + replicate
     old_points, replicates = np.divmod(np.arange(layout.total), layout.replicates)
     new_numbers = new_points[old_points] * plan.replicates + replicates
-    mend(folder, manifest, layout)
+    mend(folder, manifest, layout)  # removes faulty shards
     finished, _ = read_run_numbers_and_statuses(folder, layout)
     if plan.until is None and plan.layout.total > layout.total:
         _LOG.warning(
@@ -77,24 +85,21 @@ def grow(folder: Path, plan: Plan) -> bool:
         {**session, "runs": renumbered(session["runs"], new_numbers)}
         for session in list_sessions_with_their_runs(manifest, finished)
     ]
-    description = json.loads(json.dumps(plan.description(), default=str))
-    # other versions of accord can have other defaults, and all runs use those of the first session
-    description["scenario"] = manifest["plan"].get("scenario")
-    description["columns"] = with_recorded_meanings(description["columns"], manifest["plan"]["columns"])
-    # a plan that was restored from the folder has gained only replicates, so the manifest keeps its forms of the levels
-    if plan.origin.is_restored:
-        del description["typed"], description["ambiguous"]
-    code_and_versions = {"code": with_current_code(recorded, identity), "versions": recorded["versions"]}
+    description = _describe_larger_plan(plan, manifest["plan"])
+    old_identity = manifest["identity"]
+    code = with_current_code(old_identity, new_identity)
     new_manifest = {
         **manifest,
-        "identity": {**identity, **code_and_versions},
-        "files": stored.original_text(files),
-        "plan": {**manifest["plan"], **description},
+        "identity": {**new_identity, "code": code, "versions": old_identity["versions"]},
+        "files": stored_files.original_text(file_checksums),  # with the user's paths, not those of the copies
+        "plan": description,
         "sessions": sessions,
     }
-    if not np.array_equal(new_points, np.arange(len(plan.design))):
-        new_manifest.pop("cautions", None)  # the store writes those of the new points
-    new_manifest.pop(EXPECTED_CAUTIONS_KEY, None)  # the larger sweep needs its own study to declare them
+    has_same_points = np.array_equal(new_points, np.arange(len(plan.design)))
+    if not has_same_points:
+        new_manifest.pop("cautions", None)  # the sweep later stores the cautions about its new points
+    # a study can declare which cautions it expects, but this holds only for its own, smaller sweep
+    new_manifest.pop(EXPECTED_CAUTIONS_KEY, None)
 
     old_shards = shard_numbers(folder)
     level_names = get_stored_files(folder, new_manifest).name_levels_without_absolute_paths(
@@ -108,41 +113,63 @@ def grow(folder: Path, plan: Plan) -> bool:
     return True
 
 
+def _build_identity(plan: Plan, stored_files: StoredFiles) -> Any:
+    """Return the identity of a plan in the form that the folder's manifest would have after reading it from JSON."""
+    plain_identity = json.loads(json.dumps(plan.identity()))
+    return stored_files.with_recorded_checksums(plain_identity)
+
+
+def _describe_larger_plan(plan: Plan, old_description: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the entry "plan" of the new manifest."""
+    description = json.loads(json.dumps(plan.description(), default=str))
+    # other versions of accord can have other defaults, and all runs use those of the first session
+    description["scenario"] = old_description.get("scenario")
+    description["columns"] = with_recorded_meanings(description["columns"], old_description["columns"])
+    # A plan that was restored from the folder has gained only replicates. The old entries on how the user wrote the
+    # levels therefore stay.
+    if plan.origin.is_restored:
+        del description["typed"], description["ambiguous"]
+    return {**old_description, **description}
+
+
 def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] | None:
     """Return the number that each point of a folder has in a plan; None if the plan is not a larger sweep.
 
     The folder does not change. If it could grow, but a file of the user has changed, it is refused.
     """
     manifest, layout = read_manifest_and_layout(folder)
-    recorded = manifest["identity"]
-    stored = get_stored_files(folder, manifest)
-    identity = stored.with_recorded_checksums(json.loads(json.dumps(plan.identity())))
+    stored_files = get_stored_files(folder, manifest)
+    old_identity = manifest["identity"]
+    new_identity = _build_identity(plan, stored_files)
     is_same = (
-        not describe_identity_difference(recorded, identity)
+        not describe_identity_difference(old_identity, new_identity)
         and layout.design.levels == plan.layout.design.levels
     )
     if is_same:
         return None
-    if describe_identity_difference(fixed(recorded), fixed(identity)) or layout.replicates > plan.replicates:
+    # `fixed` keeps the entries of an identity that growth must not change, such as the model and the seed
+    has_other_basis = describe_identity_difference(fixed(old_identity), fixed(new_identity))
+    if has_other_basis or layout.replicates > plan.replicates:
         return None
     if plan.listed_seeds[: layout.replicates] != layout.listed_seeds:
         return None
 
     paths = set(find_path_objects(plan.design.levels.values()))
-    levels = unify_paths([recorded["factors"], identity["factors"]], paths)
-    # in runs from before this correction, the price range of `trade` and the k of `chatterjee-samuelson` were fixed
+    levels = unify_paths([old_identity["factors"], new_identity["factors"]], paths)  # with forward slashes
+    # Before the correction "trade-range", the price range of `trade` and the k of `chatterjee-samuelson` had fixed
+    # defaults. For a folder from that time, both sides are compared with these defaults.
     if "trade-range" not in manifest.get("corrections", ()):
         levels = with_former_defaults(levels)
     old_levels, new_levels = levels
     new_points = _match_points(layout.design, old_levels, plan.layout.design, new_levels)
     if new_points is None:
         return None
-    if plan.design.own_seeds and not np.array_equal(
-        layout.design.derive_point_seeds(np.arange(len(layout.design)), layout.seed),
-        plan.design.derive_point_seeds(new_points, plan.seed),
-    ):
-        return None  # other points of the sample have these seeds now
-    check_files(folder, stored, stored.original_text(plan.inputs.hash_files()))
+    if plan.design.own_seeds:  # each point has a seed of its own, which must stay the same
+        old_seeds = layout.design.derive_point_seeds(np.arange(len(layout.design)), layout.seed)
+        new_seeds = plan.design.derive_point_seeds(new_points, plan.seed)
+        if not np.array_equal(old_seeds, new_seeds):
+            return None
+    check_files(folder, stored_files, stored_files.original_text(plan.inputs.hash_files()))
     return new_points
 
 
@@ -158,11 +185,8 @@ def keeps_run_numbers(
         return False
 
     new_points = _match_points(old.design, old_levels, new.design, new_levels)
-    if (
-        new_points is None
-        or not np.array_equal(new_points, points)
-        or old.design.control != new.design.control
-    ):
+    keeps_points = new_points is not None and np.array_equal(new_points, points)
+    if not keeps_points or old.design.control != new.design.control:
         return False
     if not old.design.control:
         return True
@@ -188,32 +212,35 @@ def _match_points(
         old_indices[factor] = _match_levels(old_pairs, new_pairs)
         new_indices[factor] = _match_levels(new_pairs, new_pairs)
 
+    # On a network, a call auction without a price rule equals one with the rule "pairs", so these also match.
     is_market_on_network = "institution" in old_indices and None not in old_levels.get("network", [None])
     if is_market_on_network:
-        auctions = [
+        auction_indices = [
             _find_auction_with_pairs(level, new_levels["institution"]) for level in old_levels["institution"]
         ]
         is_unmatched = old_indices["institution"] < 0
-        old_indices["institution"] = np.where(is_unmatched, auctions, old_indices["institution"])
+        old_indices["institution"] = np.where(is_unmatched, auction_indices, old_indices["institution"])
     if any((indices < 0).any() for indices in old_indices.values()):
         return None
-    return _match_columns(
-        _index_levels_at_points(old, old_indices), _index_levels_at_points(new, new_indices)
-    )
+    old_columns = _index_levels_at_points(old, old_indices)  # one column for each point
+    new_columns = _index_levels_at_points(new, new_indices)
+    return _match_columns(old_columns, new_columns)
 
 
 def _match_columns(old: NDArray[np.int64], new: NDArray[np.int64]) -> NDArray[np.int64] | None:
     """Return the index that each column of `old` has in `new`; None if one is missing there.
 
-    Paired levels can have the same point several times. Its second occurrence then matches the second one, and so on.
+    A design can list the same point several times. Its second occurrence then matches the second one, and so on.
     """
     # equal columns get equal codes
     _, codes = np.unique(np.concatenate([old, new], axis=1), axis=1, return_inverse=True)
     old_codes, new_codes = np.split(codes.ravel(), [old.shape[1]])
-    # a key combines the code with the number of its occurrence
+    # A key combines the code with the number of its occurrence. This number is below len(codes), so keys are unique.
     old_keys = old_codes * len(codes) + _count_earlier_equals(old_codes)
     new_keys = new_codes * len(codes) + _count_earlier_equals(new_codes)
 
+    # Look up each old key among the new ones by binary search. A missing key finds a neighbour, which the last line
+    # detects.
     order = np.argsort(new_keys)
     ranks = np.searchsorted(new_keys, old_keys, sorter=order)
     indices = order[np.minimum(ranks, len(new_keys) - 1)]
@@ -237,8 +264,10 @@ def _index_levels_at_points(design: Design, level_ids: Mapping[str, NDArray[np.i
     For each factor, `level_ids` has the number that identifies each of its levels.
     """
     level_indices = design.find_level_indices(np.arange(len(design)))
-    constant = np.zeros(len(design), dtype=np.int64)  # for a design without factors
-    return np.stack([constant, *(level_ids[factor][indices] for factor, indices in level_indices.items())])
+    rows = [level_ids[factor][indices] for factor, indices in level_indices.items()]
+    # `np.stack` needs a row even if the design has no factors
+    zero_row = np.zeros(len(design), dtype=np.int64)
+    return np.stack([zero_row, *rows])
 
 
 def _match_levels(
@@ -253,14 +282,21 @@ def _match_levels(
         first_by_text.setdefault(level_text(value), index)
     matches = [first_by_text.get(level_text(value), -1) for value, _ in levels]
     for index, (value, label) in enumerate(levels):
-        # another version of accord can have more parameters
         if matches[index] < 0 and isinstance(value, Mapping):
-            for candidate_index, (other_value, other_label) in enumerate(candidates):
-                has_same_label = unify_label(label) == unify_label(other_label)
-                if has_same_label and not difference(common(value, other_value), common(other_value, value)):
-                    matches[index] = candidate_index
-                    break
+            matches[index] = _find_level_of_other_version(value, label, candidates)
     return np.array(matches, dtype=np.int64)
+
+
+def _find_level_of_other_version(value: Any, label: Any, candidates: Sequence[tuple[Any, Any]]) -> int:
+    """Return the index of the first candidate with the same label and the same shared parameters; -1 if there is none.
+
+    Another version of accord can record more parameters for the same level. `common` drops those at their defaults.
+    """
+    for index, (other_value, other_label) in enumerate(candidates):
+        has_same_label = unify_label(label) == unify_label(other_label)
+        if has_same_label and not difference(common(value, other_value), common(other_value, value)):
+            return index
+    return -1
 
 
 def _count_earlier_equals(codes: NDArray[np.int64]) -> NDArray[np.int64]:
@@ -269,6 +305,7 @@ def _count_earlier_equals(codes: NDArray[np.int64]) -> NDArray[np.int64]:
     >>> _count_earlier_equals(np.array([4, 7, 4, 4])).tolist()
     [0, 0, 1, 2]
     """
+    # After sorting, equal codes form groups. The answer is the distance of a code from the start of its group.
     order = np.argsort(codes, kind="stable")
     _, starts, counts = np.unique(codes[order], return_index=True, return_counts=True)
     earlier_equals = np.empty_like(codes)
@@ -288,7 +325,7 @@ def _renumber_tables(
                 table.column_names.index("run"), "run", pa.array(runs)
             )
             continue
-        # `settings_of` without runs gives just the names of the columns
+        # Replace the columns with the settings. `settings_of` for no runs gives just their names.
         old_settings = [name for name in old.settings_of(runs[:0]) if name in table.column_names]
         results = table.drop_columns(old_settings)
         columns = {name: results[name] for name in results.column_names}

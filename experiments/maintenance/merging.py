@@ -1,5 +1,8 @@
 """Merging: combine the folders with the parts of a sweep into one folder."""
 
+# Each folder has a manifest, which describes its sweep, and shards, which are the files with its runs. The manifest
+# lists the sessions, which are the calls that computed runs, and the corrections of accord that these runs include.
+
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
@@ -79,60 +82,76 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     recover_folder(folder)
     has_results = (folder / MANIFEST).exists() or bool(shard_files(folder))
     folders = [folder, *sources] if has_results else sources
-    contents = {source: read_manifest_and_layout(source) for source in folders}
+    manifests: dict[Path, dict[str, Any]] = {}
+    layouts: dict[Path, Layout] = {}
+    for source in folders:
+        manifests[source], layouts[source] = read_manifest_and_layout(source)
 
     # the manifest of the first folder becomes that of the whole sweep
-    first, *others = contents
-    manifest, layout = contents[first]
+    first, *others = manifests
+    manifest, layout = manifests[first], layouts[first]
     for source in others:
-        other_manifest, _ = contents[source]
-        _check_same_sweep(first, manifest, source, other_manifest)
-        warn_of_retyped_part(first, manifest, source, other_manifest)
+        _check_same_sweep(first, manifest, source, manifests[source])
+        warn_of_retyped_part(first, manifest, source, manifests[source])
     for source in sources:
         refuse_symbolic_links(source)  # their files are copied
-        check_intact(source, *contents[source])
+        check_intact(source, manifests[source], layouts[source])
 
     _check_no_lost_answers(folder, manifest if has_results else {})
     check_same_answers([folder, *sources])
 
-    names = get_stored_files(first, manifest).name_levels_without_absolute_paths(layout.design)
-    layout = replace(layout, names=names)
+    level_names = get_stored_files(first, manifest).name_levels_without_absolute_paths(layout.design)
+    layout = replace(layout, names=level_names)
     folder.mkdir(parents=True, exist_ok=True)
     with Lock(folder):
         if has_results:
-            mend(folder, manifest, layout)
+            mend(folder, manifest, layout)  # removes faulty shards
 
-        finished = np.zeros(layout.total, dtype=np.bool_)
-        sessions: list[dict[str, Any]] = []
-        counts: Counter[str] = Counter()
+        # the new shards and the manifest appear in the folder together, at the end of this block
         with rewritten(folder, replaced=()) as shards:
-            for source, (source_manifest, _) in contents.items():
-                if source == folder:
-                    runs, statuses = read_run_numbers_and_statuses(source, layout)
-                else:
-                    runs, statuses = _add_runs(source, layout, finished, shards)
-                    _add_files(source, folder)
-
-                source_sessions = _list_sessions_with_new_runs(source_manifest, runs, finished)
-                if source != first:
-                    source_sessions = [session for session in source_sessions if session["runs"]]
-                sessions += source_sessions
-                counts.update(
-                    status for status, is_new in zip(statuses, ~finished[runs], strict=True) if is_new
-                )
-                finished[runs] = True
+            finished, sessions, counts = _gather_runs(folder, manifests, layout, shards)
 
             merged = {name: value for name, value in manifest.items() if name != "part"}
-            merged |= packed(folder, sources)  # combines the recorded answers, and returns their number
+            # `packed` combines the recorded answers of language models, and returns the entry with their number
+            merged |= packed(folder, sources)
+            # these are the user's classes that the sweep got as Python objects
             if classes := read_given_classes(manifest, first):
                 merged["classes"] = [given_class.to_json(folder) for given_class in classes]
-            merged["corrections"] = _list_shared_corrections([other for other, _ in contents.values()])
+            merged["corrections"] = _list_shared_corrections(list(manifests.values()))
             write_manifest(folder, {**merged, "sessions": sessions, "counts": dict(counts)}, shards.folder)
 
-    parts_of_sweep = [source_layout.part for _, source_layout in contents.values()]
+    parts_of_sweep = [source_layout.part for source_layout in layouts.values()]
     part_counts = {part.of_how_many for part in parts_of_sweep if isinstance(part, Part)}
     _report_missing(layout, finished, part_counts)
     return Result(folder)
+
+
+def _gather_runs(
+    folder: Path, manifests: dict[Path, dict[str, Any]], layout: Layout, shards: NewShards
+) -> tuple[NDArray[np.bool_], list[dict[str, Any]], Counter[str]]:
+    """Add the runs of all folders in `manifests` to `folder`. If several have a run, the first of them supplies it.
+
+    Return for each run of the sweep whether it is finished, the sessions that computed these runs, and their number
+    by status.
+    """
+    finished = np.zeros(layout.total, dtype=np.bool_)
+    sessions: list[dict[str, Any]] = []
+    counts: Counter[str] = Counter()
+    first = next(iter(manifests))
+    for source, manifest in manifests.items():
+        if source == folder:  # its runs are already in place
+            runs, statuses = read_run_numbers_and_statuses(source, layout)
+        else:
+            runs, statuses = _add_runs(source, layout, finished, shards)
+            _add_files(source, folder)
+
+        source_sessions = _list_sessions_with_new_runs(manifest, runs, finished)
+        if source != first:  # only the first folder keeps its sessions that add no runs
+            source_sessions = [session for session in source_sessions if session["runs"]]
+        sessions += source_sessions
+        counts.update(status for status, is_new in zip(statuses, ~finished[runs], strict=True) if is_new)
+        finished[runs] = True
+    return finished, sessions, counts
 
 
 def _check_no_lost_answers(folder: Path, manifest: Any) -> None:
@@ -149,7 +168,8 @@ def _list_sessions_with_new_runs(
     manifest: Any, runs: NDArray[np.int64], finished: NDArray[np.bool_]
 ) -> list[dict[str, Any]]:
     """Return the sessions of a folder with these `runs`. Each lists only those that are not `finished` yet."""
-    numbers = np.where(finished, -1, np.arange(len(finished)))  # `renumbered` leaves out negative numbers
+    # each run keeps its number, except that a finished one gets -1, which `renumbered` leaves out
+    numbers = np.where(finished, -1, np.arange(len(finished)))
     return [
         {**session, "runs": renumbered(session["runs"], numbers)}
         for session in list_sessions_with_their_runs(manifest, runs)
@@ -180,41 +200,52 @@ def _list_started_parts(folder: Path) -> list[Path]:
 
 def _check_same_sweep(first: Path, manifest: Any, source: Path, other_manifest: Any) -> None:
     """Raise InputError if two folders have runs of different sweeps."""
-    pairs = (first, manifest), (source, other_manifest)
+    # An identity has everything that determines the results. Line ends and separators in paths must not count.
     identities = [
-        get_stored_files(folder, recorded).with_unix_checksums(recorded["identity"])
-        for folder, recorded in pairs
+        get_stored_files(first, manifest).with_unix_checksums(manifest["identity"]),
+        get_stored_files(source, other_manifest).with_unix_checksums(other_manifest["identity"]),
     ]
     identities = unify_paths(identities)
-    change = describe_identity_difference(*identities)
-    levels = [identity["factors"] for identity in identities]
-    # The comparison above treats a derived value like its former default, such as the price range of `trade`. Since the
-    # correction "trade-range", the two can give different runs.
-    can_derive = all(
-        "trade-range" in recorded.get("corrections", ()) for recorded in (manifest, other_manifest)
+    change = (
+        describe_identity_difference(*identities)
+        or _describe_derived_difference(identities, manifest, other_manifest)
+        or _describe_code_difference(identities, manifest, other_manifest)
     )
-    if can_derive and not change and not difference(*with_former_defaults(levels)):
-        change = difference(levels[0], levels[1], "factors")
-
-    # without comparable checksums of the loaded code, the files decide
-    file_checksums = [_list_code_checksums(manifest), _list_code_checksums(other_manifest)]
-    is_script = manifest["plan"]["model"].startswith("__main__:")  # the code around its model may change
-    are_files_edited = (
-        not (have_comparable_code_checksums(*identities) or is_script)
-        and file_checksums[0] != file_checksums[1]
-    )
-    if not change and (list_edited_user_code_names(identities) or are_files_edited):
-        change = "the code of the model differs"
-    if not change and (names := list_changed_names(identities, VALUE)):
-        change = f"{names[0]} differs, and your code reads it"
     if change:
         raise InputError(
             f"{source} has runs of another sweep than {first}: {change}; merge the parts of one sweep"
         )
 
 
+def _describe_derived_difference(identities: list[Any], manifest: Any, other_manifest: Any) -> str | None:
+    """Return the difference if one folder derives a parameter, and the other states its former default.
+
+    `describe_identity_difference` treats these as equal. But since the correction "trade-range", a derived value such
+    as the price range of `trade` can differ from the former default, and give other runs.
+    """
+    if any("trade-range" not in recorded.get("corrections", ()) for recorded in (manifest, other_manifest)):
+        return None
+    levels, other_levels = (identity["factors"] for identity in identities)
+    differs_otherwise = difference(with_former_defaults(levels), with_former_defaults(other_levels))
+    return None if differs_otherwise else difference(levels, other_levels, "factors")
+
+
+def _describe_code_difference(identities: list[Any], manifest: Any, other_manifest: Any) -> str | None:
+    """Return how the user's code, or a value that it reads, differs between two folders; None if it is the same."""
+    # If the checksums of the loaded code cannot be compared, those of its files decide. A script is an exception,
+    # because the lines around its model may change.
+    is_script = manifest["plan"]["model"].startswith("__main__:")
+    files_decide = not have_comparable_code_checksums(*identities) and not is_script
+    are_files_edited = files_decide and _list_code_checksums(manifest) != _list_code_checksums(other_manifest)
+    if list_edited_user_code_names(identities) or are_files_edited:
+        return "the code of the model differs"
+    if names := list_changed_names(identities, VALUE):
+        return f"{names[0]} differs, and your code reads it"
+    return None
+
+
 def _list_code_checksums(manifest: Any) -> list[Any]:
-    """Return the checksums of the files with the user's model, and of those with the user's parts."""
+    """Return the checksums of the files with the user's model, and with other classes, such as a rule."""
     return [manifest.get("source"), *(part["source"] for part in manifest.get("parts", {}).values())]
 
 
@@ -239,7 +270,7 @@ def _add_runs(
 
 
 def _add_files(source: Path, folder: Path) -> None:
-    """Copy the copies of the user's files and networks from one folder to another."""
+    """Copy the input files and the networks that a folder of results has stored to another folder."""
     for path in sorted(file for name in ("files", NETWORKS) for file in (source / name).rglob("*")):
         if path.is_file() and not is_left_over(path.name):
             copy = folder / path.relative_to(source)
@@ -250,7 +281,10 @@ def _add_files(source: Path, folder: Path) -> None:
 
 
 def _report_missing(layout: Layout, finished: NDArray[np.bool_], part_counts: set[int]) -> None:
-    """Name the parts whose runs are missing, if all parts are of the same division of the sweep."""
+    """Log how many runs are missing, and name their parts if this is possible.
+
+    `part_counts` has the 40 of each "part 3 of 40". The parts can be named only if all folders agree on this number.
+    """
     if finished.all():
         return
     message = f"{int((~finished).sum())} of {layout.total} runs are missing"

@@ -4,6 +4,9 @@ The new shards are first written to a subfolder. When they are complete, the sub
 the replacement is certain: the next session completes it, even if this process is killed.
 """
 
+# A shard has some runs of a sweep, in one Parquet file for each frame, such as "runs" or "steps". Until these files are
+# written, its runs are in a journal with the same number. The file `CHECKSUMS` has the checksums of all shards' files.
+
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
@@ -57,13 +60,14 @@ _LOG = getLogger(__name__)
 
 SHARD_RUNS: Final = 10_000
 """Largest number of runs in a shard."""
-_SHARD_BYTES: Final = 64 * 2**20  # of the tables in memory; the files are much smaller
-_SMALL_SHARD_BYTES: Final = 2**20
-_MANY: Final = 50  # from this number on, small shards are combined
+# size in memory at which a shard is written; its files are much smaller
+_FULL_SHARD_BYTES: Final = 64 * 2**20
+_SMALL_SHARD_BYTES: Final = 2**20  # size on disk below which a shard counts as small
+_MANY: Final = 50  # number of small shards at which they are combined
 _DRAFT: Final = ".draft"  # the subfolder while the new shards are written
 _READY: Final = ".ready"  # its name when they are complete
-# The listing of a replacement has a line "CHECKSUM  NAME" for each new file, and then the name of each file to delete.
-# Its file begins with a line that has the checksum of the listing. The copy is read if the first file is damaged.
+# The subfolder has a listing of the replacement: a line "CHECKSUM  NAME" for each new file, and then a line "NAME" for
+# each file to delete. It is stored twice, in case one file is damaged. Each file begins with the listing's checksum.
 _LISTING_FILES: Final = ("replaced.txt", "replaced-copy.txt")
 
 
@@ -72,7 +76,7 @@ class NewShards:
 
     def __init__(self, folder: Path, number: int) -> None:
         self.folder = folder
-        self._number = number
+        self._next_number = number
         self._unwritten: list[Tables] = []
 
     def add(self, tables: "Tables") -> None:
@@ -82,7 +86,7 @@ class NewShards:
         self._unwritten.append(tables)
         runs = sum(len(added["runs"]) for added in self._unwritten)
         size = sum(table.nbytes for added in self._unwritten for table in added.values())
-        if runs >= SHARD_RUNS or size >= _SHARD_BYTES:
+        if runs >= SHARD_RUNS or size >= _FULL_SHARD_BYTES:
             self.write()
 
     def write(self) -> None:
@@ -94,8 +98,8 @@ class NewShards:
             pieces = [added[frame] for added in self._unwritten if frame in added]
             if pieces:
                 tables[frame] = joined(pieces)
-        write_tables(self.folder, self._number, tables)
-        self._number += 1
+        write_tables(self.folder, self._next_number, tables)
+        self._next_number += 1
         self._unwritten = []
 
 
@@ -111,7 +115,8 @@ def rewritten(folder: Path, replaced: Collection[int]) -> Iterator[NewShards]:
         retry_while_in_use(rmtree, draft)
     draft.mkdir()
     try:
-        shards = NewShards(draft, max(shard_files(folder), default=-1) + 1)
+        first_free_number = max(shard_files(folder), default=-1) + 1
+        shards = NewShards(draft, first_free_number)
         yield shards
         shards.write()
 
@@ -121,16 +126,20 @@ def rewritten(folder: Path, replaced: Collection[int]) -> Iterator[NewShards]:
         remaining = {name: checksum for name, checksum in recorded.items() if name not in replaced_names}
         write_checksums(draft, {**remaining, **recorded_checksums(draft)})
 
-        new_file_lines = [f"{_hash_file(path)}  {path.name}" for path in _list_new_files(draft)]
-        listing = "\n".join([*new_file_lines, *replaced_names])
-        text = f"{_hash_text(listing)}\n{listing}"
-        for name in _LISTING_FILES:
-            write_file_atomically(draft / name, lambda file: file.write(text.encode()))
-        retry_while_in_use(draft.replace, folder / _READY)
+        _write_listing(draft, replaced_names)
+        retry_while_in_use(draft.replace, folder / _READY)  # after this renaming, the replacement is certain
     except BaseException:
         rmtree(draft, ignore_errors=True)
         raise
     _replace(folder)
+
+
+def _write_listing(draft: Path, replaced_names: list[str]) -> None:
+    new_file_lines = [f"{_hash_file(path)}  {path.name}" for path in _list_new_files(draft)]
+    listing = "\n".join([*new_file_lines, *replaced_names])
+    text = f"{_hash_text(listing)}\n{listing}"
+    for name in _LISTING_FILES:
+        write_file_atomically(draft / name, lambda file: file.write(text.encode()))
 
 
 def write_checksums(folder: Path, checksums: Mapping[str, str]) -> None:
@@ -147,9 +156,9 @@ def compact(folder: Path, layout: "Layout") -> None:
     metadata_by_frame: dict[str, dict[int, pq.FileMetaData]] = defaultdict(dict)
     shard_bytes: Counter[int] = Counter()
     for number, names in shard_files(folder).items():
-        if shard_file("runs", number) in names:
+        if shard_file("runs", number) in names:  # otherwise, the runs are still in a journal
             for name in names - {journal_file(number)}:
-                frame = name.partition("-")[0]
+                frame, _, _ = name.partition("-")  # the name of a file begins with its frame
                 metadata_by_frame[frame][number] = pq.read_metadata(folder / name)
                 shard_bytes[number] += (folder / name).stat().st_size
 
@@ -159,7 +168,8 @@ def compact(folder: Path, layout: "Layout") -> None:
             small.add(number)
     to_rewrite = small if len(small) >= _MANY else set()
 
-    # The empty table of a frame has the columns of all its shards. Joining it to a table adds the missing ones.
+    # For each frame, make a table without rows that has the columns of all shards. A shard with other columns is
+    # rewritten, and gets the missing ones by a join with this table.
     empty_tables = {}
     for frame, by_number in metadata_by_frame.items():
         schemas = {number: metadata.schema.to_arrow_schema() for number, metadata in by_number.items()}
@@ -184,7 +194,8 @@ def forget_runs(folder: Path, statuses: Collection[str], layout: "Layout") -> No
     with rewritten(folder, numbers) as shards:
         for tables in read_shards(folder, numbers, layout):
             runs = tables["runs"]
-            forgotten = runs.filter(pc.is_in(runs["status"], pa.array(sorted(statuses), pa.string())))["run"]
+            is_forgotten = pc.is_in(runs["status"], pa.array(sorted(statuses), pa.string()))
+            forgotten = runs.filter(is_forgotten)["run"]
             remaining = {
                 frame: table.filter(pc.invert(pc.is_in(table["run"], forgotten)))
                 for frame, table in tables.items()
@@ -197,8 +208,10 @@ def complete(folder: Path) -> None:
     ready = folder / _READY
     if not ready.exists():
         return
-    if (ready / CHECKSUMS).exists() and not _is_intact(ready):
-        # the checksums are moved first, so the old shards are still complete
+    # The file of checksums is the first to move. As long as it is in the subfolder, the old shards are untouched, and
+    # a damaged replacement can be abandoned.
+    has_begun_moving = not (ready / CHECKSUMS).exists()
+    if not has_begun_moving and not _is_intact(ready):
         _LOG.warning("%s is damaged; the old files remain", ready)
         retry_while_in_use(rmtree, ready)
     else:
@@ -208,14 +221,16 @@ def complete(folder: Path) -> None:
 def _replace(folder: Path) -> None:
     """Move the new shards to the folder, and delete those that they replace."""
     ready = folder / _READY
-    checksums, replaced = _read_listing(ready) or ({}, [])
+    # with a damaged listing, the new files are still moved, but no file is deleted
+    checksums, replaced_names = _read_listing(ready) or ({}, [])
     for path in _list_new_files(ready):
         retry_while_in_use(path.replace, folder / path.name)
+    # If the new manifest or its copy was lost before it moved, the old file is still there, and does not fit the new
+    # shards. Delete it, so that accord uses the other one of the two files.
     for name in checksums.keys() & {MANIFEST, MANIFEST_COPY}:
         if (folder / name).exists() and not _is_unchanged(folder / name, checksums[name]):
-            # an old manifest does not fit the new shards, and its copy can replace it
             retry_while_in_use((folder / name).unlink)
-    for name in replaced:
+    for name in replaced_names:
         retry_while_in_use((folder / name).unlink, missing_ok=True)
     retry_while_in_use(rmtree, ready)
 
@@ -231,7 +246,7 @@ def _is_replaceable(name: str) -> bool:
 
 
 def _read_listing(ready: Path) -> tuple[dict[str, str], list[str]] | None:
-    """Return the checksum of each new file, and the names of the files that they replace; None if they are damaged."""
+    """Return the checksum of each new file, and the names of the replaced files; None if the listing is damaged."""
     texts = [
         (ready / name).read_text(encoding="utf-8", errors="replace")
         for name in _LISTING_FILES
@@ -243,9 +258,10 @@ def _read_listing(ready: Path) -> tuple[dict[str, str], list[str]] | None:
 
     lines = listing.split("\n")
     pairs = (line.split("  ", 1) for line in lines if "  " in line)
-    # the folder may be of unknown origin, so only names of shards are deleted
-    replaced = [line for line in lines if shard_number(line) is not None]
-    return {name: checksum for checksum, name in pairs if _is_replaceable(name)}, replaced
+    checksums = {name: checksum for checksum, name in pairs if _is_replaceable(name)}
+    # the folder may be of unknown origin, so its listing may have only files of shards deleted
+    replaced_names = [line for line in lines if shard_number(line) is not None]
+    return checksums, replaced_names
 
 
 def _find_intact_listing(texts: list[str]) -> str | None:
@@ -255,7 +271,8 @@ def _find_intact_listing(texts: list[str]) -> str | None:
         if first_line == _hash_text(listing):
             return listing
         # earlier versions wrote one file, whose first line is not a checksum
-        if len(texts) == 1 and len(first_line) != len(_hash_text("")):
+        checksum_length = len(_hash_text(""))
+        if len(texts) == 1 and len(first_line) != checksum_length:
             return text
     return None
 
@@ -270,7 +287,7 @@ def _is_intact(ready: Path) -> bool:
 
 
 def _is_unchanged(path: Path, checksum: str) -> bool:
-    """Return whether a file has a checksum, perhaps with other line ends."""
+    """Return whether a file exists and its content matches a checksum. Converted line ends do not count as a change."""
     return path.is_file() and as_recorded(path.read_bytes(), checksum) is not None
 
 

@@ -8,6 +8,9 @@ Before anything is rewritten, `mend` removes faulty shards and damaged entries o
 repeated. All other runs are kept.
 """
 
+# A shard has some runs of a sweep, in one Parquet file for each frame, such as "runs" or "steps". Until these files are
+# written, its runs are in a journal with the same number. A session is one call that writes runs to the folder.
+
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -70,9 +73,10 @@ __all__ = [
 ]
 
 _LOG = getLogger(__name__)
-# A question is an attack, a fit or a threshold, and its folder has several sweeps. These are the stages of an attack,
-# in their order. Only `incentives` has the last one.
+# A question is a search that needs several sweeps: for an attack, a fit or a threshold. Its folder has a subfolder for
+# each sweep. In an attack, their names begin with these stages, in this order. Only `incentives` has the last stage.
 _STAGES = ("catalogue", "search", "selection", "check", "curve")
+_NO_SHARD = -1  # the number of a fault in a file that belongs to no shard or journal
 
 
 @dataclass(frozen=True)
@@ -121,20 +125,22 @@ def verify(folder: Path | str) -> list[Fault]:
     has_question = is_question(folder)
     problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
     if not problems and not has_runs:
-        way_out = (
+        remedy = (
             "the call that made this folder"
             if has_question
             else format_shell_command("accord", "resume", folder)
         )
         raise InputError(
-            f"{folder} has no finished runs, so there is nothing to verify; compute them with {way_out}"
+            f"{folder} has no finished runs, so there is nothing to verify; compute them with {remedy}"
         )
 
     if unchecked := unchecked_files(folder):
         more = f" and {len(unchecked) - 3} more files" if len(unchecked) > 3 else ""
         _LOG.warning(
             "%s: accord can read %s%s, but cannot check the values, because earlier versions wrote no checksums",
-            *(folder, ", ".join(unchecked[:3]), more),
+            folder,
+            ", ".join(unchecked[:3]),
+            more,
         )
     return problems
 
@@ -164,9 +170,9 @@ def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
         except InputError as error:  # the other sweeps are still checked
             _LOG.warning("%s", error)
             sweep_has_runs = False
-            sweep_faults = [Fault(-1, "", "damaged")]
+            sweep_faults = [Fault(_NO_SHARD, "", "damaged")]
             if not (folder / name / MANIFEST).exists():
-                sweep_faults = [Fault(-1, MANIFEST, "missing")]
+                sweep_faults = [Fault(_NO_SHARD, MANIFEST, "missing")]
         problems += [replace(fault, file=f"{name}/{fault.file}", sweep=name) for fault in sweep_faults]
         has_runs |= sweep_has_runs
     return problems, has_runs
@@ -174,35 +180,39 @@ def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
 
 def _find_question_faults(folder: Path) -> list[Fault]:
     """Return the faulty JSON files of a question, and the sweeps that are missing before later ones."""
-    problems = [] if (folder / QUESTION).exists() else [Fault(-1, QUESTION, "missing")]
+    problems = [] if (folder / QUESTION).exists() else [Fault(_NO_SHARD, QUESTION, "missing")]
+    # each of these files has a batch of attacks that the search has proposed; the sweep of the same name runs them
     proposals = sorted(
         path for path in folder.glob("search/*.json") if re.fullmatch(r"\d+-\d+(-deadlocks)?", path.stem)
     )
     for path in (*folder.glob(QUESTION), *proposals):
+        expected_type = dict if path.name == QUESTION else list
         try:
-            is_intact = isinstance(read_search_file(path), dict if path.name == QUESTION else list)
+            is_intact = isinstance(read_search_file(path), expected_type)
         except InputError:
             is_intact = False
         if not is_intact:
-            problems.append(Fault(-1, path.relative_to(folder).as_posix(), "damaged"))
+            problems.append(Fault(_NO_SHARD, path.relative_to(folder).as_posix(), "damaged"))
 
     missing = _list_missing_sweeps(sweeps_in(folder), proposals)
-    return problems + [Fault(-1, name, "missing") for name in missing]
+    return problems + [Fault(_NO_SHARD, name, "missing") for name in missing]
 
 
 def _list_missing_sweeps(names: Collection[str], proposals: Iterable[Path]) -> list[str]:
     """Return the sweeps that must have existed, given the names of the present ones and the files with proposals."""
-    # rounds have consecutive numbers from 0
+    # a search in rounds numbers them from 0, so the round before each present one must exist
     matches = (re.match(r"rounds/(\d+)", name) for name in names)
     rounds = {int(match[1]) for match in matches if match}
-    previous = {number - 1 for number in rounds if number}
+    previous = {number - 1 for number in rounds if number > 0}
     missing = [f"rounds/{number:03}*" for number in sorted(previous - rounds)]
 
-    # an attack writes its proposals before it simulates them, and its stages follow each other
+    # An attack writes a batch of proposals before it simulates them. The last batch may therefore still lack its sweep,
+    # unless the next stage has begun.
     batches = [f"search/{path.stem}" for path in proposals]
     stages = {re.split("[-/]", name)[0] for name in names}
     simulated = batches if "selection" in stages else batches[:-1]
     missing += [name for name in simulated if name not in names]
+
     for stage, later in pairwise(_STAGES):
         if later in stages and stage not in stages:
             missing.append(f"{stage}*")
@@ -266,11 +276,11 @@ def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     faulty_shards = set()
     for fault in problems:
         journal = folder / journal_file(fault.number)
-        if fault.problem == "duplicated":
+        if fault.problem == "duplicated":  # a journal with this number would bring the duplicates back
             retry_while_in_use(journal.unlink, missing_ok=True)
         if fault.file != journal.name:
             faulty_shards.add(fault.number)
-        elif fault.problem == "damaged":
+        elif fault.problem == "damaged":  # write the journal again with only its intact entries
             content = b"".join(entry(payload) for payload, is_intact in examined(journal) if is_intact)
             write_file_atomically(journal, lambda file, content=content: file.write(content))  # type: ignore[misc]
     if faulty_shards:
@@ -294,7 +304,7 @@ def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fa
     """Return the faulty shards and journals of a folder."""
     recorded = recorded_checksums(folder)
     files = shard_files(folder)
-    # a file with a checksum counts even if it is missing
+    # `files` has the names of each shard's files by its number. Add those that have a checksum, but may be lost.
     for name in recorded:
         files.setdefault(shard_number(name) or 0, set()).add(name)
     # trajectories have no frame of their own; their rows are in the frame "parties"
@@ -302,11 +312,15 @@ def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fa
 
     seen = np.zeros(layout.total, dtype=np.bool_)  # for each run, whether a shard or journal has it
     problems = []
-    # if a shard and its copy have the same runs, the shard with a checksum is the original
-    for number in sorted(files, key=lambda shard: (shard_file("runs", shard) not in recorded, shard)):
-        name = shard_file("runs", number)
-        if journal_file(number) in files[number] and not (folder / name).exists():
-            name = journal_file(number)
+    # Shards with a checksum come first. If a user has copied a shard, the copy has none, and counts as the duplicate.
+    numbers = sorted(files, key=lambda shard: (shard_file("runs", shard) not in recorded, shard))
+    for number in numbers:
+        is_journal = (
+            journal_file(number) in files[number] and not (folder / shard_file("runs", number)).exists()
+        )
+        name = journal_file(number) if is_journal else shard_file("runs", number)
+        if is_journal:
+            # pairs of some bytes, and whether they are an intact entry
             pieces = list(examined(folder / name))
             damaged = [piece for piece, is_intact in pieces if not is_intact]
             if damaged:
@@ -318,6 +332,7 @@ def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fa
         else:
             runs, _ = read_runs(folder, number, layout)
             missing = _find_missing_frame_file(folder, number, frames, layout)
+            # an incomplete copy of a shard is reported as a duplicate below
             if missing and not seen[runs].any():
                 problems.append(Fault(number, missing, "missing"))
                 continue
@@ -342,18 +357,24 @@ def _find_vanished_runs(folder: Path, manifest: Mapping[str, Any], run_count: in
     """Yield a fault if finished runs have disappeared without a trace. The folder now has `run_count` runs."""
     listed_count = count_finished(manifest)
     if listed_count > run_count:
-        yield Fault(-1, "runs-*.parquet", "missing", f"{listed_count - run_count} finished runs")
-    # a session has a journal until it ends, and the next session lists the runs of a killed one
-    last_session = manifest["sessions"][-1] if manifest["sessions"] else {"runs": ()}
+        yield Fault(_NO_SHARD, "runs-*.parquet", "missing", f"{listed_count - run_count} finished runs")
+    if not manifest["sessions"]:
+        return
+
+    # A session keeps its runs in a journal until it ends, or until the next session lists them after a kill. If neither
+    # has happened, the journal must exist.
+    last_session = manifest["sessions"][-1]
+    needs_journal = last_session.get("finished") is None and "runs" not in last_session
     has_journal = any(journal_file(shard) in names for shard, names in shard_files(folder).items())
-    if last_session.get("finished") is None and "runs" not in last_session and not has_journal:
-        yield Fault(-1, "journal-*", "missing", "an unknown number of runs")
+    if needs_journal and not has_journal:
+        yield Fault(_NO_SHARD, "journal-*", "missing", "an unknown number of runs")
 
 
 def _find_shard_fault(folder: Path, number: int, names: Collection[str]) -> Fault | None:
     """Return the first damaged or missing file of a shard. `names` has those that exist or have a checksum."""
     runs_file = shard_file("runs", number)
-    for name in [runs_file, *sorted({*names} - {runs_file, journal_file(number)})]:
+    other_frame_files = sorted(set(names) - {runs_file, journal_file(number)})
+    for name in [runs_file, *other_frame_files]:
         try:
             check_file(folder / name)
         except DamageError:
@@ -363,7 +384,7 @@ def _find_shard_fault(folder: Path, number: int, names: Collection[str]) -> Faul
 
 def _describe_lost_runs(pieces: Iterable[bytes]) -> str:
     """Return how many runs were in the damaged pieces of a journal, if their headers show it."""
-    counts = [count_runs(piece) for piece in pieces]
+    counts = [count_runs(piece) for piece in pieces]  # None for a piece with a damaged header
     number = sum(count or 0 for count in counts)
     if None in counts:
         return f"at least {number} runs" if number else "an unknown number of runs"
@@ -372,13 +393,13 @@ def _describe_lost_runs(pieces: Iterable[bytes]) -> str:
 
 def _find_faulty_answers(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
     for name, problem, number in find_lost_answers(folder, manifest):
-        yield Fault(-1, name, problem, "1 answer" if number == 1 else f"{number} answers")
+        yield Fault(_NO_SHARD, name, problem, "1 answer" if number == 1 else f"{number} answers")
 
 
 def _find_faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
     """Yield the faulty copies of the manifest, and of the user's files, code and networks."""
     if copy_is_damaged(folder):
-        yield Fault(-1, MANIFEST_COPY, "damaged")
+        yield Fault(_NO_SHARD, MANIFEST_COPY, "damaged")
     stored = get_stored_files(folder, manifest)
     expected_checksums = {}
     if "files" in manifest:  # version 0.1.0-A wrote no such key, and made no copies
@@ -389,18 +410,21 @@ def _find_faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[F
             if needs_copy or Path(path).expanduser().stat().st_size <= LIMIT:
                 expected_checksums[copy] = checksum
 
+    # The entry "source" of the model, and that of each other class of the user, maps its code files to their checksums.
     user_classes = [*manifest.get("parts", {}).values(), *manifest.get("classes", ())]
-    for source in (manifest.get("source") or {}, *(user_class["source"] for user_class in user_classes)):
-        for key, checksum in source.items():
-            expected_checksums[locate_source_copies(folder.absolute(), source) / key] = checksum
+    sources = [manifest.get("source") or {}, *(user_class["source"] for user_class in user_classes)]
+    for source in sources:
+        for code_file, checksum in source.items():
+            copy = locate_source_copies(folder.absolute(), source) / code_file
+            expected_checksums[copy] = checksum
 
     for copy, checksum in sorted(expected_checksums.items()):
         if not has_checksum(str(copy), checksum):
             name = copy.relative_to(folder.absolute()).as_posix()
-            yield Fault(-1, name, "damaged" if copy.exists() else "missing")
+            yield Fault(_NO_SHARD, name, "damaged" if copy.exists() else "missing")
     for network in sorted((folder / NETWORKS).glob("*.npz")):
         if not is_left_over(network.name) and not is_network_file_intact(network):
-            yield Fault(-1, f"{NETWORKS}/{network.name}", "damaged")
+            yield Fault(_NO_SHARD, f"{NETWORKS}/{network.name}", "damaged")
 
 
 def report_stray_shard_files(folder: Path) -> None:
@@ -414,7 +438,9 @@ def report_lost_runs(folder: Path, manifest: Mapping[str, Any], number: int) -> 
     files = shard_files(folder)
     for name in recorded_checksums(folder):
         shard = shard_number(name) or 0
-        if name.startswith("runs-") and not files.get(shard, set()) & {name, journal_file(shard)}:
+        present_files = files.get(shard, set())
+        has_runs = name in present_files or journal_file(shard) in present_files
+        if name.startswith("runs-") and not has_runs:
             _report(
                 f"{folder / name} is missing; {format_shell_command('accord', 'resume', folder)} repeats its runs"
             )

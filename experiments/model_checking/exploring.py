@@ -47,8 +47,9 @@ _TERMINATION = "termination"
 _LOCK_PROPERTIES = ("agreement", "progress", "fairness")
 _MOST_PARTIES = 100
 _MOST_THREADS = 64
-_STATES = 50_000  # largest number of states that the explorer visits to include further vectors of inputs
-_CYCLES = 2  # how often the run file of an infinite run repeats its cycle
+# If the user gives no inputs, the explorer tries further vectors of inputs up to this total number of states.
+_STATES = 50_000
+_CYCLE_REPEATS = 2  # how often the run file of an infinite run repeats its cycle
 
 
 @count_as_one_call
@@ -104,15 +105,11 @@ def explore(
     >>> found["agreement"].result, found["termination"].result
     ('proved', 'violated')
     """
-    counts = {"n": n, "crashes": crashes, "traitors": traitors, "f": f, "max_states": max_states}
-    for name, count in counts.items():
-        if count is not None and (not isinstance(count, Integral) or isinstance(count, bool)):
-            raise InputError(f"{name}={quote_value(count)} must be a whole number, such as {name}=1")
-    for name, limit in (("max_states", max_states), ("time_limit", time_limit)):
-        if limit is not None and not limit > 0:
-            raise InputError(f"{name}={limit} must be greater than 0; leave it out for the default")
+    _check_whole_numbers(n=n, crashes=crashes, traitors=traitors, f=f, max_states=max_states)
+    _check_positive(max_states=max_states, time_limit=time_limit)
 
     budget = Budget(max_states, inf if time_limit is None else time_limit)
+    # each of these can name a class in a file of the user, such as "mine.py:Vote"
     protocol, conduct, placement = import_classes_and_rename_levels((protocol, conduct, placement))
     if _names_lock_class(protocol):
         protocol = locks.choose(protocol)
@@ -145,17 +142,19 @@ def explore(
     conditions = f"{n} parties, {faults}, f={configured_f}, messages arrive {timing}"
 
     def explore_inputs(vector: tuple[Value, ...], budget: Budget) -> Exploration:
+        """Explore all schedules for one vector of inputs, which has the input of each party."""
         model = Generals(
             network=f"complete(n={n})",
             protocol=algorithm,
             initial=f"given(values={list(vector)})",
             traitors=traitors,
+            # without traitors, the conduct matters only in a replay, where crashed parties become traitors
             conduct=conduct if traitors else "crash(at=1)",
             placement=placement,
             f=configured_f,
-            # if only liveness relies on a bound for delays, safety is explored without a bound
+            # A protocol with eventual timing must be safe without a bound for delays. Exponential delays have none.
             channel="exponential" if algorithm.timing is Timing.EVENTUAL else "constant",
-            allow_below_bound=True,
+            allow_below_bound=True,  # also accept too few parties for the protocol's guarantee
             rng=0,
         )
         if traitors and model.scenario.conduct.adaptive:
@@ -178,10 +177,22 @@ def explore(
     varied_count = 1 if algorithm.problem is Problem.BROADCAST else n
     fixed_inputs = (1,) * (n - varied_count)
     vectors = ((*bits, *fixed_inputs) for bits in product((0, 1), repeat=varied_count))
-    first_vector = (0,) + (1,) * (n - 1)
+    first_vector = (0,) + (1,) * (n - 1)  # 0 for party 0, and 1 for all others
     with catch_warnings():
         filterwarnings("ignore", "initial=", NoEffectWarning)  # the user did not choose these inputs
         return _explore_many_inputs(first_vector, vectors, explore_inputs, budget, wants_all=inputs == "all")
+
+
+def _check_whole_numbers(**counts: int | None) -> None:
+    for name, count in counts.items():
+        if count is not None and (not isinstance(count, Integral) or isinstance(count, bool)):
+            raise InputError(f"{name}={quote_value(count)} must be a whole number, such as {name}=1")
+
+
+def _check_positive(**limits: float | None) -> None:
+    for name, limit in limits.items():
+        if limit is not None and not limit > 0:  # also refuses NaN
+            raise InputError(f"{name}={limit} must be greater than 0; leave it out for the default")
 
 
 def _names_lock_class(protocol: object) -> bool:
@@ -189,7 +200,7 @@ def _names_lock_class(protocol: object) -> bool:
     entry = protocol
     if isinstance(protocol, str):
         name, _, _ = parse_text_form(protocol)
-        entry = OWN.get(name, locks.get(name))
+        entry = OWN.get(name, locks.get(name))  # `OWN` has the user's classes by name
     return isinstance(entry, type) and issubclass(entry, Lock)
 
 
@@ -245,7 +256,7 @@ def _explore_many_inputs(
         if exploration.stopped and not wants_all:
             break
         explorations.append(exploration)
-    else:
+    else:  # no vector was left out
         return Exploration.joined(explorations, all_inputs=True)
     return Exploration.joined(explorations, all_inputs=False)
 
@@ -273,42 +284,47 @@ def _explore_by_events(
         setup.machines(),
         setup.traitors,
         crashes=crashes,
+        # the longest delay of a message that the protocol may rely on
         bound=Promise.of(scenario.channel, scenario.protocol.timing).bound,
-        # unless a traitor only runs copies of the honest protocol, it may react to the order of its messages
+        # A `Lockstep` machine works in rounds, so the order of the messages within a round does not matter to it. This
+        # also holds for traitors only if they run copies of the honest protocol.
         lockstep=isinstance(setup.machine(setup.seat(0)), Lockstep) and setup.honest_copies() is not None,
     )
     judge = StateJudge(system, setup, properties)
-    first_violations: dict[str, int] = {}
+    first_violations: dict[str, int] = {}  # by property; a state of the system is coded as an integer
 
-    def is_enough(state: int) -> bool:
+    def note_violations(state: int) -> bool:
         """Record the first state that violates each property, and return whether all properties are violated."""
         for name in judge.violated(state):
             first_violations.setdefault(name, state)
         return len(first_violations) == len(properties)
 
-    visited = search(system, is_enough, is_enough, budget)
+    # the search calls the function after each decision and in each state in which it could end, and stops at True
+    visited = search(system, is_bad=note_violations, is_stuck=note_violations, budget=budget)
 
     answers = {}
     for name in properties:
         if name in first_violations:
-            answers[name] = Answer(
-                "violated", _replay_events(model, system, visited.path(first_violations[name]), name)
-            )
+            path = visited.path(first_violations[name])
+            answers[name] = Answer("violated", _replay_events(model, system, path, until=name))
         else:
             answers[name] = Answer("incomplete" if visited.stopped else "proved")
     if _TERMINATION in properties and _TERMINATION not in first_violations:
-        # a lasso is a path that leads into a cycle
+        # a lasso is a path that leads into a cycle; here, some party stays undecided in the whole cycle
         lasso = endless(system, visited, judge.is_undecided)
         if lasso is not None:
             beginning, cycle = lasso
-            run = _replay_events(model, system, [*beginning, *cycle[1:] * _CYCLES], None)
+            repeated_states = cycle[1:] * _CYCLE_REPEATS  # `beginning` ends with the first state of the cycle
+            run = _replay_events(model, system, [*beginning, *repeated_states], until=None)
             answers[_TERMINATION] = Answer("infinite run", run)
     states = len(visited.numbers)
+    # for a stopped search, the total is estimated from the numbers of states at each depth
+    total_states = max(expected_states(visited.widths), states) if visited.stopped else states
     return Exploration(
         answers,
         states,
         visited.stopped,
-        max(expected_states(visited.widths), states) if visited.stopped else states,
+        total_states,
         frozenset(judge.decisions),
         graph=lambda: event_graph(system, visited),
     )
@@ -321,23 +337,25 @@ def _replay_events(
 
     `until` names the property that the path violates. It is None for an infinite run, which is cut off after the path.
     """
-    if len(system.crashed(path[-1])) > system.n - 2:
+    crashed = system.crashed(path[-1])
+    if system.n - len(crashed) < 2:
         return None
     moves = []
     for before, after in pairwise(path):
         moves.append(next(move for move in system.moves(before) if move.after == after))
 
-    crashed = system.crashed(path[-1])
+    # in the model, a crashed party is a traitor with the conduct "crash"
     scenario = model.scenario
     if crashed:
         scenario = scenario.but(traitors=len(crashed), placement=f"given(nodes={list(crashed)})")
     model_with_crashes = Generals(scenario, rng=model.seed)
 
+    # a `Choice` is an event of the run, and a `Coin` is the result of a coin flip
     choices: list[Choice | Coin] = []
     for move in moves:
         if move.choice is not None:
             choices += [move.choice, *move.coins]
-        # in a run, a party crashes when its timer "crash" expires
+        # In a run, a party crashes when its timer "crash" expires. One that crashes before its first event needs none.
         if move.crashed is not None and _has_started(choices, move):
             machine = model_with_crashes.party_setup.machines()[move.crashed]
             assert isinstance(machine, Puppet)
@@ -345,11 +363,12 @@ def _replay_events(
             now = max(choice.time for choice in choices if isinstance(choice, Choice))
             choices.append(Choice(move.crashed, TIMER, timer, now))
 
+    # the parties in `system.early` have started before the search's first state, so the moves lack their starts
     acting = {choice.node for choice in choices}
     starts = [Choice(node, START, None) for node in system.early if node in acting]
     schedule = Schedule((*starts, *choices), prompt=system.prompt, until=until, cut=until is None)
     run = schedule.replay(model_with_crashes)
-    # the crash is only shown if no other timer must expire before
+    # The run skips a crash if another timer must expire first. It is then repeated with only the choices that it made.
     if run.script is not None and run.script.skipped:
         run = replace(schedule, choices=tuple(run.script.made)).replay(model_with_crashes)
     return run
@@ -369,6 +388,7 @@ def _explore_by_rounds(model: Generals, properties: tuple[str, ...], budget: Bud
     """
     scenario = model.scenario
     inputs = model.inputs
+    # with `alike`, states that differ only in the order of the parties count as one
     graph = RoundGraph(
         scenario.protocol, [inputs], scenario.tolerated(len(inputs)), alike=True, budget=budget
     )
@@ -392,8 +412,10 @@ def _explore_by_rounds(model: Generals, properties: tuple[str, ...], budget: Bud
         endless_path = graph.endless(start)
         if endless_path is not None:
             # the last state of the path also occurs earlier, and the cycle is what follows this first occurrence
-            cycle = endless_path[endless_path.index(endless_path[-1]) + 1 :]
-            run = _replay_rounds(model, graph, [*endless_path, *cycle * (_CYCLES - 1)], None)
+            first_occurrence = endless_path.index(endless_path[-1])
+            cycle = endless_path[first_occurrence + 1 :]
+            further_cycles = cycle * (_CYCLE_REPEATS - 1)  # the path already has the cycle once
+            run = _replay_rounds(model, graph, [*endless_path, *further_cycles], until=None)
             answers[_TERMINATION] = Answer("infinite run", run)
 
     party_decisions = (values for decisions in decisions_by_state.values() for values in decisions)
@@ -426,22 +448,27 @@ def _explore_lock(lock: Lock, threads: int, properties: tuple[str, ...], budget:
     lock_search = LockSearch(lock, threads, budget)
     no_violation = "incomplete" if lock_search.stopped else "proved"
     answers = {}
-    for name, find in (("agreement", lock_search.overlapping), ("progress", lock_search.stuck)):
-        if name in properties:
-            state = find()
-            answers[name] = (
-                Answer(no_violation)
-                if state is None
-                else Answer("violated", operations=lock_search.path(state))
-            )
+    # one finds a state with two threads in the critical section, and the other a state from which none can enter
+    finders = {"agreement": lock_search.overlapping, "progress": lock_search.stuck}
+    for name, find_violating_state in finders.items():
+        if name not in properties:
+            continue
+        state = find_violating_state()
+        if state is None:
+            answers[name] = Answer(no_violation)
+        else:
+            answers[name] = Answer("violated", operations=lock_search.path(state))
     if "fairness" in properties:
         starvation = lock_search.starving()
         if starvation is None:
-            # the runs of a lock with growing counters end after some turns, so the search proves nothing about fairness
+            # `lock.counts` means that the lock has growing counters. Its runs are then cut off after some turns, so the
+            # search proves nothing about fairness.
             answers["fairness"] = Answer("incomplete" if lock.counts else no_violation, promised=lock.fair)
         else:
             start, cycle = starvation
-            answers["fairness"] = Answer("infinite run", None, lock_search.path(start), cycle, lock.fair)
+            answers["fairness"] = Answer(
+                "infinite run", operations=lock_search.path(start), repeated=cycle, promised=lock.fair
+            )
     states = len(lock_search.numbers)
     conditions = f"{threads} threads"
     if lock.counts:
@@ -460,4 +487,6 @@ def _describe_faults(crashes: int, traitors: int, conduct: object, placement: ob
     if traitors:
         noun = "traitor" if traitors == 1 else "traitors"
         return f"{traitors} {noun} ({conduct}, placement={placement})"
-    return {0: "no crashes", 1: "at most 1 crash"}.get(crashes, f"at most {crashes} crashes")
+    if crashes == 0:
+        return "no crashes"
+    return "at most 1 crash" if crashes == 1 else f"at most {crashes} crashes"

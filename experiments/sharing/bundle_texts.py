@@ -1,5 +1,13 @@
 """The README of an archive, which says how to install accord and repeat the runs."""
 
+# accord never runs code from an archive until the reader names it in a command. The authors' code has these forms:
+#
+# - The model, whose address is "file.py:Class", "module:Class" or "__main__:Class". Built-in models have no colon.
+# - Parts, which are classes such as rules that the authors named by an address. They are in `manifest["parts"]`.
+# - Given classes, which the sweep got as Python objects. The `obstacle` of such a class says why accord does not import
+#   it by itself, for example because a script defines it. It is empty if there is no such reason.
+# - Unlisted code, which the runs used, but whose address the manifest of an earlier version has not recorded.
+
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
@@ -154,7 +162,7 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
     )
     options = _list_code_options(result, manifest, Path())
     text += _CONTINUE
-    if options is not None:
+    if options is not None:  # an empty list means that the commands work without options
         replay = format_shell_command("accord", "replay", ".", _choose_run(result), *options)
         text += _REPLAY.format(command=replay)
         text += _RESUME.format(command=format_shell_command("accord", "resume", ".", *options))
@@ -163,7 +171,7 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
     if not toml:
         return text
     consent = ""
-    # the study has the line with the model as a comment if it runs code of the authors
+    # if the study runs code of the authors, its line with the model is commented out
     if "\n# model" in toml:
         consent = ".\nIt runs code of the authors, so first remove the `#` before `model`"
     return text + _EXTEND.format(consent=consent)
@@ -180,10 +188,10 @@ def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
 
 
 def _list_code_options(result: Result, manifest: Mapping[str, Any], sweep: Path) -> list[str] | None:
-    """Return the options that name the authors' scripts; None if the files of the archive cannot repeat the runs.
+    """Return the options `--code FILE` that name the authors' scripts; an empty list if the commands need none.
 
-    A given class is one that the sweep got as a Python object. Its `obstacle` says why accord does not import it by
-    itself, and is empty otherwise.
+    The result is None if no command can repeat the runs with the files of the archive. `sweep` is the path of the
+    sweep's folder in the archive.
     """
     classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
     if list_unlisted_code(manifest):
@@ -199,16 +207,22 @@ def _format_code_options(classes: Iterable[GivenClass], sweep: Path) -> list[str
 
 
 def _is_in_guarded_script(given_class: GivenClass, result: Result) -> bool:
-    """Return whether a script defines a class before the part that runs only in the main program."""
+    """Return whether a script defines a class above its ``if __name__ == "__main__":``, so that it can be imported."""
     copy = result.folder / given_class.file
-    if given_class.form == "object" or "<locals>" in given_class.address or not copy.is_file():
+    is_inside_function = "<locals>" in given_class.address
+    if given_class.form == "object" or is_inside_function or not copy.is_file():
         return False
-    pattern = rf"^(class|def) {re.escape(given_class.name)}\b.*^if __name__ == .__main__.:"
-    return re.search(pattern, copy.read_text(encoding="utf-8", errors="replace"), re.M | re.S) is not None
+    definition = rf"^(class|def) {re.escape(given_class.name)}\b"
+    main_guard = r"^if __name__ == .__main__.:"  # with either kind of quotes
+    script = copy.read_text(encoding="utf-8", errors="replace")
+    return re.search(f"{definition}.*{main_guard}", script, re.MULTILINE | re.DOTALL) is not None
 
 
 def _explain_obstacles(manifest: Mapping[str, Any], sweep: Path, *, has_commands: bool) -> str:
-    """Return the section on the classes from scripts and notebooks; empty if there are none."""
+    """Return the section on the classes from scripts and notebooks; empty if there are none.
+
+    `has_commands` says whether the README has commands that repeat the runs.
+    """
     classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
     reasons = [f"- The code of `{name}` is missing." for name in list_unlisted_code(manifest)]
     for given_class in classes:
@@ -258,7 +272,9 @@ def _format_common_sections(
 ) -> str:
     """Return the sections that all READMEs have. `words` fill the gaps of the first section."""
     sweep_path, first = next(iter(sweeps.items()))
-    counts = sum((Counter(result.counts) for result in sweeps.values()), Counter[str]())
+    counts: Counter[str] = Counter()  # the number of runs by status, in all sweeps
+    for result in sweeps.values():
+        counts += Counter(result.counts)
     text = _README.format(
         **words,
         runs=", ".join(f"{count:,} {status}" for status, count in counts.items()),
@@ -278,19 +294,22 @@ def _format_common_sections(
 
 def _prefix_address(address: str, sweep: Path) -> str:
     """Return an address in the manifest of a sweep, as seen from the folder of the archive."""
-    return f"{sweep.as_posix()}/{address}" if ".py:" in address and sweep.parts else address
+    is_in_subfolder = sweep != Path()
+    return f"{sweep.as_posix()}/{address}" if ".py:" in address and is_in_subfolder else address
 
 
 def _choose_run(result: Result) -> int:
-    """Return the run that readers should repeat: the first of those that use the most parts of the authors."""
+    """Return the run that readers should repeat: the first in which the most factors have a class of the authors."""
     runs = result.runs["run"].to_numpy()
     classes = read_given_classes(result.manifest)
     parts = result.manifest.get("parts", {})
-    if not len(runs) or not (classes or parts):
-        return int(next(iter(runs), 0))
+    if len(runs) == 0:
+        return 0
+    if not classes and not parts:
+        return int(runs[0])
 
-    points = runs // result.replicates
-    own_part_counts = np.zeros(len(runs), dtype=int)
+    points = runs // result.replicates  # a point is one combination of the factors' levels
+    own_part_counts = np.zeros(len(runs), dtype=int)  # for each run, the factors with a class of the authors
     for factor, level_indices in result._layout.design.find_level_indices(points).items():
         levels = result.manifest["identity"]["factors"][factor]
         levels_from_files = [
@@ -308,7 +327,6 @@ def _choose_run(result: Result) -> int:
 def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, has_commands: bool) -> str:
     """Return the section that says how to name the authors' code; empty if there is nothing to name."""
     sweep_folder = Path(sweep)
-    # The address of a user's model is "file.py:Class", "module:Class" or "__main__:Class". Built-in ones have no colon.
     model = _prefix_address(manifest["plan"]["model"], sweep_folder)
     addresses = [
         _prefix_address(part["address"], sweep_folder) for part in manifest.get("parts", {}).values()
@@ -317,12 +335,16 @@ def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, 
     classes = read_given_classes(manifest)
     run = _choose_run(result)
 
+    has_importable_class = any(not given_class.obstacle for given_class in classes)
+    is_model_given_class = any(given_class.form == "model" for given_class in classes)
+    is_model_named_by_address = ":" in model and not is_model_given_class
+
     text = ""
-    if has_commands and not all(given_class.obstacle for given_class in classes):
+    if has_commands and has_importable_class:  # one command names the model and all given classes
         options = ["--model", model] if ".py:" in model else []
         options += _format_code_options(classes, sweep_folder)
         commands.append(format_shell_command("accord", "replay", sweep, run, *options))
-    elif ":" in model and not any(given_class.form == "model" for given_class in classes):
+    elif is_model_named_by_address:
         code_folder = locate_source_copies(sweep_folder, manifest.get("source", {})).as_posix()
         command = format_shell_command("accord", "replay", sweep, run, "--model", model)
         if ".py:" in model:
@@ -343,12 +365,17 @@ def _describe_versions(result: Result) -> Iterator[str]:
     """Yield the lines of a list that says which versions computed the runs."""
     session = find_main_session(result)
     versions = session["versions"]
-    commit = session["git"]
+    git = session["git"]  # the commit of accord, if it is known
     yield f"- **Python**: {versions['python']}"
-    dirty = ", with uncommitted changes" if commit and commit["dirty"] else ""
-    yield f"- **accord**: {versions['accord']}" + (f", commit `{commit['commit']}`{dirty}" if commit else "")
+    accord_line = f"- **accord**: {versions['accord']}"
+    if git:
+        accord_line += f", commit `{git['commit']}`"
+        if git["dirty"]:
+            accord_line += ", with uncommitted changes"
+    yield accord_line
 
-    with_runs: list[Mapping[str, Any]] = [other for other in result.sessions if other["runs"]]
-    descriptions = dict.fromkeys(describe_differing_versions(with_runs or [session]))
+    # a session is one call that wrote to the folder, and later calls can have used other versions
+    sessions_with_runs: list[Mapping[str, Any]] = [other for other in result.sessions if other["runs"]]
+    descriptions = dict.fromkeys(describe_differing_versions(sessions_with_runs or [session]))
     if len(descriptions) > 1:
         yield f"- **Different versions** computed the runs: {'; '.join(descriptions)}"

@@ -6,6 +6,10 @@ these files, the copies replace the paths on the author's machine. The archive o
 has the question, its report, and each of its sweeps in this form.
 """
 
+# A question is a search that needs several sweeps: for an attack, a fit or a threshold. A run file is a JSON file that
+# repeats one run. An address names a class of the user, as in "mine.py:Rule". Manifests and run files list such classes
+# under "parts" if the user named them by address, and under "classes" if the sweep got them as Python objects.
+
 import json
 import shutil
 from collections import defaultdict
@@ -53,8 +57,15 @@ __all__ = ["bundle"]
 _LOG = getLogger(__name__)
 _TEXT_SUFFIXES = (".md", ".csv", ".tex", ".bib", ".svg")
 _REPORT_PATTERNS = (
-    *("report.md", "odd.md", "sensitivity-*.md", "*.bib", "strategies.csv", "worst-run.json"),
-    *("tables/*", "figures/*", "shrunk/*"),
+    "report.md",
+    "odd.md",
+    "sensitivity-*.md",
+    "*.bib",
+    "strategies.csv",
+    "worst-run.json",
+    "tables/*",
+    "figures/*",
+    "shrunk/*",
 )
 
 Files = Iterator[tuple[str, bytes | Path]]
@@ -116,7 +127,9 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
     if answer_count := sum(len(content.answers) for content in contents):
         _LOG.warning(
             "the archive publishes %s recorded answers with their prompts and roles; read %s/%s before you share it",
-            *(f"{answer_count:,}", ANSWERS, PACKED),
+            f"{answer_count:,}",
+            ANSWERS,
+            PACKED,
         )
     return out
 
@@ -156,7 +169,7 @@ def _generate_sweep_files(content: "_Content") -> Files:
     yield "constraints.txt", format_constraints(content.result, packages).encode()
     if text := format_study(manifest):
         yield "study.toml", text.encode()
-    yield ATTRIBUTES, UNCONVERTED
+    yield ATTRIBUTES, UNCONVERTED  # a .gitattributes file that keeps git from converting line ends
     yield from content.files()
 
 
@@ -169,15 +182,17 @@ def _generate_question_files(folder: Path, contents: "list[_Content]") -> Files:
     sweeps = {sweep_path: content.result for sweep_path, content in zip(sweep_paths, contents, strict=True)}
     yield "README.md", question_readme(folder, sweeps, first.new_manifest(), packages).encode()
     yield "constraints.txt", format_constraints(first.result, packages).encode()
-    yield ATTRIBUTES, UNCONVERTED
+    yield ATTRIBUTES, UNCONVERTED  # a .gitattributes file that keeps git from converting line ends
 
     for name, path in _find_files(folder, (QUESTION, "search/*.json")).items():
         yield name, json.dumps(first.without_paths(read_search_file(path)), indent=2).encode()
     for sweep_path, content in zip(sweep_paths, contents, strict=True):
         yield from ((f"{sweep_path}/{name}", file) for name, file in content.files())
-    # the run file of an attack is a run of its sweep "check", which can have code that the first sweep lacks
-    checks = (index for index, sweep_path in enumerate(sweep_paths) if sweep_path.startswith("check"))
-    index = next(checks, 0)
+
+    # The question's run files point to the code and the inputs of one sweep, by default the first. The run file of an
+    # attack comes from its sweep "check", which can have code that the first sweep lacks.
+    check_indices = (index for index, sweep_path in enumerate(sweep_paths) if sweep_path.startswith("check"))
+    index = next(check_indices, 0)
     yield from contents[index].reports(folder, f"{sweep_paths[index]}/")
 
 
@@ -191,7 +206,7 @@ def _find_files(folder: Path, patterns: Iterable[str]) -> dict[str, Path]:
     for pattern in patterns:
         for path in sorted(folder.glob(pattern)):
             if path.is_file() and not is_left_over(path.name):
-                name = with_same_suffix(path.name, taken[path.parent])
+                name = with_same_suffix(path.name, taken[path.parent])  # legal everywhere, and not yet taken
                 taken[path.parent].append(name)
                 files[path.with_name(name).relative_to(folder).as_posix()] = path
     return files
@@ -202,8 +217,10 @@ def _warn_of_windows_names(code_paths: Iterable[str]) -> None:
     taken: dict[str, list[str]] = defaultdict(list)
     for path in code_paths:
         parent, _, name = path.rpartition("/")
-        is_legal = all(file_name(folder) == folder for folder in parent.split("/"))
-        if not is_legal or with_same_suffix(name, taken[parent]) != name:
+        # these two functions change a name only if it is illegal on some system, or clashes with a taken one
+        are_folders_legal = all(file_name(folder) == folder for folder in parent.split("/"))
+        is_name_legal = with_same_suffix(name, taken[parent]) == name
+        if not (are_folders_legal and is_name_legal):
             _LOG.warning("Windows cannot unpack %s; rename this file of your code, and repeat the runs", path)
         taken[parent].append(name)
 
@@ -227,7 +244,7 @@ class _Content:
     ----------
     result
         The sweep.
-    packed
+    root
         The folder that becomes the archive: that of the sweep, or that of its question.
 
     Attributes
@@ -242,7 +259,7 @@ class _Content:
         The record of each answer of a language model or a person, by the checksum of its request.
     """
 
-    def __init__(self, result: Result, packed: Path) -> None:
+    def __init__(self, result: Result, root: Path) -> None:
         self.result = result
         self._folder = folder = result.folder
         self._manifest, self._layout = read_manifest_and_layout(folder)
@@ -253,7 +270,7 @@ class _Content:
         self.answers = dict(AnswerFiles(folder).intact())
         self.code: dict[str, bytes] = {}
         self.addresses: dict[str, str] = {}
-        if ":" in self._layout.model:
+        if ":" in self._layout.model:  # the address of a user's model; a built-in one has no colon
             self._add_code(self._layout.model, self._manifest.get("source"))
         for part in self._manifest.get("parts", {}).values():
             self._add_code(make_address_absolute(part["address"], folder), part["source"])
@@ -263,10 +280,11 @@ class _Content:
 
         # The author's folders are removed from all texts. Their names can contain blanks, so a general pattern cannot
         # find where they end. Each gets its own pattern, and the longest comes first.
-        folders = [Path.home(), Path.cwd(), packed.resolve().parent]
+        folders = [Path.home(), Path.cwd(), root.resolve().parent]
         folders += [
             Path(address.rpartition(":")[0]).parent for address in self.addresses if ".py:" in address
         ]
+        # the root of the file system has no name, and is left out
         paths = sorted({str(path) for path in folders if path.name}, key=len, reverse=True)
         self._folder_patterns = [build_folder_pattern(path) for path in paths]
 
@@ -275,6 +293,7 @@ class _Content:
         stored = get_stored_files(self._folder, self._manifest)
         for path, checksum in stored.checksums.items():
             new_path = stored.place(path)
+            # the folder's copy or the original, whichever is unchanged; None if neither
             file = stored.intact(path)
             # files with the same content share a folder, where their names must differ in more than capitals
             if new_path not in self._input_contents:
@@ -288,7 +307,7 @@ class _Content:
                 )
 
             self.inputs[path] = new_path
-            # the archive gets the recorded line ends
+            # if git or an editor has converted the line ends, the archive gets those that match the checksum
             has_other_line_ends = digest(file) != checksum
             original = as_recorded(file.read_bytes(), checksum) if has_other_line_ends else None
             self._input_contents[new_path] = original or file
@@ -301,26 +320,28 @@ class _Content:
         yield from _find_files(self._folder, [f"{NETWORKS}/*.npz"]).items()
         if self.answers:
             yield f"{ANSWERS}/{PACKED}", b"".join(self.answers.values())
-        lines = []
+        checksum_lines = []
         for name, content in self._generate_shard_files():
-            lines.append(f"{sha256(content).hexdigest()}  {name}\n")
+            checksum_lines.append(f"{sha256(content).hexdigest()}  {name}\n")
             yield name, content
-        yield CHECKSUMS, "".join(lines).encode()
+        yield CHECKSUMS, "".join(checksum_lines).encode()
         yield from self.reports(self._folder)
 
-    def reports(self, folder: Path, down: str = "") -> Files:
-        """Yield the reports and run files in a folder, without the paths of the author. `down` leads to the sweep."""
+    def reports(self, folder: Path, sweep_prefix: str = "") -> Files:
+        """Yield the reports and run files in a folder, without the paths of the author.
+
+        `sweep_prefix` is the relative path from this folder to that of the sweep, such as "check/".
+        """
         files = _find_files(folder, _REPORT_PATTERNS)
         new_names = {path.relative_to(folder).as_posix(): name for name, path in files.items()}
         changed_names = {old: new for old, new in new_names.items() if old != new}
         for name, path in files.items():
             if path.suffix == ".json":
-                to_sweep = "../" * name.count("/") + down
+                to_sweep = "../" * name.count("/") + sweep_prefix
                 yield name, self._move_run_file(path, to_sweep).encode()
             elif path.suffix in _TEXT_SUFFIXES:
-                text = self._shorten_paths(
-                    renamed(path.read_bytes().decode(errors="surrogateescape"), changed_names)
-                )
+                text = path.read_bytes().decode(errors="surrogateescape")
+                text = self._shorten_paths(renamed(text, changed_names))  # links follow the renamed files
                 yield name, text.encode(errors="surrogateescape")
             else:
                 yield name, path
@@ -334,17 +355,23 @@ class _Content:
         return self._shorten_paths(content) if isinstance(content, str) else content
 
     def _add_code(self, address: str, checksums: Mapping[str, str] | None) -> None:
-        """Add the code of a class, from the copies in the folder or from the original files."""
+        """Add the code of a class, from the copies in the folder or from the original files.
+
+        `checksums` has the checksum of each file of the code, by its relative path. If it is None, the manifest has
+        recorded none, and the present files are taken.
+        """
         file_or_module, _, class_name = address.rpartition(":")
         expected = ModelSource.of(address).checksums if checksums is None else checksums
         copies = locate_source_copies(self._folder, expected)
-        # the results can be of unknown origin, so no other file may get into the archive under the name of a copy
+        # The results can be of unknown origin. `is_folder_name` refuses a path such as "../secret", which would put a
+        # file from outside the folder into the archive.
         intact_keys = [
             key for key in filter(is_folder_name, expected) if has_checksum(str(copies / key), expected[key])
         ]
         contents = {
             key: as_recorded((copies / key).read_bytes(), expected[key]) or b"" for key in intact_keys
         }
+        # if a copy is lost, read the originals, with the recorded line ends
         if len(contents) < len(expected):
             contents = dict(ModelSource.of(address).like(expected).contents)
 
@@ -355,26 +382,29 @@ class _Content:
             )
         copies_path = copies.relative_to(self._folder).as_posix()
         self.code |= {f"{copies_path}/{key}": content for key, content in contents.items()}
-        self.addresses[address] = (
-            f"{copies_path}/{Path(file_or_module).name}:{class_name}"
-            if file_or_module.endswith(".py")
-            else address
-        )
+        if file_or_module.endswith(".py"):
+            self.addresses[address] = f"{copies_path}/{Path(file_or_module).name}:{class_name}"
+        else:
+            self.addresses[address] = address  # a module keeps its name
 
     def _add_given_class(self, given_class: GivenClass) -> None:
         """Add the code of a class that the sweep got as an object. Its file can be inside a package."""
         self._add_code(given_class.address, given_class.source)
         copy = locate_source_copies(Path(), given_class.source) / given_class.key
-        self.addresses[given_class.address] = f"{copy.as_posix()}:{given_class.address.rpartition(':')[2]}"
+        _, _, class_name = given_class.address.rpartition(":")
+        self.addresses[given_class.address] = f"{copy.as_posix()}:{class_name}"
 
-    def _move_classes(self, content: Mapping[str, Any], folder: Path, up: str) -> list[dict[str, Any]]:
-        """Return the entry `classes` of a manifest or run file in a folder. `up` leads from there to the results."""
+    def _move_classes(self, content: Mapping[str, Any], folder: Path, to_sweep: str) -> list[dict[str, Any]]:
+        """Return the entry `classes` of a manifest or run file with the addresses of the copies.
+
+        The file is in `folder`, and `to_sweep` is the relative path from there to the sweep's folder in the archive.
+        """
         entries = []
         for given_class in read_given_classes(content, folder):
             copy = self.addresses.get(given_class.address)
-            entries.append(
-                {**vars(given_class), "address": up + copy if copy else Path(given_class.address).name}
-            )
+            # without a copy, the address only loses the author's folders
+            address = to_sweep + copy if copy else Path(given_class.address).name
+            entries.append({**vars(given_class), "address": address})
         return entries
 
     def new_manifest(self) -> dict[str, Any]:
@@ -402,7 +432,7 @@ class _Content:
             },
         }
 
-        if "typed" in plan:
+        if "typed" in plan:  # the levels as the user wrote them
             new["plan"]["typed"] = self._move_levels(plan["typed"], new_paths)
         if self.answers:
             new["answers"] = len(self.answers)
@@ -424,7 +454,11 @@ class _Content:
         }
 
     def _move_wording(self, wording: Mapping[str, Any], new_paths: Mapping[str, str]) -> dict[str, Any]:
-        """Return the user's words for the levels of a factor, with the new paths and without the user's folders."""
+        """Return the user's words for the levels of a factor, with the new paths and without the user's folders.
+
+        For each kind of words, `wording` has pairs of a level's cell and its words. A kind loses all its pairs if two
+        levels would get the same words.
+        """
         moved = {}
         for kind, pairs in wording.items():
             words = {self._move_level(cell, new_paths): self._shorten_paths(text) for cell, text in pairs}
@@ -439,16 +473,22 @@ class _Content:
             return renamed(level, {written(old): written(new) for old, new in new_paths.items()})
         return renamed(level, new_paths)
 
-    def _move_parts(self, parts: Mapping[str, Any], folder: Path, up: str) -> dict[str, Any]:
-        """Return the entry `parts` of a manifest or run file in a folder. `up` leads from there to the results."""
-        return {
-            name: {**part, "address": up + self.addresses[make_address_absolute(part["address"], folder)]}
-            for name, part in parts.items()
-        }
+    def _move_parts(self, parts: Mapping[str, Any], folder: Path, to_sweep: str) -> dict[str, Any]:
+        """Return the entry `parts` of a manifest or run file with the addresses of the copies.
+
+        The file is in `folder`, and `to_sweep` is the relative path from there to the sweep's folder in the archive.
+        """
+        moved = {}
+        for name, part in parts.items():
+            old_address = make_address_absolute(part["address"], folder)
+            moved[name] = {**part, "address": to_sweep + self.addresses[old_address]}
+        return moved
 
     def _generate_shard_files(self) -> Iterator[tuple[str, bytes]]:
         """Yield the name and the content of each file of a shard. Journals become shards."""
         with TemporaryDirectory(prefix="accord-") as temporary:
+            # A journal has runs that are not yet in Parquet files. The author's folder must not change, so a copy of
+            # the journal is converted.
             for number, names in shard_files(self._folder).items():
                 if shard_file("runs", number) not in names and journal_file(number) in names:
                     shutil.copyfile(
@@ -465,7 +505,8 @@ class _Content:
         """Return a file of a shard without the folders of the author in levels and errors."""
         table = pq.read_table(path)
         changed = False
-        for name in {*self._layout.design.levels, "error", "traceback"} & {*table.column_names}:
+        columns_with_paths = {*self._layout.design.levels, "error", "traceback"}
+        for name in columns_with_paths.intersection(table.column_names):
             texts = table[name].unique().to_pylist() if pa.types.is_string(table[name].type) else []
             new_texts = {text: text and self._shorten_paths(text) for text in texts}  # a missing text is None
             if any(text != shortened for text, shortened in new_texts.items()):
@@ -478,11 +519,11 @@ class _Content:
         pq.write_table(table, buffer, compression="zstd", write_page_checksum=True)
         return buffer.getvalue()
 
-    def _move_run_file(self, path: Path, up: str) -> str:
-        """Return the text of a run file with the new paths. `up` leads from its folder to that of the sweep."""
+    def _move_run_file(self, path: Path, to_sweep: str) -> str:
+        """Return the text of a run file with the new paths. `to_sweep` is the path from its folder to the sweep's."""
         try:
             content = with_absolute_paths(json.loads(path.read_text(encoding="utf-8")), path.parent)
-            new_paths = {old: f"{HERE}{up}{new}" for old, new in self.inputs.items()}
+            new_paths = {old: f"{HERE}{to_sweep}{new}" for old, new in self.inputs.items()}
             content |= {
                 key: renamed(content[key], new_paths)
                 for key in ("scenario", "made_by", "files")
@@ -490,11 +531,11 @@ class _Content:
             }
             model = make_address_absolute(content["model"], path.parent)
             if model in self.addresses:
-                content["model"] = up + self.addresses[model]
+                content["model"] = to_sweep + self.addresses[model]
             if "classes" in content:
-                content["classes"] = self._move_classes(content, path.parent, up)
+                content["classes"] = self._move_classes(content, path.parent, to_sweep)
             if "parts" in content:
-                content["parts"] = self._move_parts(content["parts"], path.parent, up)
+                content["parts"] = self._move_parts(content["parts"], path.parent, to_sweep)
             return run_text(content)
         except (ValueError, KeyError, TypeError, AttributeError):
             raise InputError(
