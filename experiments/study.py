@@ -136,6 +136,7 @@ class Study(Parameters):
         return super().but(**changes)
 
     def _would_change_runs(self, changes: Mapping[str, Any]) -> bool:
+        """Return whether `changes` gives a new value to a field that affects the runs."""
         fields = dict(self)
         names = changes.keys() - _DESCRIPTIVE_FIELDS
         try:
@@ -223,6 +224,7 @@ def read_study(path: Path | str) -> Study:
     try:
         fields = files.toml(path)
     except InputError as error:
+        # the TOML parser says this if a key occurs twice, or if a file has both `network` and `network.connected`
         if "Cannot overwrite a value" not in str(error):
             raise
         raise InputError(
@@ -233,10 +235,13 @@ def read_study(path: Path | str) -> Study:
     except OSError as error:
         raise InputError(f"{path} cannot be read: {error.strerror}") from None
 
-    if (path.parent / "networks").is_dir():  # an archive has the graphs that were made in Python
+    # In an archive of results, this folder has the networks that were made in Python. Let the study find them.
+    if (path.parent / "networks").is_dir():
         from ..models.networks.stored import search_in
 
         search_in(path.parent.absolute() / "networks")
+
+    # ".py:" marks a class in a user's file, as in "mine.py:MyModel"
     model = fields.get("model")
     if isinstance(model, str) and ".py:" in model:
         fields["model"] = str(path.parent.resolve() / model)
@@ -249,7 +254,7 @@ def read_study(path: Path | str) -> Study:
     try:
         return Study(**{"name": path.stem, **fields})
     except InputError as error:
-        # an unknown key that is no misspelt field may be a parameter of the model
+        # An unknown key may be a parameter of the model, unless the error already suggests a similar field.
         unknown_keys = fields.keys() - Study.model_fields.keys()
         advice = ""
         if unknown_keys and "did you mean" not in str(error):
@@ -272,8 +277,11 @@ def _prepare_factor_tables(fields: dict[str, Any], folder: Path) -> None:
 
 
 def _import_named_classes(fields: dict[str, Any], folder: Path) -> None:
-    """Import the classes that levels name as "path/mine.py:Class", and give the levels their names in results."""
-    # this imports pandas and pyarrow, which other studies need only later
+    """Import the classes that levels name as "path/mine.py:Class".
+
+    In `fields`, these texts then become "mine.py:Class", which is the name that results show.
+    """
+    # This module imports pandas and pyarrow, which is slow. Studies without such classes are read without them.
     from .user_code.own_parts import import_classes_and_rename_levels
 
     for table in (fields, fields.get("small")):
@@ -288,8 +296,8 @@ def _flatten_factors(factors: Mapping[str, Any]) -> dict[str, Any]:
     """Return the factors with their dotted names, which TOML has converted to nested tables."""
     flat: dict[str, Any] = {}
     for factor, choice in factors.items():
-        # a table with the key "name" is one level, and a table with the key "from" is a range
-        if isinstance(choice, Mapping) and not {"name", "from"} & set(choice):
+        # A table with the key "name" is one level, and one with "from" is a range. Others come from dotted names.
+        if isinstance(choice, Mapping) and "name" not in choice and "from" not in choice:
             flat |= {f"{factor}.{parameter}": levels for parameter, levels in choice.items()}
         else:
             flat[factor] = choice
@@ -302,15 +310,31 @@ def _complete_paths(folder: Path, levels: Any) -> Any:
         return {name: _complete_paths(folder, level) for name, level in levels.items()}
     if isinstance(levels, list):
         return [_complete_paths(folder, level) for level in levels]
-    if isinstance(levels, str) and Path(levels).suffix and is_existing_permitted_file(str(folder / levels)):
+    if not isinstance(levels, str):
+        return levels
+    if Path(levels).suffix and is_existing_permitted_file(str(folder / levels)):
         return str(folder / levels)
-    if isinstance(levels, str) and levels.startswith("file("):
-        with suppress(InputError):  # the sweep reports a wrong text
-            _, positional, keywords = parse_text_form(levels)
-            path = str(keywords.get("path", positional[0] if len(positional) == 1 else ""))
-            has_one_path = not positional if "path" in keywords else len(positional) == 1
-            # a file that is found from the current folder has priority
-            needs_folder = has_one_path and not is_existing_permitted_file(path)
-            if needs_folder and is_existing_permitted_file(str(folder / path)):
-                return {"name": "file", **_complete_paths(folder, keywords), "path": str(folder / path)}
+    if levels.startswith("file("):
+        with suppress(InputError):  # an invalid text stays as it is, and the sweep reports it
+            return _complete_file_level(folder, levels)
     return levels
+
+
+def _complete_file_level(folder: Path, text: str) -> str | dict[str, Any]:
+    """Return a level such as "file(a.csv)" or "file(path=a.csv)" with the folder in its path.
+
+    Levels can be texts or dicts, and the completed level is a dict. The text stays if the file is not in the folder.
+    """
+    _, positional, keywords = parse_text_form(text)
+    if "path" in keywords and not positional:
+        path = str(keywords["path"])
+    elif "path" not in keywords and len(positional) == 1:
+        path = str(positional[0])
+    else:
+        return text
+
+    if is_existing_permitted_file(path):  # a file that is found from the current folder has priority
+        return text
+    if not is_existing_permitted_file(str(folder / path)):
+        return text
+    return {"name": "file", **_complete_paths(folder, keywords), "path": str(folder / path)}

@@ -4,7 +4,7 @@ Runs are matched by their settings, replicate and seed, not by their numbers. Tw
 levels, or the same levels in another order.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from logging import getLogger
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -30,6 +30,7 @@ from ..user_code.loading import find_known_model
 from ..user_code.stored_files import renamed
 from .differences import exact_differences, mean_differences, missing_runs
 from .run_pairs import (
+    Places,
     compared_settings,
     distinct_levels,
     level_numbers,
@@ -60,11 +61,15 @@ _NOT_COMPARED = (
     *STATE_COLUMNS.values(),
 )
 """Columns that identify a run, or that can differ between equal runs."""
+
 _COLUMNS = (
     *("column", "runs", "differing", "run_a", "run_b", "a", "b", "largest"),
     *("mean_a", "mean_b", "difference", "low", "high"),
 )
-_COUNTS = tuple(f"{gap}_{side}" for gap in ("untested", "inconclusive", "unfinished") for side in "ab")
+"""The columns that every comparison has after its factors. `compare` describes them."""
+
+_COUNTS = ("untested_a", "untested_b", "inconclusive_a", "inconclusive_b", "unfinished_a", "unfinished_b")
+"""The optional columns that count the runs without a clear result, in the first (a) and the second (b) result."""
 
 
 def compare(
@@ -135,197 +140,308 @@ def compare(
     return table
 
 
+# Below, `results`, `runs`, `points` and `pairs` each have two entries: one for result a, and one for result b.
+# A point is a combination of levels. `points` has the number of each run's point, and equal points have the same
+# number in both results. `pairs` has row numbers: row `pairs[0][i]` of a matches row `pairs[1][i]` of b.
+
+
 def _compare_results(first: Result | Path | str, second: Result | Path | str) -> "pd.DataFrame":
+    """Return the table that `compare` describes."""
     import pandas as pd
 
     folders = [source.folder if isinstance(source, Result) else Path(source) for source in (first, second)]
-    if any(map(is_question, folders)):
+    if any(map(is_question, folders)):  # a question is an attack, a fit or a threshold, and has many sweeps
         return _compare_questions(folders)
+
     results = [source if isinstance(source, Result) else Result.open(source) for source in (first, second)]
-    _check(results)
-    runs = _shared_runs(results)
-    named = {name for result in results for name in result.manifest.get("parts", {})}
-    known = {
-        field: [distinct_levels(result, field, named) for result in results]
-        for field in compared_settings(results)
-    }
-    numbers = {field: level_numbers(*levels) for field, levels in known.items()}
-    # parameters with one level in each result, if these levels differ, and the seed
-    apart = {
-        field: [level_to_label(levels[0]) for levels, _ in known[field]]
-        for field, (one, other) in numbers.items()
-        if len({*one}) == len({*other}) == 1 and one[0] != other[0]
-    }
-    seeds = [get_seed_argument(result.manifest["plan"]) for result in results]
-    seeds = [str(seed) if isinstance(seed, list) else seed for seed in seeds]
-    constants = {**apart, **({"seed": seeds} if seeds[0] != seeds[1] else {})}
+    _check_model(results)
+    _check_finished_runs(results)
+    runs = _select_comparable_columns(results)
 
-    # equal settings have the same number in both frames
-    keys = pd.DataFrame(
-        {field: np.concatenate(pair) for field, pair in numbers.items() if field not in apart}
-    )
-    joint = (
-        keys.groupby([*keys]).ngroup().to_numpy() if len(keys.columns) else np.zeros(sum(map(len, runs)), int)
-    )
-    points = [joint[: len(runs[0])], joint[len(runs[0]) :]]
-    pairs = matching_places(runs, points)
-    point = points[0][pairs[0]]
+    numbers_by_parameter, swapped_levels = _number_levels(results)
+    point_of_run = _number_points(runs, numbers_by_parameter)
+    points = [point_of_run[: len(runs[0])], point_of_run[len(runs[0]) :]]
 
-    tables = [missing_runs(runs, points, pairs)]
-    for name, values in constants.items():
-        columns = [pd.Series([value] * len(frame)) for value, frame in zip(values, runs, strict=True)]
-        tables.append(exact_differences(name, columns, runs, pairs, point))
+    differing_constants = dict(swapped_levels)
+    seed_a, seed_b = (_read_seed(result) for result in results)
+    if seed_a != seed_b:
+        differing_constants["seed"] = [seed_a, seed_b]
     factors = dict.fromkeys(factor for result in results for factor in result.factors)
-    for name in dict.fromkeys([*runs[0], *runs[1]]):
+    differences = _tabulate_differences(runs, points, differing_constants, factors)
+
+    # Put the levels of each point before its differences. The factor "network.n" belongs to the parameter "network".
+    shown_factors = [factor for factor in factors if factor.partition(".")[0] not in swapped_levels]
+    levels_by_run = pd.concat([with_defaults(result, shown_factors) for result in results])
+    levels_by_point = levels_by_run.groupby(point_of_run).first()
+    column_names = choose_unused_column_names(shown_factors, {*_COLUMNS, *_COUNTS, SUBFOLDER}, "_level")
+    return levels_by_point.rename(columns=column_names).join(differences, how="inner").reset_index(drop=True)
+
+
+def _read_seed(result: Result) -> Any:
+    """Return the seed of a sweep as one cell of a table. A list of seeds becomes a text."""
+    seed = get_seed_argument(result.manifest["plan"])
+    return str(seed) if isinstance(seed, list) else seed
+
+
+def _number_levels(
+    results: Sequence[Result],
+) -> tuple[dict[str, tuple[Places, Places]], dict[str, list[Any]]]:
+    """Return the parameters by which runs match, and the parameters whose level was swapped.
+
+    A level was swapped if each result has a single level of the parameter, and these two differ. The second dict has
+    their two labels. For each other parameter, the first dict has the number of each run's level in a and in b.
+    """
+    # the user's classes that a sweep names as "mine.py:Class"
+    class_names = {name for result in results for name in result.manifest.get("parts", {})}
+    numbers_by_parameter: dict[str, tuple[Places, Places]] = {}
+    swapped_levels: dict[str, list[Any]] = {}
+    for parameter in compared_settings(results):
+        distinct = [distinct_levels(result, parameter, class_names) for result in results]
+        numbers_a, numbers_b = level_numbers(*distinct)
+        have_single_levels = len(set(numbers_a)) == len(set(numbers_b)) == 1
+        if have_single_levels and numbers_a[0] != numbers_b[0]:
+            swapped_levels[parameter] = [level_to_label(levels[0]) for levels, _ in distinct]
+        else:
+            numbers_by_parameter[parameter] = numbers_a, numbers_b
+    return numbers_by_parameter, swapped_levels
+
+
+def _number_points(
+    runs: Sequence["pd.DataFrame"], numbers_by_parameter: Mapping[str, tuple[Places, Places]]
+) -> Places:
+    """Return the number of each run's point, for the runs of a and then those of b."""
+    import pandas as pd
+
+    if not numbers_by_parameter:  # all runs belong to the same point
+        return np.zeros(len(runs[0]) + len(runs[1]), int)
+    numbers = pd.DataFrame({name: np.concatenate(pair) for name, pair in numbers_by_parameter.items()})
+    point_of_run: Places = numbers.groupby(list(numbers.columns)).ngroup().to_numpy()
+    return point_of_run
+
+
+def _tabulate_differences(
+    runs: Sequence["pd.DataFrame"],
+    points: Sequence[Places],
+    differing_constants: Mapping[str, Sequence[Any]],
+    factors: Collection[str],
+) -> "pd.DataFrame":
+    """Return a row for each point and each column that differs there. The index is the number of the point.
+
+    `differing_constants` has the two values of each parameter whose level was swapped, and the seeds if they differ.
+    """
+    import pandas as pd
+
+    pairs = matching_places(runs, points)
+    point_of_pair = points[0][pairs[0]]
+    missing = missing_runs(runs, points, pairs)
+
+    tables = [missing]
+    for name, values in differing_constants.items():
+        columns = [pd.Series([value] * len(frame)) for value, frame in zip(values, runs, strict=True)]
+        tables.append(exact_differences(name, columns, runs, pairs, point_of_pair))
+    for name in dict.fromkeys([*runs[0].columns, *runs[1].columns]):
         if name in _NOT_COMPARED or name in factors:
             continue
-        columns = [frame.get(name, pd.Series([None] * len(frame))) for frame in runs]
-        if "seed" in constants:
-            differences = mean_differences(runs, name, points, [np.arange(len(frame)) for frame in runs])
-            differs = differences["difference"].abs() > 0
-            for one, other in zip(_COUNTS[::2], _COUNTS[1::2], strict=True):
-                if (
-                    one in differences and other in differences
-                ):  # equal means can be those of different numbers of runs
-                    differs |= (differences[one] - differences[other]).abs() > 0
-            tables.append(differences[differs].assign(column=name, runs=0, differing=0))
+        if "seed" in differing_constants:
+            tables.append(_compare_unpaired_means(runs, name, points))
             continue
-        differences = exact_differences(name, columns, runs, pairs, point)
+        columns = [frame.get(name, pd.Series([None] * len(frame))) for frame in runs]
+        differences = exact_differences(name, columns, runs, pairs, point_of_pair)
         if len(differences):
             differences = differences.join(mean_differences(runs, name, points, pairs, paired=True))
         tables.append(differences)
 
-    shown = [factor for factor in factors if factor.partition(".")[0] not in apart]
-    levels = pd.concat([with_defaults(result, shown) for result in results]).groupby(joint).first()
-    table = pd.concat([part for part in tables if len(part)] or tables[:1])
-    if "is_padded" in table and table["is_padded"].any():
-        record_padding()
-    counts = [count for count in _COUNTS if count in table and table[count].any()]
-    table = table.reindex(columns=[*_COLUMNS, *counts])
-    table[counts] = table[counts].fillna(0).astype(int)
-    levels = levels.rename(
-        columns=choose_unused_column_names(shown, {*_COLUMNS, *_COUNTS, SUBFOLDER}, "_level")
-    )
-    return levels.join(table, how="inner").reset_index(drop=True)
+    nonempty_tables = [table for table in tables if len(table)]
+    combined = pd.concat(nonempty_tables or [missing])  # `concat` needs at least one table
+    if "is_padded" in combined and combined["is_padded"].any():
+        record_padding()  # `compare` then logs a note about the padded intervals
+    nonzero_counts = [count for count in _COUNTS if count in combined and combined[count].any()]
+    combined = combined.reindex(columns=[*_COLUMNS, *nonzero_counts])
+    combined[nonzero_counts] = combined[nonzero_counts].fillna(0).astype(int)
+    return combined
 
 
-def _shared_runs(results: Sequence[Result]) -> list["pd.DataFrame"]:
-    """Return the runs without the outcomes and properties that only one version of accord has."""
+def _compare_unpaired_means(
+    runs: Sequence["pd.DataFrame"], name: str, points: Sequence[Places]
+) -> "pd.DataFrame":
+    """Return a row for each point at which the means of a column differ, for results with different seeds."""
+    all_rows = [np.arange(len(frame)) for frame in runs]
+    means = mean_differences(runs, name, points, all_rows)
+    differs = means["difference"].abs() > 0
+    # A point with equal means still differs if the numbers of runs without a clear result do.
+    for count_a, count_b in zip(_COUNTS[::2], _COUNTS[1::2], strict=True):
+        if count_a in means and count_b in means:
+            differs |= (means[count_a] - means[count_b]).abs() > 0
+    return means[differs].assign(column=name, runs=0, differing=0)
+
+
+def _select_comparable_columns(results: Sequence[Result]) -> list["pd.DataFrame"]:
+    """Return the runs without derived columns, and without the model's columns that only one result has."""
     # derived columns would only repeat the differences of the stored ones
     runs = []
     for result in results:
-        stored = result.columns["runs"].keys() - list_changes(result.runs)
-        runs.append(result.runs.loc[:, result.runs.columns.isin([*stored])])
-    kind = find_known_model(results[0].model)
-    own: set[str] = set()
-    if kind is not None:
-        own = {*kind.outcomes, *(judged.name + end for judged in kind.properties for end in ("", "_step"))}
-    for frame in runs:
-        own.update(list_honest_means(frame))
-        if class_gains := list_class_gains(frame):
-            own |= {CLASSES_COLUMN, *class_gains}
-    if "outcome_count" in own:  # a negotiation has a column for each numeric issue
-        own |= {name for frame in runs for name in frame.columns if name.startswith("issue_")}
-    later = sorted(own & (set(runs[0].columns) ^ set(runs[1].columns)))
-    if not later:
+        stored_columns = result.columns["runs"].keys() - list_changes(result.runs)
+        runs.append(result.runs.loc[:, result.runs.columns.isin([*stored_columns])])
+
+    # A later version of accord can have added columns to the model.
+    model_columns = _collect_model_columns(results[0].model, runs)
+    unshared_columns = set(runs[0].columns) ^ set(runs[1].columns)
+    dropped = sorted(model_columns & unshared_columns)
+    if not dropped:
         return runs
-    getLogger(__name__).warning("only one result has %s, so these columns are not compared", ", ".join(later))
+    getLogger(__name__).warning(
+        "only one result has %s, so these columns are not compared", ", ".join(dropped)
+    )
 
-    def shared(names: str) -> str:
-        return " ".join(name for name in names.split() if name not in later)
+    # The column `vacuous` names the properties that a run did not test, with blanks between them.
+    def remove_dropped_properties(names: str) -> str:
+        return " ".join(name for name in names.split() if name not in dropped)
 
-    return [
-        frame.drop(columns=later, errors="ignore").assign(
-            vacuous=frame["vacuous"].map(shared, na_action="ignore")
-        )
-        for frame in runs
-    ]
+    comparable_runs = []
+    for frame in runs:
+        vacuous = frame["vacuous"].map(remove_dropped_properties, na_action="ignore")
+        comparable_runs.append(frame.drop(columns=dropped, errors="ignore").assign(vacuous=vacuous))
+    return comparable_runs
+
+
+def _collect_model_columns(model: str, runs: Sequence["pd.DataFrame"]) -> set[str]:
+    """Return the names of the columns with a model's outcomes and properties."""
+    columns: set[str] = set()
+    model_class = find_known_model(model)
+    if model_class is not None:
+        columns.update(model_class.outcomes)
+        for judged in model_class.properties:
+            columns |= {judged.name, f"{judged.name}_step"}
+    for frame in runs:
+        columns.update(list_honest_means(frame))
+        if class_gains := list_class_gains(frame):
+            columns |= {CLASSES_COLUMN, *class_gains}
+    is_negotiation = "outcome_count" in columns
+    if is_negotiation:  # it has a column for each numeric issue
+        columns |= {name for frame in runs for name in frame.columns if name.startswith("issue_")}
+    return columns
 
 
 def _compare_questions(folders: Sequence[Path]) -> "pd.DataFrame":
     """Return the differences between two questions, and between their sweeps."""
-    import pandas as pd
+    _check_question_folders(folders)
+    sweeps_a, sweeps_b = (
+        {name: Result.open(folder / name) for name in sweeps_in(folder)} for folder in folders
+    )
+    first_sweeps = [next(iter(sweeps.values())) for sweeps in (sweeps_a, sweeps_b)]
+    _check_model(first_sweeps)
+    question_a, question_b = (
+        _read_portable_question(folder, sweep) for folder, sweep in zip(folders, first_sweeps, strict=True)
+    )
+    rows = _list_differing_entries(question_a, question_b)
 
-    for folder, other in (folders, folders[::-1]):
+    tables = []
+    for name_a, name_b in _pair_sweep_names(sweeps_a, sweeps_b):
+        a_has_runs = name_a in sweeps_a and len(sweeps_a[name_a].runs) > 0
+        b_has_runs = name_b in sweeps_b and len(sweeps_b[name_b].runs) > 0
+        if a_has_runs and b_has_runs:
+            subfolder = name_a if name_a == name_b else f"{name_a} | {name_b}"
+            table = _compare_results(sweeps_a[name_a], sweeps_b[name_b])
+            tables.append(table.assign(**{SUBFOLDER: subfolder}))
+        elif a_has_runs:
+            rows.append(_describe_unmatched_sweep(name_a, sweeps_a[name_a], "run_a"))
+        elif b_has_runs:
+            rows.append(_describe_unmatched_sweep(name_b, sweeps_b[name_b], "run_b"))
+    if not tables and not rows:
+        raise InputError(
+            f"{folders[0]} has no finished runs; compute them with the call that made this folder"
+        )
+    return _combine_question_tables(rows, tables)
+
+
+def _check_question_folders(folders: Sequence[Path]) -> None:
+    """Raise InputError unless both folders have intact questions."""
+    folder_a, folder_b = folders
+    for folder, other in ((folder_a, folder_b), (folder_b, folder_a)):
         if not is_question(folder):
-            Result.open(folder)  # it says so if the folder has no results at all
+            Result.open(folder)  # raises a more fitting error if the folder has no results at all
             raise InputError(
                 f"{folder} has one sweep, and {other} has the many sweeps of a question; compare two questions, or "
                 f"give one sweep, such as {other / next(iter(sweeps_in(other)), 'rounds/000')}"
             )
         check_question(folder)
-    results = [{name: Result.open(folder / name) for name in sweeps_in(folder)} for folder in folders]
-    firsts = [next(iter(sweeps.values())) for sweeps in results]
-    _check_model(firsts)
-    one, other = (
-        _portable(first, read_search_file(folder / QUESTION))
-        for folder, first in zip(folders, firsts, strict=True)
-    )
-    rows: list[dict[str, Any]] = [
-        {
-            "column": QUESTION,
-            "runs": 0,
-            "differing": 0,
-            "a": f"{name}={one.get(name)}",
-            "b": f"{name}={other.get(name)}",
-        }
-        for name in {**one, **other}
-        if common(one.get(name), other.get(name)) != common(other.get(name), one.get(name))
-    ]
-    tables = []
-    for names in _same_rounds(*results):
-        pair = [
-            sweeps[name]
-            for sweeps, name in zip(results, names, strict=True)
-            if name and len(sweeps[name].runs)
-        ]
-        if len(pair) == 2:
-            tables.append(_compare_results(*pair).assign(**{SUBFOLDER: " | ".join(dict.fromkeys(names))}))
-        elif pair:
-            side = 0 if pair[0] is results[0].get(names[0]) else 1
-            runs = pair[0].runs["run"]
-            counts = {"runs": len(runs), "differing": len(runs), ("run_a", "run_b")[side]: runs.min()}
-            rows.append({SUBFOLDER: names[side], "column": "run", **counts})
-    if not tables and not rows:
-        raise InputError(
-            f"{folders[0]} has no finished runs; compute them with the call that made this folder"
-        )
-    # columns without values would change the types of the others
-    filled = [part.dropna(axis=1, how="all") for part in (pd.DataFrame(rows), *tables) if len(part)]
-    table = pd.concat(filled, ignore_index=True) if filled else pd.DataFrame()
-    counted = [count for count in _COUNTS if count in table]
-    factors = [name for name in table if name not in (SUBFOLDER, *_COLUMNS, *counted)]
-    table = table.reindex(columns=[SUBFOLDER, *factors, *_COLUMNS, *counted])
-    table[counted] = table[counted].fillna(0).astype(int)
-    return table.astype({"run_a": "Int64", "run_b": "Int64"})
 
 
-def _same_rounds(one: Collection[str], other: Collection[str]) -> list[tuple[str, str]]:
-    """Return the pairs of sweeps that have the same place in two questions. A missing sweep has an empty name.
+def _read_portable_question(folder: Path, sweep: Result) -> Any:
+    """Return the settings of a question, in which input files are equal whatever their folders and line ends.
 
-    The names of a fit's waves end with a checksum. It can differ between equal waves, because it includes paths.
+    `sweep` is one of the question's sweeps. It has the copies of these files.
     """
-    pairs = [(name, name) for name in one if name in other]
-    left = [name for name in other if name not in one]
-    for name in one:
-        if name in other:
-            continue
-        stage = name.partition("-")[0]
-        partner = next((candidate for candidate in left if candidate.partition("-")[0] == stage), "")
-        left = [candidate for candidate in left if candidate != partner]
-        pairs.append((name, partner))
-    return sorted([*pairs, *(("", name) for name in left)], key=lambda pair: pair[0] or pair[1])
+    settings = read_search_file(folder / QUESTION)
+    files = get_stored_files(sweep.folder, sweep.manifest)
+    name_by_path = {path: Path(unify_path(path)).name for path in files.checksums}
+    return renamed(without_paths(files.with_unix_checksums(settings)), name_by_path)
 
 
-def _portable(result: Result, settings: Any) -> Any:
-    """Return recorded settings in which files are equal if their contents are, whatever their paths and line ends."""
-    files = get_stored_files(result.folder, result.manifest)
-    names = {path: Path(unify_path(path)).name for path in files.checksums}
-    return renamed(without_paths(files.with_unix_checksums(settings)), names)
+def _list_differing_entries(
+    question_a: Mapping[str, Any], question_b: Mapping[str, Any]
+) -> list[dict[str, Any]]:
+    """Return a row for each entry in which the settings of two questions differ."""
+    rows = []
+    for name in {**question_a, **question_b}:
+        a, b = question_a.get(name), question_b.get(name)
+        # `common(a, b)` is a without the parameters that b lacks, if they have their defaults
+        if common(a, b) != common(b, a):
+            rows.append(
+                {"column": QUESTION, "runs": 0, "differing": 0, "a": f"{name}={a}", "b": f"{name}={b}"}
+            )
+    return rows
 
 
-def _check(results: Sequence[Result]) -> None:
-    _check_model(results)
+def _pair_sweep_names(names_a: Collection[str], names_b: Collection[str]) -> list[tuple[str, str]]:
+    """Return the names of the corresponding sweeps of two questions, in pairs. A missing sweep has an empty name.
+
+    The sweeps of a fit have names that end with "-" and a checksum. The checksum can differ between equal sweeps,
+    because it includes paths. Names without an equal partner are therefore paired by their text before the "-".
+    """
+    pairs = [(name, name) for name in names_a if name in names_b]
+    unpaired_a = [name for name in names_a if name not in names_b]
+    unpaired_b = [name for name in names_b if name not in names_a]
+    for name_a in unpaired_a:
+        stage = name_a.partition("-")[0]
+        partner = next((name_b for name_b in unpaired_b if name_b.partition("-")[0] == stage), "")
+        if partner:
+            unpaired_b.remove(partner)
+        pairs.append((name_a, partner))
+    pairs += [("", name_b) for name_b in unpaired_b]
+    return sorted(pairs, key=lambda pair: pair[0] or pair[1])
+
+
+def _describe_unmatched_sweep(name: str, sweep: Result, run_column: str) -> dict[str, Any]:
+    """Return the row for a sweep whose runs only one question has. `run_column` is "run_a" or "run_b"."""
+    run_numbers = sweep.runs["run"]
+    count = len(run_numbers)
+    return {
+        SUBFOLDER: name,
+        "column": "run",
+        "runs": count,
+        "differing": count,
+        run_column: run_numbers.min(),
+    }
+
+
+def _combine_question_tables(rows: list[dict[str, Any]], tables: Sequence["pd.DataFrame"]) -> "pd.DataFrame":
+    """Return single rows and the comparisons of sweeps as one table, with the columns in their usual order."""
+    import pandas as pd
+
+    # columns without values would change the types of the others
+    nonempty_tables = [
+        table.dropna(axis=1, how="all") for table in (pd.DataFrame(rows), *tables) if len(table)
+    ]
+    combined = pd.concat(nonempty_tables, ignore_index=True) if nonempty_tables else pd.DataFrame()
+    counts = [count for count in _COUNTS if count in combined]
+    factors = [name for name in combined if name not in (SUBFOLDER, *_COLUMNS, *counts)]
+    combined = combined.reindex(columns=[SUBFOLDER, *factors, *_COLUMNS, *counts])
+    combined[counts] = combined[counts].fillna(0).astype(int)
+    return combined.astype({"run_a": "Int64", "run_b": "Int64"})
+
+
+def _check_finished_runs(results: Sequence[Result]) -> None:
     for result in results:
         if result.runs.empty:
             raise InputError(

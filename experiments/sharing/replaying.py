@@ -72,7 +72,7 @@ def replay_and_compare_run(
         error.add_note(f"{name} failed as recorded" if is_repeated else f"{name} failed")
         raise
 
-    repeated = _row(model)
+    repeated = _build_row(model)
     _compare_with_record(name, recorded(), repeated, version_change, model)
     return model
 
@@ -84,7 +84,10 @@ def _compare_with_record(
     version_change: str,
     model: AgreementModel | None = None,
 ) -> bool:
-    """Report whether a repeated run has ended as recorded, and return this answer. A failed run has no `model`."""
+    """Report whether a repeated run has ended as recorded, and return this answer. A failed run has no `model`.
+
+    `version_change` describes how the code and the versions have changed. It is empty if they are the same.
+    """
     record = _restate_record(record, repeated, model)
     if version_change:
         record, repeated = _drop_later_additions(record, repeated, model)
@@ -100,9 +103,9 @@ def _report_comparison(
     name: str, record: Mapping[str, Any], differing: list[str], version_change: str
 ) -> None:
     """Warn if the code or the versions have changed, and otherwise log how the repeated run has ended."""
-    columns = f"these columns differ: {', '.join(differing)}"
+    difference_text = f"these columns differ: {', '.join(differing)}"
     if version_change:
-        ending = columns if differing else "it ended as recorded"
+        ending = difference_text if differing else "it ended as recorded"
         warn_at_user_line(f"{name} was {version_change}; {ending}", VersionWarning)
     elif not record:
         _LOG.debug("%s is not finished in the results, so there is no record to compare", name)
@@ -110,19 +113,23 @@ def _report_comparison(
         _LOG.debug("%s has no recorded result to compare: %s", name, record["error"])
     elif not differing:
         _LOG.debug("%s ended as recorded", name)
-    elif "status" not in record:
-        _LOG.debug("%s did not end as recorded, perhaps because the file was edited; %s", name, columns)
+    elif "status" not in record:  # the record comes from a run file
+        _LOG.debug(
+            "%s did not end as recorded, perhaps because the file was edited; %s", name, difference_text
+        )
     else:
         _LOG.error(
             "%s cannot be repeated: code and versions are the same, but %s; the run may use the time, or random "
             "numbers that do not come from its seed, or a data file that has changed; another kind of processor "
             "can also round differently",
-            *(name, columns),
+            name,
+            difference_text,
         )
 
 
 def warn_of_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Builder]) -> bool:
     """Warn if parts of the user now build something else than for the runs in a folder. Return whether they do."""
+    # A builder is a user's part of a scenario that builds something for the runs, such as a network.
     labels = list_changed_builders(manifest, builders)
     if labels:
         warn_at_user_line(
@@ -136,7 +143,7 @@ def warn_of_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Bui
 
 def list_differing_columns(model: AgreementModel, recorded: Mapping[str, Any]) -> list[str]:
     """Return the columns in which a finished model differs from the recorded row of a run."""
-    return _list_differences(recorded, _row(model))
+    return _list_differences(recorded, _build_row(model))
 
 
 def _list_differences(record: Mapping[str, Any], repeated: Mapping[str, Any]) -> list[str]:
@@ -144,8 +151,10 @@ def _list_differences(record: Mapping[str, Any], repeated: Mapping[str, Any]) ->
     return [name for name in repeated if name in record and not _same(record[name], repeated[name])]
 
 
-def _row(model: AgreementModel) -> dict[str, Any]:
+def _build_row(model: AgreementModel) -> dict[str, Any]:
     """Return the columns of a finished run as a sweep records them."""
+    # Pack and unpack the result like a sweep, so that its values get the same types. The run's number and its
+    # duration are not compared, so both are 0.
     try:
         packet = Packet.of([Outcome(0, RunStatus.OK, 0.0, model.recorded())])
     except Exception as error:  # a sweep cannot store this result either
@@ -160,17 +169,22 @@ def _restate_record(
 ) -> dict[str, Any]:
     """Return a record with its status and its lists of parties in the form that a repeated run gives them."""
     restated = dict(record)
-    if "status" in record and status_by_ending(record):  # the model ends normally, and `ended` is compared
+    # If a language model gave no usable answer, the record has a status such as "refused", which is derived from the
+    # column `ended`. The repeated run has the status "ok" in this case, so only `ended` is compared.
+    if "status" in record and status_by_ending(record):
         restated.update(status=RunStatus.OK, error=None)
     if model is not None and model.has_names:
-        for column in PARTIES:
+        for column in PARTIES:  # the columns that list parties
             if column in record and record[column] != repeated[column]:
                 restated[column] = _name_parties(record[column], model)
     return restated
 
 
 def _name_parties(recorded: Any, model: AgreementModel) -> Any:
-    """Return a list of parties with their names if it has only node ids, as in earlier versions."""
+    """Return a recorded list of parties, such as "3 5", with names instead of node ids.
+
+    Earlier versions recorded ids. A text with anything else than ids is returned unchanged.
+    """
     assert has_network(model)
     assert model.network.labels is not None
     node_of_id = {str(node): node for node in range(len(model.network.labels))}
@@ -193,22 +207,24 @@ def _drop_later_additions(
     """Return a recorded and a repeated run without the columns and properties that a later version has added.
 
     If that version has added runs to the folder, the old runs have None in its new columns. But None can also be a
-    real result, so it shows a new column only if the column otherwise always has a value.
+    real result. A column with None therefore counts as new only if it belongs to those that never have this result.
     """
-    # a missing decimal is NaN, and never None
-    always_filled = {name for name, value in repeated.items() if isinstance(value, float)}
-    always_filled.add(CLASSES_COLUMN)
+    # Columns of floats never have None, because they use NaN for a missing value.
+    never_none = {name for name, value in repeated.items() if isinstance(value, float)}
+    never_none.add(CLASSES_COLUMN)
 
+    # The column `vacuous` names the properties that a run did not test, with blanks between them.
     if model is not None and "vacuous" in record and "vacuous" in repeated:
         new_properties = {judged.name for judged in model.properties if record.get(judged.name) is None}
-        if new_properties:  # they can come with new counts
-            counts = {name for name, column in model.outcomes.items() if column.dtype == "int64"}
-            always_filled |= new_properties | counts
+        if new_properties:  # a version that adds properties can also add columns of integers for them
+            integer_columns = {name for name, column in model.outcomes.items() if column.dtype == "int64"}
+            never_none |= new_properties | integer_columns
         untested = [name for name in repeated["vacuous"].split() if name not in new_properties]
         repeated = {**repeated, "vacuous": " ".join(untested)}
 
-    new_columns = {name for name in always_filled if record.get(name) is None}
-    return {name: value for name, value in record.items() if name not in new_columns}, repeated
+    new_columns = {name for name in never_none if record.get(name) is None}
+    record = {name: value for name, value in record.items() if name not in new_columns}
+    return record, repeated
 
 
 def _describe_failure(error: BaseException) -> dict[str, Any]:
@@ -228,6 +244,7 @@ def _same(recorded: Any, repeated: Any) -> bool:
     if isinstance(recorded, float) and isinstance(repeated, float):
         return are_close_floats(recorded, repeated)
 
+    # The record can be the text of a number, a tuple, a list or a dict. Floats in such a text may differ by rounding.
     is_word = isinstance(repeated, str) and not repeated.startswith(("(", "[", "{"))
     if isinstance(recorded, str) and not is_word:
         return _are_close_texts(recorded, str(repeated))
@@ -240,6 +257,7 @@ def _is_missing(value: Any) -> bool:
 
 def _are_close_texts(recorded: str, repeated: str) -> bool:
     """Return whether the texts of two values, such as dicts, differ at most in the rounding of their floats."""
-    before = [float(number) for number in _FLOAT.findall(recorded)]
-    now = [float(number) for number in _FLOAT.findall(repeated)]
-    return _FLOAT.sub("0.0", recorded) == _FLOAT.sub("0.0", repeated) and _same(before, now)
+    recorded_floats = [float(number) for number in _FLOAT.findall(recorded)]
+    repeated_floats = [float(number) for number in _FLOAT.findall(repeated)]
+    is_rest_equal = _FLOAT.sub("0.0", recorded) == _FLOAT.sub("0.0", repeated)
+    return is_rest_equal and _same(recorded_floats, repeated_floats)

@@ -78,57 +78,76 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     schedule = getattr(model, "schedule", None) or Schedule.of(model)
     scenario = model.scenario
     made_by = _build_identity(type(model), scenario, model.seed.number)
-
-    file_contents = contents(collect_file_checksums(made_by["factors"]))
-    copies = {file: b64encode(content).decode() for file, content in file_contents.items()}
-    tables = [part.frame for part in find_table_parts(scenario) if isinstance(part, FromFrame)]
-    networks = stored.serialise_networks([*list_given_networks(scenario), *tables])
-
-    # `parts` are the classes that the scenario names as "mine.py:Class". `classes` are those that it got as objects.
-    parts = collect_part_origins(made_by["factors"], path.parent)
-    levels = {field: [getattr(scenario, field)] for field in scenario.collect_given_parameters()}
-    classes = []
-    for given_class, source in collect_given_classes(None, levels):
-        classes.append(given_class.to_json(path.parent))
-        source.remember()  # the user has run this code, so a replay may import it
-
+    attachments = _collect_attachments(scenario, made_by["factors"], path.parent)
     answers = model.recorded_answers
-    if answers:
-        file_format = _WITH_ANSWERS
-    elif parts:
-        file_format = _WITH_PARTS
-    elif copies or networks:
-        file_format = _WITH_FILES
-    else:
-        file_format = _PLAIN
 
     levels_as_text = {field: _format_level(getattr(scenario, field)) for field in type(scenario).model_fields}
     head: dict[str, Any] = {
-        "format": file_format,
+        "format": _choose_format(attachments, has_answers=bool(answers)),
         "model": relative(get_model_address(type(model)), path.parent),
         "scenario": levels_as_text,
         "seed": model.seed.number,
         "replicate": model.seed.replicate,
         "verdict": {name: judgement.status.value for name, judgement in model.verdict.items()},
         "made_by": made_by,
+        **attachments,
+        "until": schedule.until,
+        "prompt": schedule.prompt,
+        "cut": schedule.cut,
     }
-    encoded_networks = {name: b64encode(content).decode() for name, content in networks.items()}
-    optional = {"parts": parts, "classes": classes, "files": copies, "networks": encoded_networks}
-    head |= {key: entries for key, entries in optional.items() if entries}
-    head |= {"until": schedule.until, "prompt": schedule.prompt, "cut": schedule.cut}
-
     choices = [_choice_to_json(choice, schedule.written) for choice in schedule.choices]
     head = with_relative_paths(head, path.parent)
     if answers:
         head["answers"] = answers
+
     text = run_text({**head, "choices": choices})
     path.parent.mkdir(parents=True, exist_ok=True)
     write_file_atomically(path, lambda file: file.write(text.encode()))
     return path
 
 
+def _collect_attachments(scenario: Scenario, factors: Any, folder: Path) -> dict[str, Any]:
+    """Return the entries of a run file for the user's code, files and networks. Empty entries are left out.
+
+    `factors` is the scenario in the form of `_build_identity`, and `folder` is the folder of the run file.
+    """
+    file_contents = contents(collect_file_checksums(factors))
+    tables = [part.frame for part in find_table_parts(scenario) if isinstance(part, FromFrame)]
+    networks = stored.serialise_networks([*list_given_networks(scenario), *tables])
+
+    # `parts` are the classes that the scenario names as "mine.py:Class". `classes` are those that it got as objects.
+    parts = collect_part_origins(factors, folder)
+    levels = {field: [getattr(scenario, field)] for field in scenario.collect_given_parameters()}
+    classes = []
+    for given_class, source in collect_given_classes(model=None, levels=levels):
+        classes.append(given_class.to_json(folder))
+        source.remember()  # the user has run this code, so a replay may import it
+
+    attachments = {
+        "parts": parts,
+        "classes": classes,
+        "files": {path: b64encode(content).decode() for path, content in file_contents.items()},
+        "networks": {name: b64encode(content).decode() for name, content in networks.items()},
+    }
+    return {key: entries for key, entries in attachments.items() if entries}
+
+
+def _choose_format(attachments: Mapping[str, Any], *, has_answers: bool) -> int:
+    """Return the lowest format that a run file with these contents can have."""
+    if has_answers:
+        return _WITH_ANSWERS
+    if "parts" in attachments:
+        return _WITH_PARTS
+    if "files" in attachments or "networks" in attachments:
+        return _WITH_FILES
+    return _PLAIN
+
+
 def _format_level(level: Any) -> Any:
-    """Return the label of a level. If the level has code of the user, its tuples do not become lists."""
+    """Return the value of a parameter (its level) as a run file shows it.
+
+    This is usually its label, which writes tuples as lists. A level with the user's code keeps its tuples instead.
+    """
     if isinstance(level, Parameters) and has_own_code(level):
         return make_repr_stable(format_as_typed(level))
     return level_to_label(level)
@@ -138,7 +157,8 @@ def run_text(content: Mapping[str, Any]) -> str:
     """Return the text of a run file. Each choice has its own line, so that people can edit the schedule."""
     head = {key: value for key, value in content.items() if key != "choices"}
     choices = ",\n  ".join(map(json.dumps, content["choices"]))
-    return json.dumps(head, indent=1).removesuffix("\n}") + f',\n "choices": [\n  {choices}\n ]\n}}\n'
+    unclosed_head = json.dumps(head, indent=1).removesuffix("\n}")
+    return unclosed_head + f',\n "choices": [\n  {choices}\n ]\n}}\n'
 
 
 def read_run(
@@ -182,20 +202,14 @@ def read_run(
     model_class = load_model(model or run.model)
     register_code(path.parent, code)
 
-    loader = ClassLoader({"classes": run.classes}, path.parent)
-    settings = dict(files.replace_changed_files_by_copies(run.scenario))
-    fields_with_classes = {field for given_class in loader.classes for field in given_class.levels}
-    for field in fields_with_classes & settings.keys():
-        # a run is recorded like a sweep in which each factor has one level, whose index is 0
-        (recorded,) = run.made_by.factors[field]
-        settings[field] = loader.rebuild_level(model_class, field, 0, settings[field], recorded)
-    scenario = model_class.Scenario(**settings)
+    scenario = _rebuild_scenario(model_class, run, files, path.parent)
     if not _has_scheduler(model_class):
         raise InputError(
             f"{path}: {get_public_name(model_class)} has no schedule, because no scheduler orders its events; "
             "use another model"
         )
 
+    # `made_by` has the settings, the code and the versions when the file was written. `identity` has those of today.
     identity = files.restore_original_paths(_build_identity(model_class, scenario, run.seed))
     made_by = run.made_by.model_dump()
     difference = describe_identity_difference(made_by, identity)
@@ -205,20 +219,36 @@ def read_run(
     if run.until not in (None, *properties):
         raise UnknownNameError("property", run.until, properties)
 
-    choices = tuple(listed.choice for listed in run.choices)
+    choices = tuple(line.choice for line in run.choices)
     schedule = Schedule(choices, run.prompt, run.until, written=True, cut=run.cut)
     with kept_in(run.answers):  # language models take their answers from the file
         replayed = model_class(scenario, rng=Seed(run.seed, run.replicate), schedule=schedule)
-    highest_party = max((max(listed.party, listed.sender or 0) for listed in run.choices), default=0)
+    highest_party = max((max(line.party, line.sender or 0) for line in run.choices), default=0)
     if highest_party >= replayed.party_setup.parties:
         raise InputError(
             f"{path} is not a valid run file: its choices name party {highest_party}, but the parties have the "
             f"numbers 0 to {replayed.party_setup.parties - 1}"
         )
-    return replay_and_compare_run(replayed.run, str(path), made_by, identity, lambda: run.verdict)
+    return replay_and_compare_run(
+        replayed.run, str(path), then=made_by, now=identity, recorded=lambda: run.verdict
+    )
 
 
-def _load_file(path: Path) -> tuple["_File", StoredFiles]:
+def _rebuild_scenario(
+    model_class: type[AgreementModel], run: "_RunFile", files: StoredFiles, folder: Path
+) -> Any:
+    """Return the scenario of a run file in a folder, with the user's classes and the copies of changed files."""
+    loader = ClassLoader({"classes": run.classes}, folder)
+    settings = dict(files.replace_changed_files_by_copies(run.scenario))
+    fields_with_classes = {field for given_class in loader.classes for field in given_class.levels}
+    for field in fields_with_classes & settings.keys():
+        # a run is recorded like a sweep in which each factor has one level, whose index is 0
+        (recorded,) = run.made_by.factors[field]
+        settings[field] = loader.rebuild_level(model_class, field, 0, settings[field], recorded)
+    return model_class.Scenario(**settings)
+
+
+def _load_file(path: Path) -> tuple["_RunFile", StoredFiles]:
     """Return the checked content of a run file, and its copies of the user's files.
 
     The copies and the networks are unpacked into a temporary folder.
@@ -236,25 +266,32 @@ def _load_file(path: Path) -> tuple["_File", StoredFiles]:
                 f"{path} has format {content['format']!r:.80}, and this version of accord reads the formats {_PLAIN} "
                 f"to {_WITH_ANSWERS}; use the version that wrote it"
             )
-        run = _File.model_validate(with_absolute_paths(content, path.parent))
+        run = _RunFile.model_validate(with_absolute_paths(content, path.parent))
         if not all(map(is_answer, run.answers.values())):
             raise ValueError("an answer lacks its text or its tokens")
-        files = StoredFiles.of(_get_temporary_folder() if run.files else Path(), run.made_by.factors)
-        files.store({name: b64decode(text, validate=True) for name, text in run.files.items()})
-        for name, text in run.networks.items():
-            (_get_temporary_folder() / name).write_bytes(b64decode(text, validate=True))
-            stored.search_in(_get_temporary_folder())
+        files = _unpack_files_and_networks(run)
     except FileNotFoundError:
         raise InputError(f"there is no file {path}; accord shrink writes run files") from None
     except ValidationError as error:
         first = error.errors()[0]
         where = ".".join(map(str, first["loc"]))
         raise InputError(f"{path} is not a run file: {where}: {first['msg']}".replace("\n", " ")) from None
-    except InputError:
+    except InputError:  # it is also a ValueError, but already has its final message
         raise
     except (OSError, ValueError, TypeError, RecursionError) as error:
         raise InputError(f"{path} is not a run file ({error}); accord shrink writes run files") from None
     return run, files
+
+
+def _unpack_files_and_networks(run: "_RunFile") -> StoredFiles:
+    """Write the copies of files and networks to the temporary folder, and return the user's files."""
+    folder = _get_temporary_folder() if run.files else Path()  # create the folder only if it is needed
+    files = StoredFiles.of(folder, run.made_by.factors)
+    files.store({name: b64decode(text, validate=True) for name, text in run.files.items()})
+    for name, text in run.networks.items():
+        (_get_temporary_folder() / name).write_bytes(b64decode(text, validate=True))
+        stored.search_in(_get_temporary_folder())  # scenarios now find the networks in this folder
+    return files
 
 
 def _has_scheduler(model_class: type[AgreementModel]) -> TypeGuard[type["MessageModel"]]:
@@ -299,7 +336,7 @@ def _choice_to_json(choice: Choice | Coin, written: bool) -> dict[str, Any]:
     return line
 
 
-class _Listed(BaseModel):
+class _ChoiceLine(BaseModel):
     """One choice of the schedule in a run file."""
 
     model_config = ConfigDict(extra="forbid", strict=True, allow_inf_nan=False)
@@ -312,7 +349,7 @@ class _Listed(BaseModel):
     value: str | None = None
 
     @model_validator(mode="after")
-    def _check_keys(self) -> "_Listed":
+    def _check_keys(self) -> "_ChoiceLine":
         present = {name for name in ("sender", "what", "value") if getattr(self, name) is not None}
         wanted = {"start": set(), "timer": {"what"}, "message": {"sender", "what"}, "coin": {"what", "value"}}
         if present != wanted[self.event]:
@@ -324,6 +361,7 @@ class _Listed(BaseModel):
     def choice(self) -> Choice | Coin:
         if self.event == "coin":
             return Coin(self.party, self.what, self.value)
+        # A start has no `what` in the file. It gets the text of None.
         sender = {"start": START, "timer": TIMER}.get(self.event, self.sender)
         return Choice(self.party, sender, self.what or spelled(None), self.time)  # type: ignore[arg-type]
 
@@ -347,7 +385,7 @@ class _Part(BaseModel):
     source: dict[str, str]
 
 
-class _File(BaseModel):
+class _RunFile(BaseModel):
     """The content of a run file."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
@@ -361,12 +399,12 @@ class _File(BaseModel):
     made_by: _Origin
     parts: dict[str, _Part] = {}
     classes: list[dict[str, Any]] = []
-    # `files` and `networks` have their contents in Base64
+    # `files` and `networks` have their contents in Base64. The name of a network is a checksum with ".npz".
     files: dict[str, str] = {}
     networks: dict[Annotated[str, Field(pattern=r"^[0-9a-f]{64}\.npz$")], str] = {}
     answers: dict[str, dict[str, Any]] = {}
     # the remaining fields are those of `Schedule`
-    until: str | None
-    prompt: bool
-    cut: bool
-    choices: list[_Listed]
+    until: str | None  # the property whose violation ends the run
+    prompt: bool  # whether the messages of a party to itself arrive at once
+    cut: bool  # whether the run was cut off after these choices
+    choices: list[_ChoiceLine]

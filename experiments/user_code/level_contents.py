@@ -31,7 +31,7 @@ __all__ = [
 _PROTOCOL = 4
 _PLAIN_TYPES = (bool, int, float, complex, str, bytes, tuple, type(None))
 # The pickle of an object with a set or a frozenset contains one of these byte sequences.
-_SET_OPCODES = pickle.EMPTY_SET + pickle.MEMOIZE + pickle.MARK, pickle.FROZENSET + pickle.MEMOIZE
+_SET_OPCODES = (pickle.EMPTY_SET + pickle.MEMOIZE + pickle.MARK, pickle.FROZENSET + pickle.MEMOIZE)
 
 
 def compute_object_checksum(thing: Any) -> str:
@@ -51,7 +51,8 @@ def compute_checksum_with_sorted_sets(thing: Any) -> str | None:
     Each pydantic object has a set with the names of its given fields. Errors are those of `compute_object_checksum`.
     """
     content = _pickle_object(thing)
-    if not any(opcodes in content for opcodes in _SET_OPCODES):  # the search below is slow for a large graph
+    may_have_set = any(opcodes in content for opcodes in _SET_OPCODES)
+    if not may_have_set:  # this test spares the sorter, which is slow for a large graph
         return None
 
     sorter = _SetSorter()
@@ -66,7 +67,7 @@ def _pickle_object(thing: Any) -> bytes:
     """Return the bytes from which the checksum of an object is computed."""
     file = io.BytesIO()
     try:
-        _Stable(file, _PROTOCOL).dump(thing)
+        _StablePickler(file, _PROTOCOL).dump(thing)
     except Exception:  # objects can raise any error if they are pickled
         return _pickle_with_described_code(thing)
     content = file.getvalue()
@@ -82,7 +83,7 @@ def _pickle_object(thing: Any) -> bytes:
 
 def _pickle_with_described_code(thing: Any) -> bytes:
     """Return a pickle in which descriptions replace the code that pickle refuses, such as lambdas."""
-    visitor = _Visitor()
+    visitor = _CodeVisitor()
     try:
         visitor.dump(thing)
     except Exception as error:
@@ -100,13 +101,13 @@ def code_in(thing: Any) -> list[type | FunctionType]:
     >>> [code.__name__ for code in code_in({"rules": [partial(compute_object_checksum, 1)]})]
     ['partial', 'compute_object_checksum']
     """
-    visitor = _Visitor(skips_numbers=True)
+    visitor = _CodeVisitor(skips_numbers=True)
     with suppress(Exception):  # `compute_object_checksum` refuses such an object
         visitor.dump(thing)
     return visitor.code
 
 
-class _Stable(pickle.Pickler):
+class _StablePickler(pickle.Pickler):
     """A pickler that writes a `partial` with an empty `__dict__` like one that has none.
 
     Python creates this dict when it is first read, which would otherwise change the checksum.
@@ -115,15 +116,17 @@ class _Stable(pickle.Pickler):
     def reducer_override(self, thing: Any) -> Any:
         if type(thing) is not partial:
             return NotImplemented
+        # `__reduce__` returns a constructor, its arguments, and the state that pickle then restores
         state: Any = thing.__reduce__()[2]
         function, arguments, keywords, attributes = state
         return partial, (function,), (function, arguments, keywords, attributes or None)
 
 
-class _Visitor(_Stable):
+class _CodeVisitor(_StablePickler):
     """A pickler that lists classes and functions, and describes those that cannot be imported.
 
-    `code` is this list. With `skips_numbers`, the pickler saves time by omitting arrays that cannot contain code.
+    The attribute `code` collects the classes and functions, and `file` receives the pickle. With `skips_numbers`, the
+    pickler saves time by omitting arrays that cannot contain code.
     """
 
     def __init__(self, *, skips_numbers: bool = False) -> None:
@@ -133,7 +136,10 @@ class _Visitor(_Stable):
         self._skips_numbers = skips_numbers
 
     def persistent_id(self, thing: Any) -> Any:
-        """Return what replaces an object in the pickle; None if nothing does."""
+        """Return a substitute that pickle writes instead of an object; None lets it write the object as usual.
+
+        Pickle calls this method for each object that it visits, including the contents of substitutes.
+        """
         if isinstance(thing, ModuleType):
             return thing.__name__
         if isinstance(thing, CodeType):
@@ -143,10 +149,13 @@ class _Visitor(_Stable):
             ]
             return [thing.co_code, thing.co_names, constants]
         if isinstance(thing, np.ndarray):
-            return 0 if self._skips_numbers and thing.dtype != object else None
+            is_omitted = self._skips_numbers and thing.dtype != object
+            return 0 if is_omitted else None  # 0 is only a placeholder
         if not isinstance(thing, type | FunctionType):
             # pickle would store only the name of a cached or compiled function, so visit the function inside it
             return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else None
+
+        # The object is a class or a function. If it occurs again, as in a recursion, its index stands for it.
         if thing in self.code:
             return self.code.index(thing)
         self.code.append(thing)
@@ -155,18 +164,23 @@ class _Visitor(_Stable):
         return [thing.__qualname__, _describe_code(thing)]
 
 
-class _SetSorter(_Visitor):
-    """A pickler that sorts sets. A set of numbers already has the same order in all processes."""
+class _SetSorter(_CodeVisitor):
+    """A pickler that sorts sets. `has_sorted` says whether it has met a set that needed this."""
 
     has_sorted = False
 
     def persistent_id(self, thing: Any) -> Any:
-        is_set = type(thing) in (set, frozenset)
-        needs_sorting = is_set and len(thing) > 1 and not {*map(type, thing)} <= {int, float}
-        if not needs_sorting:
+        if not _needs_sorting(thing):
             return super().persistent_id(thing)
         self.has_sorted = True
         return [type(thing).__name__, sorted(thing, key=_describe_member)]
+
+
+def _needs_sorting(thing: Any) -> bool:
+    """Return whether an object is a set whose order can differ between processes. That of numbers does not."""
+    if type(thing) not in (set, frozenset) or len(thing) <= 1:
+        return False
+    return any(type(member) not in (int, float) for member in thing)
 
 
 def _describe_member(member: Any) -> str:
@@ -185,8 +199,9 @@ def _is_importable(thing: type | FunctionType) -> bool:
 def _describe_code(thing: type | FunctionType) -> list[Any]:
     """Return what distinguishes a class or a function from others with the same name."""
     if isinstance(thing, type):
+        # `__func__` is the function inside a static method or a class method
         members = {name: getattr(member, "__func__", member) for name, member in read_members(thing).items()}
-        members.pop("__firstlineno__", None)
+        members.pop("__firstlineno__", None)  # the position in the file must not change the checksum
         stable_types = (*_PLAIN_TYPES, type, FunctionType)
         stable = {name: member for name, member in members.items() if isinstance(member, stable_types)}
         return [thing.__bases__, stable]

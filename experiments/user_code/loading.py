@@ -43,7 +43,10 @@ __all__ = [
 # An address is "location:Class". The location is the path of a Python file, or the name of a module.
 
 _reexported_addresses: dict[tuple[str, str], str] = {}
-"""Addresses of classes that a user's file has imported from another file in its folder, by module and name."""
+"""If the user names "a.py:Class", but a.py imports this class from b.py, its address remains that in a.py.
+
+The key is the module that defines the class, and the name of the class.
+"""
 
 _typed_addresses: dict[str, str] = {}
 """The address with a relative path that the user has typed for a model in this process, by its absolute address."""
@@ -54,8 +57,8 @@ _addresses_by_name: dict[str, str] = {}
 _named_models: dict[str, type[AgreementModel]] = {}
 """The models that `register_model` has received, by the name or address that they stand for."""
 
-_loaded_with: dict[str, list[ModuleType]] = {}
-"""The user's modules that a file was the first to import, by the module name of this file."""
+_imports_by_file: dict[str, list[ModuleType]] = {}
+"""For each loaded file, by its module name: the user's other modules that entered `sys.modules` while it ran."""
 
 _are_sweeps_forbidden: ContextVar[bool] = ContextVar("is_loading", default=False)
 
@@ -111,7 +114,9 @@ def get_model_address(model: type[AgreementModel]) -> str:
 def file_address(kind: type | FunctionType) -> str | None:
     """Return the address of a class in a user's file, with the path of this file; None for other classes."""
     address = _reexported_addresses.get((kind.__module__, kind.__qualname__))
-    if address is None and kind.__module__.startswith(OWN_PACKAGE):
+    if address is None and kind.__module__.startswith(
+        OWN_PACKAGE
+    ):  # a module that is made from a user's file
         return f"{sys.modules[kind.__module__].__file__}:{kind.__qualname__}"
     return address
 
@@ -140,8 +145,8 @@ def name_model_for_results(address: str, recorded: str | None = None) -> str:
 
     short_name = f"{Path(location).name}:{class_name}"
     name = recorded or _typed_addresses.get(address, short_name)
-    # The name must be a relative path to a file and a class with these names. A recorded name may not be, because the
-    # manifest may be of unknown origin, or from before the file got another name.
+    # A valid name is `short_name`, perhaps after relative folders. A recorded name can be invalid, because the manifest
+    # may be of unknown origin, or the file may have been renamed since.
     is_valid = f"/{name}".endswith(f"/{short_name}") and not Path(name).is_absolute()
     if not is_valid:
         name = short_name
@@ -179,28 +184,33 @@ def load_trusted_model(
     and if this user has run it before. Otherwise it raises InputError, and the user must name the model. The recorded
     `checksums` of the model's files are None if the folder comes from an earlier version of accord.
     """
-    if ":" not in address or address.startswith("__main__:"):
+    needs_no_import = ":" not in address or address.startswith("__main__:")
+    if needs_no_import:  # the model is in the catalogue, or in the running script
         return find_known_model(address) or load_model(address)
+
     source = ModelSource.of(address)
     has_changed = checksums is not None and not source.matches(checksums)
+    # `is_remembered` says whether this user has run the code before
     if address not in _named_models and source.is_remembered() and not has_changed:
         return load_model(address)
     already_imported = find_known_model(address)
     if already_imported is not None:
         return already_imported
 
+    # The results folder has a copy of the model's file, which can replace a missing original.
+    checksums = checksums or {}
     location, _, name = address.rpartition(":")
-    copy = locate_source_copies(folder, checksums or {}) / Path(location).name
+    copy = locate_source_copies(folder, checksums) / Path(location).name
     is_missing = not source.files
     if is_missing and copy.is_file():
-        stored = ModelSource.of(f"{copy}:{name}")
-        if stored.matches(checksums or {}) and stored.is_remembered():
-            return load_model(stored.address)
+        copied_source = ModelSource.of(f"{copy}:{name}")
+        if copied_source.matches(checksums) and copied_source.is_remembered():
+            return load_model(copied_source.address)
         raise InputError(
             f"{folder} needs the code of {address}, which is missing; {way_out(f'{copy}:{name}')}"
         )
     if is_missing and location.isidentifier():
-        # the script of the sweep imported this module from its own folder
+        # The location is a module that the script of the sweep imported from its own folder. Suggest its file.
         candidates = (Path(f"{location}.py"), copy.with_suffix(".py"))
         module_file = next(filter(Path.is_file, candidates), None)
         if module_file is not None:
@@ -209,20 +219,27 @@ def load_trusted_model(
                 f"{way_out(f'{module_file}:{name}')}"
             )
 
-    if not has_changed:
-        reason = "you have not run in this place before"
-    elif is_missing:
+    if has_changed:
+        raise InputError(f"{folder} needs the code of {address}, {_explain_change(source, checksums, copy)}")
+    raise InputError(
+        f"{folder} needs the code of {address}, which you have not run in this place before; {way_out(address)}"
+    )
+
+
+def _explain_change(source: ModelSource, checksums: Mapping[str, str], copy: Path) -> str:
+    """Return the end of the error message for code without the recorded checksums. `copy` is that of its main file."""
+    if not source.files:
         reason = "is missing"
     else:
         reason = "has changed since the sweep"
-        file = source.find_changed_or_missing_file(checksums or {})
-        if file is not None and file != copy.name:
-            reason = f"needs {file}, and this file {reason}"
-            copy = copy.parent / file
-    message = f"{folder} needs the code of {address}, which {reason}; {way_out(address)}"
-    if has_changed and copy.is_file():
+        changed_file = source.find_changed_or_missing_file(checksums)
+        if changed_file is not None and changed_file != copy.name:
+            reason = f"needs {changed_file}, and this file {reason}"
+            copy = copy.parent / changed_file
+    message = f"which {reason}; {way_out(source.address)}"
+    if copy.is_file():
         message += f"; {copy} is a copy of the original file"
-    raise InputError(message)
+    return message
 
 
 def from_here(address: str) -> str:
@@ -263,10 +280,14 @@ def find_known_model(text: str) -> type[AgreementModel] | None:
     """
     text = _addresses_by_name.get(text, text)
     location, colon, name = text.rpartition(":")
-    if not colon or text in _named_models:
-        return _named_models.get(text) or models.get(text)
-    module = sys.modules.get(module_name(Path(location).resolve()) if location.endswith(".py") else location)
-    target: Any = module
+    if text in _named_models:
+        return _named_models[text]
+    if not colon:
+        return models.get(text)
+
+    if location.endswith(".py"):
+        location = module_name(Path(location).resolve())
+    target: Any = sys.modules.get(location)
     for attribute in name.split("."):
         target = getattr(target, attribute, None)
     return adapted(target)
@@ -298,30 +319,34 @@ def imported(text: str, folder: Path | None = None) -> Any:
             raise UnknownNameError(f"class in {location}", name, classes)
         target = getattr(target, attribute)
 
-    if location.endswith(".py") and not Path(location).is_absolute():
-        _typed_addresses[f"{module.__file__}:{name}"] = f"{Path(location).as_posix()}:{name}"
-    defining_module = getattr(target, "__module__", module.__name__)
-    if location.endswith(".py") and defining_module != module.__name__ and is_own_module(defining_module):
-        _reexported_addresses[defining_module, target.__qualname__] = f"{module.__file__}:{name}"
+    if location.endswith(".py"):
+        # Note how the user has named the object, for `name_model_for_results` and `file_address`.
+        absolute_address = f"{module.__file__}:{name}"
+        if not Path(location).is_absolute():
+            _typed_addresses[absolute_address] = f"{Path(location).as_posix()}:{name}"
+        defining_module = getattr(target, "__module__", module.__name__)
+        if defining_module != module.__name__ and is_own_module(defining_module):
+            _reexported_addresses[defining_module, target.__qualname__] = absolute_address
     return target
 
 
 def _import_file(path: Path) -> Any:
-    """Return a file as a module with a unique name. Read it again if it has changed, or a file that it loaded."""
+    """Return a file as a module with a unique name. It runs again if it, or a user's file that it imports, changed."""
     path = path.resolve()
     if not path.is_file():
         raise InputError(f"there is no file {path}; write the model as path/to/file.py:Class")
     source = path.read_text(encoding="utf-8", errors="replace")
     name = module_name(path)
-    if any(map(is_outdated, _loaded_with.get(name, ()))):
-        for outdated in _loaded_with.pop(name):
+    if any(map(is_outdated, _imports_by_file.get(name, ()))):
+        for outdated in _imports_by_file.pop(name):
             sys.modules.pop(outdated.__name__, None)
     elif name in sys.modules and loaded_source(sys.modules[name]) == source:
         return sys.modules[name]
 
     earlier_names = {name, *sys.modules}
-    # The folder of the file is not in `sys.path`, so offer the modules that the file imports from there.
-    offer(path.parent, ModelSource.of(f"{path}:").local)
+    # The folder of the file is not in `sys.path`, so `offer` lets the file import the modules beside it.
+    neighbour_modules = ModelSource.of(f"{path}:").local  # this address needs no class
+    offer(path.parent, neighbour_modules)
     spec = util.spec_from_file_location(name, path)
     assert spec is not None
     module = util.module_from_spec(spec)
@@ -330,18 +355,24 @@ def _import_file(path: Path) -> Any:
         exec(compiled(source, path, str(path.parent)), module.__dict__)
     except Exception as error:
         del sys.modules[name]
-        line = _find_error_line(error, path) or getattr(error, "lineno", None)
-        missing_module = str(error.name).partition(".")[0] if isinstance(error, ModuleNotFoundError) else ""
-        advice = ""
-        if missing_module and PathFinder.find_spec(missing_module, [str(path.parent)]):
-            advice = f"; name {missing_module} in an import statement, or add its folder to PYTHONPATH"
-        raise InputError(f"{path}, line {line}: {type(error).__name__}: {error}{advice}") from error
+        raise InputError(_describe_import_error(error, path)) from error
 
     loaded_source(module, source)  # stores the text, so that a later edit is noticed
     new_modules = [sys.modules[key] for key in sys.modules.keys() - earlier_names]
-    dependencies = _loaded_with.setdefault(name, [])
+    dependencies = _imports_by_file.setdefault(name, [])
     dependencies += [other for other in new_modules if _is_current_user_module(other)]
     return module
+
+
+def _describe_import_error(error: Exception, path: Path) -> str:
+    """Return the message for an error that a user's file raised when it was imported."""
+    line = _find_error_line(error, path) or getattr(error, "lineno", None)  # a SyntaxError has `lineno`
+    message = f"{path}, line {line}: {type(error).__name__}: {error}"
+    missing_module = str(error.name).partition(".")[0] if isinstance(error, ModuleNotFoundError) else ""
+    # A module beside the file is offered only if an import statement names it.
+    if missing_module and PathFinder.find_spec(missing_module, [str(path.parent)]):
+        message += f"; name {missing_module} in an import statement, or add its folder to PYTHONPATH"
+    return message
 
 
 def _is_current_user_module(module: ModuleType) -> bool:

@@ -59,40 +59,9 @@ class ModelSource:
             script = str(getattr(sys.modules["__main__"], "__file__", None))
             location = script if script.endswith(".py") else ""  # notebooks have no such file
 
-        files: dict[str, Path] = {}
-        waiting = [location] if location else []  # the names of the modules that are still to be searched
-        seen: set[str] = set()
-        local: set[str] = set()
-        if location.endswith(".py"):
-            main = Path(location).resolve()
-            folder = str(main.parent)  # the file may import modules from its folder
-            files = {main.name: main} if main.is_file() else {}
-            waiting = [*_read_imports(main, "")] if files else []
-
-        while waiting:
-            name = waiting.pop()
-            if name in seen:
-                continue
-            seen.add(name)
-            for module, spec, is_local in _search_module(name, folder):
-                if is_local:
-                    local.add(module)
-                path = Path(spec.origin or "")
-                if not path.is_file():  # a folder without __init__.py, or a built-in module
-                    continue
-                # Installed packages do not count as the user's files, unless the address names their module.
-                if name != location and not is_local_file(module, str(path)):
-                    break
-                is_package = spec.submodule_search_locations is not None
-                stem = module.replace(".", "/") + ("/__init__" if is_package else "")
-                key = stem + path.suffix
-                if key not in files:
-                    files[key] = path
-                    package = module if is_package else module.rpartition(".")[0]
-                    waiting += _read_imports(path, package)
-
-        texts = _read_loaded_sources({*files.values()}) if loaded else {}
-        contents = {key: _read_content(path, texts.get(path)) for key, path in files.items()}
+        files, local = _find_files(location, folder)
+        loaded_texts = _read_loaded_sources({*files.values()}) if loaded else {}
+        contents = {key: _read_content(path, loaded_texts.get(path)) for key, path in files.items()}
         return cls(address, files, contents, frozenset(local))
 
     @cached_property
@@ -105,6 +74,7 @@ class ModelSource:
 
         Git converts line ends, and Python ignores the difference.
         """
+        # `as_recorded` returns None if no line ends give the checksum
         contents = {
             key: as_recorded(content, checksums.get(key)) or content for key, content in self.contents.items()
         }
@@ -141,19 +111,24 @@ class ModelSource:
     def is_remembered(self) -> bool:
         """Return whether the user has run these files before, perhaps with other line ends."""
         trusted_lines = []
-        for path in {_locate_trust_list(), _locate_default_list()}:
+        for path in {_locate_trust_list(), _locate_default_list()}:  # they can be the same file
             with suppress(OSError, ValueError):
                 trusted_lines += path.read_text(encoding="ascii").split()
 
-        # There are two variants: all files with the line ends of Unix, and all with those of Windows.
-        forms = zip(*map(line_end_forms, self.contents.values()), strict=True)
-        variants = (replace(self, contents=dict(zip(self.contents, form, strict=True))) for form in forms)
-        return bool(self.files) and any(source._trust_line in trusted_lines for source in (self, *variants))
+        if not self.files:
+            return False
+        unix_contents: dict[str, bytes] = {}
+        windows_contents: dict[str, bytes] = {}
+        for key, content in self.contents.items():
+            unix_contents[key], windows_contents[key] = line_end_forms(content)
+        variants = (self, replace(self, contents=unix_contents), replace(self, contents=windows_contents))
+        return any(variant._trust_line in trusted_lines for variant in variants)
 
     @property
     def _trust_line(self) -> str:
         """The checksum that stands for these files in the list of the code that the user has run."""
-        # A single file can move. Python may read a cached version of imported files, so their paths must be the same.
+        # A model in a single file stays trusted if the file moves, because accord compiles this file from its text.
+        # For imported modules, Python may run cached bytecode instead, so they are trusted only at the same paths.
         is_single_file = len(self.files) == 1 and ".py:" in self.address
         paths = [] if is_single_file else sorted(map(str, self.files.values()))
         return sha256(json.dumps([self.checksums, paths]).encode()).hexdigest()
@@ -164,6 +139,49 @@ def locate_source_copies(folder: Path, checksums: Mapping[str, str]) -> Path:
     return folder / "files" / sha256(json.dumps(checksums, sort_keys=True).encode()).hexdigest()[:16]
 
 
+def _find_files(location: str, folder: str | None) -> tuple[dict[str, Path], set[str]]:
+    """Return the attributes `files` and `local` of a `ModelSource`, by following the imports from a location.
+
+    The location is the path of a file, the name of a module, or empty. Modules are also searched in `folder`.
+    """
+    files: dict[str, Path] = {}
+    waiting: list[str] = []  # the names of the modules that are still to be searched
+    if location.endswith(".py"):
+        main_file = Path(location).resolve()
+        folder = str(main_file.parent)  # the file may import modules from its folder
+        if main_file.is_file():
+            files[main_file.name] = main_file
+            waiting += _read_imports(main_file, package="")
+    elif location:
+        waiting.append(location)
+
+    searched: set[str] = set()
+    local: set[str] = set()
+    while waiting:
+        name = waiting.pop()
+        if name in searched:
+            continue
+        searched.add(name)
+        # An import of "a.b" runs the files of both "a" and "a.b".
+        for module, spec, is_only_in_folder in _search_module(name, folder):
+            if is_only_in_folder:
+                local.add(module)
+            path = Path(spec.origin or "")
+            if not path.is_file():  # a folder without __init__.py, or a built-in module
+                continue
+            # Installed packages do not count as the user's files, unless the address names their module.
+            if name != location and not is_local_file(module, str(path)):
+                break
+            is_package = spec.submodule_search_locations is not None
+            stem = module.replace(".", "/") + ("/__init__" if is_package else "")
+            relative_path = stem + path.suffix
+            if relative_path not in files:
+                files[relative_path] = path
+                package = module if is_package else module.rpartition(".")[0]
+                waiting += _read_imports(path, package)
+    return files, local
+
+
 def _locate_trust_list() -> Path:
     """Return the file that lists the code that the user has run, with one checksum on each line."""
     if configuration := os.environ.get("XDG_CONFIG_HOME"):  # typer ignores it on Windows and macOS
@@ -172,6 +190,7 @@ def _locate_trust_list() -> Path:
 
 
 def _locate_default_list() -> Path:
+    """Return the path of the trust list in the usual configuration folder of this system."""
     from typer import get_app_dir
 
     return Path(get_app_dir("accord")) / "models.txt"
@@ -199,9 +218,10 @@ def _search_module(name: str, folder: str | None) -> Iterator[tuple[str, ModuleS
 def _find_spec(module: str, search_path: Sequence[str] | None) -> ModuleSpec | None:
     """Return the location of a module, without importing the packages that contain it."""
     try:
-        return next(filter(None, (finder.find_spec(module, search_path) for finder in sys.meta_path)), None)
+        specs = (finder.find_spec(module, search_path) for finder in sys.meta_path)
+        return next((spec for spec in specs if spec is not None), None)
     except (KeyError, ModuleNotFoundError):
-        # for a folder without __init__.py, Python expects the parent package in `sys.modules`
+        # For a folder without __init__.py, the finders fail unless its parent is imported. Build its spec by hand.
         folders = [Path(parent, module.rpartition(".")[2]) for parent in search_path or ()]
         spec = ModuleSpec(module, None, is_package=True)
         spec.submodule_search_locations = [str(folder) for folder in folders if folder.is_dir()]
@@ -211,8 +231,9 @@ def _find_spec(module: str, search_path: Sequence[str] | None) -> ModuleSpec | N
 def _locate_module_and_parents(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, bool]]:
     """Yield the name and the location of each package that contains a module, and of the module itself.
 
-    A module in `folder`, the folder of the model's file, comes before other modules of the user, but not before those
-    of installed packages. The third value is True if the module is in this folder, where Python would not find it.
+    `folder` is the folder of the model's file. Installed packages have priority over the modules in it, and these have
+    priority over the user's other modules. The third value is True if the module is taken from this folder, and Python
+    itself would not find it there.
     """
     parts = name.split(".")
     search_path: Sequence[str] | None = None
@@ -220,23 +241,24 @@ def _locate_module_and_parents(name: str, folder: str | None) -> Iterator[tuple[
         return
     for depth in range(1, len(parts) + 1):
         module = ".".join(parts[:depth])
-        spec = getattr(sys.modules.get(module), "__spec__", None)
-        spec = spec or _find_spec(module, search_path)
+        imported_spec = getattr(sys.modules.get(module), "__spec__", None)
+        spec = imported_spec or _find_spec(module, search_path)
+
         # A folder without __init__.py is a package without an origin. It does not count as installed, because Python
         # prefers any other module with its name.
         is_installed = spec is not None and spec.origin and not is_local_file(module, spec.origin)
-        spec_in_folder = None
+        is_only_in_folder = False
         if depth == 1 and folder and not is_installed:
             spec_in_folder = PathFinder.find_spec(module, [folder])
-        is_local = spec_in_folder is not None and (
-            spec is None or _list_spec_paths(spec) != _list_spec_paths(spec_in_folder)
-        )
-        spec = spec_in_folder or spec
+            if spec_in_folder is not None:
+                is_only_in_folder = spec is None or _list_spec_paths(spec) != _list_spec_paths(spec_in_folder)
+                spec = spec_in_folder
+
         if spec is None:
             return
-        yield module, spec, is_local
+        yield module, spec, is_only_in_folder
         search_path = spec.submodule_search_locations
-        if search_path is None:
+        if search_path is None:  # the module is not a package, so it contains no further modules
             return
 
 

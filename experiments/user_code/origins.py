@@ -22,10 +22,16 @@ __all__ = [
     "with_current_code",
 ]
 
-# An origin is the identity of a sweep, or one of its sessions. `origin["versions"]` has the versions of packages.
-# `origin["code"]` maps keys such as "value RATE" or "input the file a.csv" to checksums. A key is a prefix and a name.
+# An origin is a dict that says with which code some runs were computed. It is either the identity of a sweep, which
+# its manifest records at the start, or the record of a session, which is one call that computed runs of the sweep.
+#
+# `origin["versions"]` has the versions of packages. `origin["code"]` has checksums. The key "accord" stands for
+# accord's source, and "model" and "model_source" for the user's code. The class `ReadValues` adds a key for each thing
+# that this code reads. Such a key is a prefix and a name, as in "value RATE" or "input the file a.csv".
+#
 # Several things can have the same name, such as two files in different folders. An entry is therefore a set of
-# checksums, which is written as one text with blanks between them.
+# checksums, which is written as one text with blanks between them. In the functions below, `recorded` is the origin of
+# the stored runs, and `identity` is the present origin.
 
 DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 """Python and the packages that can change the numbers in a result."""
@@ -40,7 +46,10 @@ BYTECODE = "bytecode"
 """The key for the version of Python to which the checksums of definitions belong."""
 
 INCOMPLETE = "?"
-"""The end of a checksum that lacks a part of its value, such as an open file. Alone, it marks an unstable value."""
+"""A checksum ends with this sign if it covers only a part of a value, for example because the value has an open file.
+
+An entry that is only this sign has no checksum at all. It marks an unstable value, such as one that the runs change.
+"""
 
 
 def _remove_prefix(key: str) -> str:
@@ -50,7 +59,7 @@ def _remove_prefix(key: str) -> str:
 
 def _has_lost_checksum(then: str, now: str) -> bool:
     """Return whether a checksum of the earlier entry is missing from the present one."""
-    return not {*then.split()} <= {*now.split()}
+    return not set(then.split()).issubset(now.split())
 
 
 def list_changed_names(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
@@ -62,10 +71,11 @@ def list_changed_names(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> 
     for key in origins[0]["code"]:
         if not key.startswith(prefixes):
             continue
-        recorded = [origin["code"].get(key) or INCOMPLETE for origin in origins]
-        checksum_sets = sorted(({*text.split()} for text in recorded if text != INCOMPLETE), key=len)
+        entries = [origin["code"].get(key) or INCOMPLETE for origin in origins]
+        checksum_sets = [set(entry.split()) for entry in entries if entry != INCOMPLETE]
         # the name is unchanged if the largest set contains all others
-        if not all(checksums <= checksum_sets[-1] for checksums in checksum_sets):
+        largest = max(checksum_sets, key=len, default=set())
+        if not all(checksums <= largest for checksums in checksum_sets):
             names.append(_remove_prefix(key))
     return names
 
@@ -111,8 +121,8 @@ def list_data_files(origin: Mapping[str, Any]) -> list[str]:
 
 def have_comparable_code_checksums(*origins: Mapping[str, Any]) -> bool:
     """Return whether origins have comparable checksums of the loaded code. Earlier versions recorded none."""
-    versions = {origin["code"].get(BYTECODE) for origin in origins}
-    return len(versions) == 1 and None not in versions
+    python_versions = {origin["code"].get(BYTECODE) for origin in origins}
+    return len(python_versions) == 1 and None not in python_versions
 
 
 def list_edited_user_code_names(origins: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -124,14 +134,12 @@ def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) 
     """Return the checksums for a folder that continues with the code of an identity."""
     then, now = recorded["code"], identity["code"]
     checksums = dict(now)
-    if "model_source" not in then:  # only folders of accord's first commit lack this key
+    if "model_source" not in then:  # the oldest folders lack this key, and continue without it
         checksums.pop("model_source", None)
 
     # The recorded entries stay for accord's own code, for files and environment variables, and for unstable values.
-    def is_kept(key: str) -> bool:
-        return key.startswith(("accord", INPUT)) or then[key] == INCOMPLETE
-
-    return checksums | {key: then[key] for key in then if is_kept(key)}
+    kept_keys = [key for key in then if key.startswith(("accord", INPUT)) or then[key] == INCOMPLETE]
+    return checksums | {key: then[key] for key in kept_keys}
 
 
 def describe_differing_versions(origins: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -148,23 +156,30 @@ def describe_differing_versions(origins: Sequence[Mapping[str, Any]]) -> list[st
     >>> describe_differing_versions([old, new]), describe_differing_versions([old, old])
     (['numpy 2.4.6', 'numpy 2.5.0'], ['', ''])
     """
-    # Besides the versions, the texts show the checksums under these keys, each with its label.
-    keys = {name: f"{VALUE}{name}" for name in list_changed_names(origins, VALUE)}
-    codes = [origin["code"] for origin in origins]
-    are_all_old = not any(BYTECODE in code for code in codes)  # earlier versions did not record this key
-    if list_edited_user_code_names(origins) or are_all_old:
-        keys["model source"] = "model_source" if all("model_source" in code for code in codes) else "model"
-    short_checksums = [
-        {label: str(code.get(key)).lower()[:8] for label, key in keys.items()} for code in codes
-    ]
-    versions_by_origin = [
-        _format_versions(origin) | checksums
-        for origin, checksums in zip(origins, short_checksums, strict=True)
-    ]
+    # A short checksum serves as the version of a value or of the user's code.
+    key_by_label = _choose_shown_checksums(origins)
+    versions_by_origin = []
+    for origin in origins:
+        checksums = {label: str(origin["code"].get(key)).lower()[:8] for label, key in key_by_label.items()}
+        versions_by_origin.append(_format_versions(origin) | checksums)
 
     differing = [name for name in versions_by_origin[0] if _has_differing_versions(name, versions_by_origin)]
     texts = [", ".join(f"{name} {versions[name]}" for name in differing) for versions in versions_by_origin]
     return [" and ".join(text.rsplit(", ", 1)) for text in texts]  # "and" replaces the last comma
+
+
+def _choose_shown_checksums(origins: Sequence[Mapping[str, Any]]) -> dict[str, str]:
+    """Return the keys in `origin["code"]` whose checksums a message can show, by their labels in this message."""
+    key_by_label = {name: f"{VALUE}{name}" for name in list_changed_names(origins, VALUE)}
+
+    # The checksum of the model's source is shown if a definition was edited. Earlier versions recorded no checksums of
+    # definitions, and no key `BYTECODE`. If all origins are so old, the source is the only sign of an edit.
+    codes = [origin["code"] for origin in origins]
+    are_all_old = not any(BYTECODE in code for code in codes)
+    if list_edited_user_code_names(origins) or are_all_old:
+        have_all_source = all("model_source" in code for code in codes)
+        key_by_label["model source"] = "model_source" if have_all_source else "model"
+    return key_by_label
 
 
 def _has_differing_versions(name: str, versions_by_origin: Sequence[Mapping[str, str]]) -> bool:
@@ -179,4 +194,5 @@ def _format_versions(origin: Mapping[str, Any]) -> dict[str, str]:
     versions = origin["versions"]
     names = [name for name in DECISIVE if name in versions]
     shown = {"Python" if name == "python" else name: versions[name] for name in names}
-    return shown | {"accord": f"{versions.get('accord')} (source {str(origin['code'].get('accord'))[:8]})"}
+    source_checksum = str(origin["code"].get("accord"))[:8]
+    return shown | {"accord": f"{versions.get('accord')} (source {source_checksum})"}

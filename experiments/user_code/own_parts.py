@@ -46,7 +46,11 @@ __all__ = [
 ]
 
 # a file and a class anywhere in a text, as in "rules/mine.py:Midrange"
-_PART = re.compile(rf"((?:{DRIVE})?[^\s(),=\[\]{{}}'\"+:]+\.py):([A-Za-z_]\w*)")
+_PART = re.compile(
+    rf"((?:{DRIVE})?"  # group 1 is the file: perhaps a drive of Windows,
+    r"""[^\s(),=\[\]{}'"+:]+\.py)"""  # and a path without blanks, brackets, quotes or other separators of levels
+    r":([A-Za-z_]\w*)"  # group 2 is the class
+)
 # the same at the beginning of a text, where the path can have any characters
 _LEADING_PART = re.compile(r"(.+?\.py):([A-Za-z_]\w*)")
 # a text that ends with a word and a blank
@@ -54,12 +58,21 @@ _AFTER_WORD = re.compile(r"\w \Z")
 # a text that ends where a key of a mapping begins, such as "{" or "{a: 1, "
 _BEFORE_KEY = re.compile(r"\{(?:[^\[}]*,)?\s*\Z")
 # the name of the class in "negmas(NAME)", "negmas(agent=NAME)" or "{'agent': 'NAME'}"
-_GUEST = re.compile(r"""(?:negmas\(\s*(?:agent\s*=)?|\bagent['"]?\s*:)[\s'"\\]*([\w.:-]*)""")
+_GUEST = re.compile(
+    r"""
+    (?: negmas\( \s* (?:agent\s*=)?   # "negmas(" or "negmas(agent="
+      | \bagent ['"]? \s* :           # the key "agent" of a mapping
+    )
+    [\s'"\\]*                         # blanks, and quotes that can be escaped
+    ([\w.:-]*)                        # the name
+    """,
+    re.VERBOSE,
+)
 # a module or a file, and a class, as in "package.module:Class"
 _CLASS_NAME = re.compile(r"[\w.-]+:\w+")
 
-# The imported classes are registered in `OWN`, by their names in results. For a guest, `GUESTS` also has a function
-# with which a worker imports it.
+# The dict `OWN` has all imported classes, by their names in results, such as "mine.py:Midrange". A guest is a
+# negotiator that is written for the package NegMAS. The dict `GUESTS` has a function with which a worker imports it.
 _guests: dict[str, str] = {}
 """The address of each imported guest, by its name in results."""
 
@@ -76,12 +89,14 @@ def import_named_negmas_negotiators(factor: str, levels: Iterable[Any]) -> None:
     missing, or a guest does not exist.
     """
     texts = [repr({factor: level}) for level in levels if isinstance(level, str | Mapping)]
-    if factor.partition(".")[0] not in ("tactic", "rivals", "tactics"):
+    parameter = factor.partition(".")[0]
+    if parameter not in ("tactic", "rivals", "tactics"):  # only these parameters can have guests
         return
 
     for text in texts:
         names = _GUEST.findall(text)
-        # "negmas" without the name of a class still needs the package, so check its base class
+        # The level "negmas" without a class still needs the package, so check its base class. The pattern excludes
+        # longer names such as "negmas.sao".
         if not names and re.search(r"\bnegmas\b(?![.-])", text):
             names = ["SAONegotiator"]
         for name in names:
@@ -127,11 +142,13 @@ def _import_and_rename_parts(text: str, folder: Path) -> str:
 
     def import_match(match: re.Match[str]) -> str:
         file, name = match.groups()
-        key, colon, path = file.partition(":")
-        # In {a:/x/mine.py:Liar}, "a" is a key and not a drive of Windows, unless another colon follows the class.
+        # A letter and a colon can be a drive of Windows, or a key of a mapping. In {a:/x/mine.py:Liar}, "a" is a key.
+        # In {C:/x/mine.py:Liar: 2}, the whole match is the key, because a colon follows it.
+        letter, colon, path = file.partition(":")
         starts_with_key = colon and _BEFORE_KEY.search(text, 0, match.start())
-        if starts_with_key and not text.startswith(":", match.end()):
-            return f"{key}:{_import(path, name, folder)}"
+        is_followed_by_colon = text.startswith(":", match.end())
+        if starts_with_key and not is_followed_by_colon:
+            return f"{letter}:{_import(path, name, folder)}"
 
         # A sentence can mention a file that does not exist. Such a name stays as it is.
         follows_word = _AFTER_WORD.search(text, 0, match.start())
@@ -188,31 +205,35 @@ def import_trusted_parts(recorded: Mapping[str, Any], folder: Path) -> None:
         location, _, class_name = address.rpartition(":")
         if f"{Path(location).name}:{class_name}" != name:
             raise InputError(f"{folder}: the address {address} does not belong to {name}; repeat the sweep")
-        if name in OWN and ModelSource.of(_get_address(name), loaded=True).matches(origin["source"]):
+        checksums = origin["source"]
+        if name in OWN and ModelSource.of(_get_address(name), loaded=True).matches(checksums):
             continue  # this process has already imported the same code
 
-        copy = locate_source_copies(folder.resolve(), origin["source"]) / Path(location).name
+        copy = locate_source_copies(folder.resolve(), checksums) / Path(location).name
         if not Path(location).exists() and copy.exists():
             location = str(copy)
-            address = f"{copy}:{class_name}"
-
-        source = ModelSource.of(address)
-        if not source.files:
-            raise InputError(f"{folder} needs the code of {address}, which is missing; restore this file")
-        if not source.matches(origin["source"]):
-            file = source.find_changed_or_missing_file(origin["source"]) or Path(location).name
-            copy = locate_source_copies(folder.resolve(), origin["source"]) / file
-            reason = "which" if file == Path(location).name else f"whose imported file {file}"
-            raise InputError(
-                f"{folder} needs the code of {address}, {reason} has changed; restore the file"
-                + (f" from {copy}" if copy.exists() else "")
-            )
-        if not source.is_remembered():
-            raise InputError(
-                f"{folder} needs the code of {address}, which you have not run in this place before; if you trust this "
-                f"code, import it with: {format_shell_command('accord', 'show', from_here(address))}"
-            )
+        _check_trust(location, class_name, checksums, folder)
         _import(location, class_name, Path())
+
+
+def _check_trust(location: str, class_name: str, checksums: Mapping[str, str], folder: Path) -> None:
+    """Raise InputError unless the code of a class exists, has the checksums in a folder, and has run here before."""
+    address = f"{location}:{class_name}"
+    source = ModelSource.of(address)
+    if not source.files:
+        raise InputError(f"{folder} needs the code of {address}, which is missing; restore this file")
+    if not source.matches(checksums):
+        main_file = Path(location).name
+        changed_file = source.find_changed_or_missing_file(checksums) or main_file
+        subject = "which" if changed_file == main_file else f"whose imported file {changed_file}"
+        message = f"{folder} needs the code of {address}, {subject} has changed; restore the file"
+        copy = locate_source_copies(folder.resolve(), checksums) / changed_file
+        raise InputError(f"{message} from {copy}" if copy.exists() else message)
+    if not source.is_remembered():
+        raise InputError(
+            f"{folder} needs the code of {address}, which you have not run in this place before; if you trust this "
+            f"code, import it with: {format_shell_command('accord', 'show', from_here(address))}"
+        )
 
 
 def import_part_again(address: str) -> None:
@@ -228,26 +249,28 @@ def _import(file: str, name: str, folder: Path) -> str:
     if is_bare_name and short_name in OWN and not (folder / file).exists():
         return short_name  # the user has imported it from another folder
     path = (folder / file).resolve() if file.endswith(".py") else file
-    if short_name in OWN and _get_address(short_name) != f"{path}:{name}":
+    address = f"{path}:{name}"
+    if short_name in OWN and _get_address(short_name) != address:
         raise InputError(
             f"{path} and {_get_address(short_name)} have the same name in results; rename one of the files"
         )
 
-    definition = imported(f"{path}:{name}")
+    definition = imported(address)
     if isinstance(definition, type) and issubclass(definition, Party):
-        # Wrap the class of agents in a part of a scenario, if possible. Otherwise keep it: a Mesa model can use any
-        # class of agents, and a catalogue that needs a part raises the error again.
+        # `as_part` wraps a class of agents in a part of a scenario, such as a protocol. If it cannot, keep the class:
+        # a Mesa model can use any class of agents, and a parameter that needs a part raises the error again.
         with suppress(InputError):
             definition = type(definition.as_part(definition))
+
+    # The definition must be a guest, a function in a user's file, or a class of parts or agents in such a file.
+    is_part_or_agent = isinstance(definition, type) and issubclass(definition, Parameters | Agent)
     if is_guest(definition):
         OWN[short_name] = definition
-        _guests[short_name] = f"{path}:{name}"
-        GUESTS[short_name] = partial(imported, f"{path}:{name}")
+        _guests[short_name] = address
+        GUESTS[short_name] = partial(imported, address)
     elif isinstance(definition, FunctionType) and file_address(definition):
         setattr(definition, OWN_NAME, short_name)  # this attribute has the name in results
-    elif not (
-        isinstance(definition, type) and issubclass(definition, Parameters | Agent) and file.endswith(".py")
-    ):
+    elif not (is_part_or_agent and file.endswith(".py")):
         raise InputError(
             f"{file}:{name} is not part of a scenario; derive it from a class such as accord.Negotiator or "
             "accord.agents.Rule, or a NegMAS agent from negmas.sao.SAONegotiator"
@@ -257,9 +280,9 @@ def _import(file: str, name: str, folder: Path) -> str:
         if isinstance(definition, type) and not issubclass(definition, Agent):
             type.__setattr__(definition, OWN_NAME, short_name)
         OWN[short_name] = definition
-        # workers cannot import the file by its name
+        # Worker processes cannot import the file by its module name, so they must receive the code itself.
         cloudpickle.register_pickle_by_value(sys.modules[definition.__module__])
-    ModelSource.of(f"{path}:{name}").remember()  # from now on, results may import this code
+    ModelSource.of(address).remember()  # from now on, results may import this code
     return short_name
 
 

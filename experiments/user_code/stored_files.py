@@ -46,18 +46,22 @@ __all__ = [
 HERE = "$FOLDER/"
 """The beginning of a path that is relative to the folder of a manifest or run file."""
 
-_PACKAGED = "$ACCORD/studies/"  # the same for the files of accord's studies, in any installation
+# In a recorded path, `_PACKAGED` stands for the folder `_STUDIES` of any installation of accord.
+_PACKAGED = "$ACCORD/studies/"
 _STUDIES = Path(__file__).parents[1] / "studies"
 
 LIMIT = 16 * 2**20
 """Largest size of a copy, in bytes. It suffices for any file of a bargain or a market, and for a million edges."""
 
 
+_ROOT = rf"(?:[A-Za-z]:{SEPARATOR}|/)"  # a drive of Windows, or the "/" of Unix
+_APOSTROPHE = r"(?<=\w)'(?=\w)"  # inside a word, as in "Ann's", it is not a quote
+_QUOTED_FOLDER = rf"""(?:[^/\\'"\n]|{_APOSTROPHE})+{SEPARATOR}"""  # its name can have blanks and brackets
+_UNQUOTED_FOLDER = rf"""(?:[^\s/\\'"=(),<>]|{_APOSTROPHE})+{SEPARATOR}"""
+
 _FOLDERS = re.compile(
-    # Both lines match a drive or "/", and then names that each end with a separator. The first line is for a path in
-    # quotes, whose names can contain blanks. An apostrophe inside a word, as in "Ann's", is not a quote.
-    rf"""(?<=['"])(?:[A-Za-z]:{SEPARATOR}|/)(?:(?:[^/\\'"\n]|(?<=\w)'(?=\w))+{SEPARATOR})+"""
-    rf"""|(?<![\w:/.<])(?:[A-Za-z]:{SEPARATOR}|/)(?:(?:[^\s/\\'"=(),<>]|(?<=\w)'(?=\w))+{SEPARATOR})+"""
+    rf"""(?<=['"]){_ROOT}(?:{_QUOTED_FOLDER})+"""  # a path after a quote
+    rf"|(?<![\w:/.<]){_ROOT}(?:{_UNQUOTED_FOLDER})+"  # any other, unless it continues a URL or a relative path
 )
 """The folders of an absolute path."""
 
@@ -84,6 +88,7 @@ class StoredFiles:
     @classmethod
     def of(cls, folder: Path, factors: Any, sums: Mapping[str, str] | None = None) -> Self:
         """Return the files of runs, from the canonical form of their factors."""
+        # `sums` has the checksum of each file by its path, if the caller already knows them
         return cls(folder, sums or collect_file_checksums(factors), _lacks_directions(factors))
 
     @classmethod
@@ -99,9 +104,11 @@ class StoredFiles:
     def copy(self, path: str) -> Path:
         """Return the path at which the copy of a file is stored, if there is one."""
         copy = self.folder / self.place(path)
-        earlier = copy.parent / Path(path).name  # earlier versions kept names that Windows does not allow
+        # Earlier versions stored a copy under its original name, even if Windows does not allow this name.
+        old_copy = copy.parent / Path(path).name
         with suppress(OSError):  # this system can refuse the name too
-            return earlier if earlier != copy and earlier.is_file() else copy
+            if old_copy != copy and old_copy.is_file():
+                return old_copy
         return copy
 
     def place(self, path: str, taken: Iterable[str] = ()) -> str:
@@ -126,8 +133,9 @@ class StoredFiles:
 
         Raises InputError if the content of a file does not have the recorded checksum.
         """
-        for path, present in contents.items():
-            content = as_recorded(present, self.checksums.get(path))
+        for path, current_content in contents.items():
+            # restore the line ends with which the file has its checksum; None if it differs in more than these
+            content = as_recorded(current_content, self.checksums.get(path))
             if content is None:
                 raise InputError(
                     f"the content of {path} does not have the recorded SHA-256 checksum; do not change the file while "
@@ -149,7 +157,8 @@ class StoredFiles:
         # Settings can name a file by its recorded path, or by its shorter name in frames.
         path_by_name = {path: path for path in self.checksums}
         path_by_name |= {name: path for path, name in self.names.items()}
-        # If a file is missing, a tab in its name is read back as a backslash and a "t". Accept this spelling too.
+        # If a file is missing, a tab in its name is read back as a backslash and a "t". Accept this spelling too,
+        # which is the `repr` of the name without its quotes.
         path_by_escaped_name = {repr(name)[1:-1]: path for name, path in path_by_name.items()}
         path_by_name = path_by_escaped_name | path_by_name
 
@@ -180,13 +189,15 @@ class StoredFiles:
 
     @cached_property
     def _by_unified_path(self) -> dict[str, str]:
+        """The recorded paths, by their form that is the same with the separators of Windows and of Unix."""
         return {unify_path(path): path for path in self.checksums}
 
     def recorded_checksum(self, path: str, found: str) -> str:
         """Return the recorded checksum of a file if only its line ends have changed, and otherwise `found`."""
         path = self.find_recorded_path(path)
         recorded = self.checksums.get(path, found)
-        return recorded if found == recorded or found in self._compute_line_end_checksums(path) else found
+        is_same_content = found == recorded or found in self._compute_line_end_checksums(path)
+        return recorded if is_same_content else found
 
     def with_unix_checksums(self, settings: Any) -> Any:
         """Return recorded settings with checksums that do not depend on the line ends of the files."""
@@ -229,6 +240,7 @@ class StoredFiles:
 
     def is_named_in(self, text: str) -> bool:
         """Return whether a text contains the absolute path of one of the files, with or without quotes."""
+        # `written` gives a path the quotes and escapes that it has in the text of a level
         return any(path in text or written(path) in text for path in self.names)
 
     def shown(self, content: Any) -> Any:
@@ -240,8 +252,8 @@ class StoredFiles:
         if not self.names:
             return {}
         texts = {str(level) for levels in design.levels.values() for level in levels}
-        names = {text: self.shown(text) for text in texts}
-        return {text: name for text, name in names.items() if name != text}
+        shown_by_text = {text: self.shown(text) for text in texts}
+        return {text: shown for text, shown in shown_by_text.items() if shown != text}
 
     def original_text(self, content: Any) -> Any:
         """Return a text, or JSON values with texts, in which the original paths replace the paths of the copies."""
@@ -268,6 +280,7 @@ NO_FILES = StoredFiles(Path(), {})
 
 def _treat_arcs_as_edges(settings: Any) -> Any:
     """Return a scenario or a mapping of settings in which the arcs in the file of a network count as edges."""
+    # With undirected="either", an arc in either direction becomes an edge.
     network = getattr(settings, "network", None)
     if isinstance(network, File):
         return settings.but(network=network.but(undirected="either"))
@@ -293,23 +306,27 @@ def collect_file_checksums(settings: Any) -> dict[str, str]:
     {'a.csv': '3fa9'}
     """
     checksums: dict[str, str] = {}
+    values: Iterable[Any] = ()
     if isinstance(settings, Mapping):
         if "sha256" in settings:
             checksums.update(_list_own_files(settings))
-        settings = settings.values()
-    elif not isinstance(settings, list | tuple):
-        return checksums
-    for value in settings:
-        if not isinstance(value, str):  # most values are texts
+        values = settings.values()
+    elif isinstance(settings, list | tuple):
+        values = settings
+    for value in values:
+        if not isinstance(value, str):  # most values are texts, and this test saves a call for each
             checksums |= collect_file_checksums(value)
     return checksums
 
 
 def line_end_variants(settings: Any) -> list[Any]:
     """Return canonical settings as they are, and as they were if all files had the line ends of Unix or of Windows."""
-    digests = {path: line_end_digests(Path(path).expanduser()) for path in collect_file_checksums(settings)}
-    with_unix_line_ends = _with_checksums(settings, lambda path, _: digests[path][0])
-    with_windows_line_ends = _with_checksums(settings, lambda path, _: digests[path][1])
+    unix_checksums: dict[str, str] = {}
+    windows_checksums: dict[str, str] = {}
+    for path in collect_file_checksums(settings):
+        unix_checksums[path], windows_checksums[path] = line_end_digests(Path(path).expanduser())
+    with_unix_line_ends = _with_checksums(settings, lambda path, _: unix_checksums[path])
+    with_windows_line_ends = _with_checksums(settings, lambda path, _: windows_checksums[path])
     return [settings, with_unix_line_ends, with_windows_line_ends]
 
 
@@ -322,7 +339,8 @@ def _with_checksums(settings: Any, replace: Callable[[str, str], str]) -> Any:
     new = {key: _with_checksums(value, replace) for key, value in settings.items()}
     checksums = [replace(path, checksum) for path, checksum in _list_own_files(settings)]
     if checksums:
-        new["sha256"] = checksums[0] if isinstance(settings["sha256"], str) else checksums
+        is_single_checksum = isinstance(settings["sha256"], str)
+        new["sha256"] = checksums[0] if is_single_checksum else checksums
     return new
 
 
@@ -381,11 +399,8 @@ def with_absolute_paths(content: Mapping[str, Any], folder: Path) -> Any:
 
 def _collect_paths(content: Mapping[str, Any]) -> set[str]:
     """Return the paths of all files in the content of a manifest or run file."""
-    return {
-        path
-        for path in (*collect_file_checksums(content), *content.get("files", ()))
-        if isinstance(path, str)
-    }
+    paths = [*collect_file_checksums(content), *content.get("files", ())]
+    return {path for path in paths if isinstance(path, str)}
 
 
 def renamed(content: Any, names: Mapping[str, str]) -> Any:
@@ -393,18 +408,20 @@ def renamed(content: Any, names: Mapping[str, str]) -> Any:
     if not names:
         return content
     # A name can also occur in quotes, as `written` puts it into the text of a level.
-    forms = {written(old): written(new) for old, new in names.items()} | dict(names)
-    # replace all names at once, because a new name can contain an old one
-    pattern = re.compile("|".join(map(re.escape, sorted(forms, key=len, reverse=True))))
+    new_by_old = {written(old): written(new) for old, new in names.items()}
+    new_by_old.update(names)
+    # Replace all names at once, because a new name can contain an old one. Longer names have priority.
+    longest_first = sorted(new_by_old, key=len, reverse=True)
+    pattern = re.compile("|".join(map(re.escape, longest_first)))
 
-    def replaced(value: Any) -> Any:
+    def rename_value(value: Any) -> Any:
         if isinstance(value, str):
-            return pattern.sub(lambda match: forms[match[0]], value)
+            return pattern.sub(lambda match: new_by_old[match[0]], value)
         if isinstance(value, Mapping):
-            return {replaced(key): replaced(value) for key, value in value.items()}
-        return [*map(replaced, value)] if isinstance(value, list | tuple) else value
+            return {rename_value(key): rename_value(entry) for key, entry in value.items()}
+        return [*map(rename_value, value)] if isinstance(value, list | tuple) else value
 
-    return replaced(content)
+    return rename_value(content)
 
 
 def without_folders(text: str) -> str:
@@ -453,12 +470,14 @@ def _replace_paths(settings: Any, replace: Callable[[str], str]) -> Any:
 def _replace_paths_in_text(text: str, replace: Callable[[str], str]) -> Any:
     """Replace a text that is a path, or the paths in a text such as "file(path=a.csv)" or "{0: file(path=a.csv)}".
 
-    In the second case, the result is a mapping if a path has changed. Texts with positional parameters stay unchanged.
+    A path becomes the new path. If a path inside the text changes, the result is the parsed text, as a mapping such as
+    {"name": "file", "path": "b.csv"}, which settings also accept. Texts with positional parameters stay unchanged.
     """
-    path = replace(text)
-    if path != text or "(" not in text:
-        return path
+    new_text = replace(text)
+    if new_text != text or "(" not in text:
+        return new_text
     try:
+        # a text in braces has a setting for each party
         by_party = text_to_value(text) if text.startswith("{") else None
         if isinstance(by_party, Mapping):
             new_by_party = _replace_paths(by_party, replace)
@@ -467,4 +486,6 @@ def _replace_paths_in_text(text: str, replace: Callable[[str], str]) -> Any:
     except InputError:  # not the text form of an object
         return text
     new_keywords = _replace_paths(keywords, replace)
-    return text if positional or new_keywords is keywords else {"name": name, **new_keywords}
+    if positional or new_keywords is keywords:
+        return text
+    return {"name": name, **new_keywords}
