@@ -43,6 +43,7 @@ __all__ = ["Coalition"]
 
 _DEFAULT_COUNTRIES = 10
 _MAX_COUNTRIES = 500
+_MIN_NUMBER, _MAX_NUMBER = 1e-30, 1e30  # the limits of each benefit and cost
 
 
 def _read_numbers(value: Any) -> Any:
@@ -51,7 +52,8 @@ def _read_numbers(value: Any) -> Any:
     return (value,) if np.ndim(value) == 0 else tuple(value)
 
 
-Numbers = Annotated[tuple[Annotated[float, Field(ge=1e-30, le=1e30)], ...], BeforeValidator(_read_numbers)]
+_Number = Annotated[float, Field(ge=_MIN_NUMBER, le=_MAX_NUMBER)]
+Numbers = Annotated[tuple[_Number, ...], BeforeValidator(_read_numbers)]
 
 
 class CoalitionScenario(PartyScenario):
@@ -86,6 +88,8 @@ class CoalitionScenario(PartyScenario):
     start: Literal["all", "nobody"] = Field("all", description="members of the treaty at the start")
     parties: Parties = declare_parties_field()
 
+    # These parameters have a number for each country. They are tuples in the order of the countries, or `PerParty`
+    # objects if the user gave the numbers by name or as a column of the table `parties`.
     per_party: ClassVar[tuple[str, ...]] = ("benefits", "costs")
 
     @field_validator("benefits", "costs", mode="wrap")
@@ -95,6 +99,7 @@ class CoalitionScenario(PartyScenario):
 
         Pydantic's `handler` validates all other values as `Numbers`.
         """
+        # the texts have the forms "attribute(name=gdp)" and "{France: 2, Italy: 1}"
         is_by_name = isinstance(value, PerParty | Mapping) or str(value).startswith(("attribute(", "{"))
         return numbers_in(value) if is_by_name else handler(value)
 
@@ -110,7 +115,7 @@ class CoalitionScenario(PartyScenario):
     def _joined(self) -> Join:
         """Return the table `parties`, joined to a complete network with one node for each of its countries."""
         assert self.parties is not None
-        n = build(self.parties, np.random.default_rng(0)).n
+        n = build(self.parties, np.random.default_rng(0)).n  # the number of countries in the table
         return self._join(Everybody(n, "the countries"))
 
     def _get_party_network(self) -> Network:
@@ -134,19 +139,24 @@ class CoalitionScenario(PartyScenario):
     def numbers(self) -> list[tuple[float, ...]]:
         """The benefits and the costs."""
         settings: tuple[Any, ...] = self.benefits, self.costs
+        # each tuple has one number for all countries, or one for each
         return [setting.by_node if isinstance(setting, PerParty) else setting for setting in settings]
 
     @model_validator(mode="after")
     def _fits(self) -> Self:
+        """Check that all parameters describe the same countries, and that their numbers are within the limits."""
         n = self.size
         if n > _MAX_COUNTRIES:
             raise InputError(f"benefits and costs describe {n} countries; use at most {_MAX_COUNTRIES}")
         if self.names is not None and n != len(self.names):
             raise InputError(f"countries={n}, but the table has {len(self.names)} countries; omit countries")
         for name, numbers in zip(self.per_party, self.numbers, strict=True):
-            if self.names is not None and not 1e-30 <= min(numbers) <= max(numbers) <= 1e30:
+            # Pydantic has not checked the limits of the numbers that were given by name.
+            if self.names is not None and not _MIN_NUMBER <= min(numbers) <= max(numbers) <= _MAX_NUMBER:
                 named_numbers = zip(self.names, numbers, strict=True)
-                country = next(label for label, number in named_numbers if not 1e-30 <= number <= 1e30)
+                country = next(
+                    label for label, number in named_numbers if not _MIN_NUMBER <= number <= _MAX_NUMBER
+                )
                 raise InputError(f"{name} of {country} must be from 1e-30 to 1e30; use a positive number")
             if len(numbers) not in (1, n):
                 raise InputError(
@@ -161,7 +171,11 @@ class CoalitionScenario(PartyScenario):
     def size(self) -> int:
         """The number of countries."""
         listed = max(map(len, self.numbers)) if self.names is None else len(self.names)
-        return self.countries or (listed if listed > 1 else _DEFAULT_COUNTRIES)
+        if self.countries is not None:
+            return self.countries
+        return (
+            listed if listed > 1 else _DEFAULT_COUNTRIES
+        )  # one number for all countries does not count them
 
     def game(self) -> Abatement:
         """Return the game that the countries play."""
@@ -247,10 +261,11 @@ class Coalition(AgreementModel[CoalitionScenario]):
         """Build the game, and choose the first members."""
         scenario = self.scenario
         self.game = scenario.game()
-        self._luck = self.seed.stream(Purpose.SCHEDULE)
-        self.memberships = list[frozenset[int]]()
-        self._movers_by_membership: dict[frozenset[int], list[int]] = {}
-        self._record_members(frozenset(range(self.game.n) if scenario.start == "all" else ()))
+        self._mover_rng = self.seed.stream(Purpose.SCHEDULE)
+        self.memberships: list[frozenset[int]] = []
+        self._movers_by_membership: dict[frozenset[int], list[int]] = {}  # for each set of members so far
+        first_members = range(self.game.n) if scenario.start == "all" else ()
+        self._record_members(frozenset(first_members))
 
     def _record_members(self, members: frozenset[int]) -> None:
         """Record the members, and find the countries that want to join or leave."""
@@ -263,7 +278,7 @@ class Coalition(AgreementModel[CoalitionScenario]):
         """Let one country join or leave. If the first treaty is already stable, nothing changes."""
         members = self.members
         if self.movers:
-            mover = self.movers[self._luck.integers(len(self.movers))]
+            mover = self.movers[self._mover_rng.integers(len(self.movers))]
             members = members ^ {mover}  # a member leaves, and any other country joins
         self._record_members(members)
         self.running = bool(self.movers)
@@ -309,6 +324,7 @@ class Coalition(AgreementModel[CoalitionScenario]):
         compared = self._list_compared_memberships()
         welfare = {suffix: sum(self.game.payoffs(members)) for suffix, members in compared.items()}
         abatement = {suffix: sum(self.game.abatements(members)) for suffix, members in compared.items()}
+        # the empty suffix stands for the present members
         gain = welfare[""] - welfare["_alone"]
         full_gain = welfare["_full"] - welfare["_alone"]
         return {
@@ -337,18 +353,17 @@ class Coalition(AgreementModel[CoalitionScenario]):
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return each country's choice and payoff now, and its payoffs without and with full cooperation."""
         game = self.game
-        exact: dict[str, list[Fraction]] = {
+        compared = self._list_compared_memberships()
+        # the game computes with fractions, which become floats below
+        exact_columns: dict[str, list[Fraction]] = {
             "benefit": game.benefits,
             "cost": game.costs,
             "abatement": game.abatements(self.members),
-            **{
-                f"payoff{suffix}": game.payoffs(members)
-                for suffix, members in self._list_compared_memberships().items()
-            },
+            **{f"payoff{suffix}": game.payoffs(members) for suffix, members in compared.items()},
             "incentive": game.incentives(self.members),
         }
         return {
             **self.build_identity_columns(game.n),
             "member": self.opinions == 1,
-            **{name: np.array(values, dtype=np.float64) for name, values in exact.items()},
+            **{name: np.array(values, dtype=np.float64) for name, values in exact_columns.items()},
         }

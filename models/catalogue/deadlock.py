@@ -31,6 +31,7 @@ from ..verdict import Judgement, Kind, Property, Status
 __all__ = ["Deadlock"]
 
 _KEPT_ROUNDS = 10  # the attribute `rounds` keeps this many of the latest rounds
+_FINISHED = 2  # the code of a finished process in `rounds`; the codes 0 and 1 say whether it backed off
 
 
 class DeadlockScenario(Scenario):
@@ -129,6 +130,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         """Let all processes wait for each other."""
         n = self.scenario.processes
         next_process = (np.arange(n) + 1) % n
+        # an edge leads from the owner of a resource to the process that waits for it
         self.network = Network.from_edges(n, next_process, np.arange(n), name="processes", directed=True)
         self.ages = self.seed.stream(Purpose.PLACEMENT).permutation(n)
         self.finished = np.zeros(n, dtype=bool)
@@ -137,7 +139,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         # three masks of the processes: finished before the latest round, backed off in it, and finished after it
         self._latest_round = (self.finished, self.finished, self.finished)
         self.rounds: deque[NDArray[np.int8]] = deque([np.zeros(n, dtype=np.int8)], maxlen=_KEPT_ROUNDS)
-        self._luck = self.seed.stream(Purpose.COIN)
+        self._recovery_rng = self.seed.stream(Purpose.COIN)
         self._ending = "open"
         self._recovery_time = np.nan
         self._steps = [(n, 0)]  # for each step: unfinished processes, and restarts so far
@@ -147,12 +149,14 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         backs_off = np.zeros_like(self.finished)
         is_deadlocked = not self.finished.any()
         if is_deadlocked:
-            backs_off, self.alone = self.scenario.recovery.respond(self.ages, self._luck)
+            # Some recoveries let two processes agree on a common plan, in which the youngest process gives up its
+            # resource. If only one of the two carries out the plan, `alone` is this process, and the run fails.
+            backs_off, self.alone = self.scenario.recovery.respond(self.ages, self._recovery_rng)
 
         # A process finishes if the resource of the next process is free, and it has kept its own.
         is_next_free = np.roll(self.finished | backs_off, -1)
         finishing = is_next_free & ~backs_off & ~self.finished
-        if self.alone is not None:
+        if self.alone is not None:  # nobody finishes after a failed plan
             finishing = np.zeros_like(is_next_free)
 
         self._latest_round = (self.finished.copy(), backs_off, self.finished | finishing)
@@ -160,7 +164,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         if is_deadlocked and finishing.any():
             self._recovery_time = float(self.clock)
         self.finished |= finishing
-        self.rounds.append(np.where(self.finished, 2, backs_off).astype(np.int8))
+        self.rounds.append(np.where(self.finished, _FINISHED, backs_off).astype(np.int8))
         self._steps.append((int((~self.finished).sum()), int(self.restarts.sum())))
 
         if self.finished.all():
@@ -175,10 +179,11 @@ class Deadlock(AgreementModel[DeadlockScenario]):
     @property
     def states(self) -> list[str]:
         """The states of the processes in the latest round: before it, after some processes backed off, and after it."""
-        before, backs_off, after = self._latest_round
-        during = np.where(before, "finished", np.where(backs_off, "backed-off", "waits"))
-        first, last = (np.where(finished, "finished", "waits") for finished in (before, after))
-        return [" ".join(states.tolist()) for states in (first, during, last)]
+        finished_before, backs_off, finished_after = self._latest_round
+        before = np.where(finished_before, "finished", "waits")
+        during = np.where(backs_off & ~finished_before, "backed-off", before)
+        after = np.where(finished_after, "finished", "waits")
+        return [" ".join(states.tolist()) for states in (before, during, after)]
 
     @property
     def opinions(self) -> NDArray[np.float64]:
@@ -191,13 +196,14 @@ class Deadlock(AgreementModel[DeadlockScenario]):
             Party(self, node)
 
     def judge(self) -> list[Judgement]:
-        # A judgement is vacuous if the run never put the property to the test.
+        # A judgement has a status, and can have a step, the processes that show it, and a reason. It is vacuous if the
+        # run never put the property to the test.
         had_common_plan = self.scenario.recovery.needs_agreement and self.finished.any()
         agreement = Judgement(Status.HELD, vacuous=not had_common_plan)
         validity = Judgement(Status.HELD, vacuous=not self.finished.any())
         if self.alone is not None:
             agreement = Judgement(Status.VIOLATED, self.clock, (self.alone,))
-            victim = int(self.ages.argmax())  # the youngest process
+            victim = int(self.ages.argmax())  # the youngest process, whose resource the plan takes away
             if self.alone != victim:
                 reason = "a process took a resource whose owner did not know the plan"
                 validity = Judgement(Status.VIOLATED, self.clock, (self.alone, victim), reason)

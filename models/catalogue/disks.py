@@ -42,6 +42,7 @@ __all__ = ["Disks"]
 
 def _is_owner(machine: Machine) -> TypeGuard[Owner]:
     """Return whether a machine checks proofs as an `Owner` does. It need not derive from that class."""
+    # A machine is the protocol's code for one party, and `Owner` is the usual machine of a client.
     return hasattr(machine, "hashing") and hasattr(machine, "compared")
 
 
@@ -130,6 +131,10 @@ class Disks(StoreModel[DisksScenario]):
         **StoreModel.step_outcomes,
     }
 
+    # `simulation.ledgers[node]` has entries (time, index, content). The content is a write for a server, and a
+    # checked claim for a client. A command is a read if its value is None, and otherwise a write. Its `key` is the
+    # number of the block, and its `number` is its position among the commands of its client.
+
     def ledger(self, node: int) -> list[Command]:
         """Return the writes that a server has carried out, in order."""
         return [command for _, _, command in self.simulation.ledgers[node]]
@@ -141,22 +146,21 @@ class Disks(StoreModel[DisksScenario]):
 
     # Claims that clients checked ------------------------------------------------------------------
 
-    # `simulation.ledgers[node]` has entries (time, index, content). The content is a write for a server, and a
-    # checked claim for a client. A command is a read if its value is None, and otherwise a write.
-
     def told(self) -> Iterator[CheckedClaim]:
         """Yield each claim that an honest client checked, with the true content of the block."""
+        # `party_setup.work` has the commands of each client, and `party_setup.liars` are the faulty clients
         for client, commands in zip(self.party_setup.clients, self.party_setup.work, strict=True):
             if client in self.party_setup.liars:
                 continue
-            # Follow the client's own writes up to the command of each claim. A block that was never written has 0.
+            # The true content of a block is the client's last write to it before the command that the claim answers.
+            # A block that was never written contains 0.
             true_blocks: dict[int, Value] = {}
-            next_command = 0
+            applied = 0  # the number of commands that `true_blocks` already reflects
             for time, _, claim in self.simulation.ledgers[client]:
-                for command in commands[next_command : claim.command.number]:
+                for command in commands[applied : claim.command.number]:
                     if command.value is not None:
                         true_blocks[command.key] = command.value
-                next_command = claim.command.number
+                applied = claim.command.number
                 yield CheckedClaim(time, client, claim, true_blocks.get(claim.command.key, 0))
 
     def audits(self) -> Iterator[Audit]:
@@ -166,7 +170,8 @@ class Disks(StoreModel[DisksScenario]):
             for time, _, claim in reversed(self.simulation.ledgers[client]):
                 yield time, client, claim
 
-        latest_first = merge(*map(list_claims, self._honest_clients), key=itemgetter(0), reverse=True)
+        claims_by_client = [list_claims(client) for client in self._honest_clients]
+        latest_first = merge(*claims_by_client, key=itemgetter(0), reverse=True)  # sorted by time
         for time, client, claim in latest_first:
             machine = self.simulation.machines[client]
             # a `Relay` forwards messages, and wraps the machine of the protocol
@@ -177,15 +182,15 @@ class Disks(StoreModel[DisksScenario]):
                 verifier=client,
                 prover=claim.server,
                 index=claim.command.key,
-                size=owner.seat.size,
+                size=owner.seat.size,  # the number of blocks on the disk
                 leaf=as_block(claim.value),
                 path=claim.path,
                 root=claim.root,
                 hashing=owner.hashing,
                 compared=owner.compared,
-                believed=claim.believed,
+                believed=claim.believed,  # whether the client accepted the claim
                 told=f"block {claim.command.key} = {claim.value}",
-                old=claim.old,
+                old=claim.old,  # whether the claim refers to an earlier version of the disk
             )
 
     def judge(self) -> list[Judgement]:
@@ -208,12 +213,13 @@ class Disks(StoreModel[DisksScenario]):
         rejected = [check.claim for check in checked if not check.claim.believed]
         lies = [check.claim for check in checked if check.is_lie]
         hashes = [claim.hashes for claim in accepted]
-        proof_lengths = [claim.length for claim in accepted]
+        proof_lengths = [claim.length for claim in accepted]  # in bytes
 
         hashes_by_read: defaultdict[Command, int] = defaultdict(int)
         for check in checked:
             if check.claim.command.value is None:
                 hashes_by_read[check.claim.command] += check.claim.hashes
+        # `self.returned` has the commands that got an answer
         hashes_of_answered_reads = [total for read, total in hashes_by_read.items() if read in self.returned]
 
         return {

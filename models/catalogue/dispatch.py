@@ -52,7 +52,9 @@ __all__ = ["Dispatch"]
 
 _USUAL_LIMIT = 50_000  # default step limit, unless an estimate of the run's length asks for more
 _MAX_DEFAULT_LIMIT = 500_000  # greatest default step limit that an estimate can ask for
-_ROUNDS_BEFORE_SHORTCUT = 50  # number of rounds after the last event from which it pays to prepare `FewUnits`
+# `FewUnits` computes the rounds of small cases faster, but takes time to prepare. A run therefore switches to it only
+# if it still goes on so many rounds after the last event.
+_ROUNDS_BEFORE_SHORTCUT = 50
 
 Values = NDArray[np.float64]
 
@@ -167,11 +169,11 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._luck = self.seed.stream(Purpose.CONDUCT)
         self._delivery_draws = self._luck.random(len(self.liars))  # decide which liars deliver
         self._rule: Rule = scenario.rule.facing(scenario.traitors)  # set up for this number of traitors
+        # `_padding` decides whether the rule sees the entries of NaN that fill the table of heard prices
         self._padding = Padding(self._rule, warns=self.issues_warnings)
         self._feedback = scenario.gentle(self.course)  # change of a price for each MW of missing power
-        self._leader = scenario.find_leader(network)
-        self._situations_by_start = {situation.start: situation for situation in self.course[1:]}
-        self._supply = Supply(units)
+        self._leader = scenario.find_leader(network)  # None if all units estimate the mismatch together
+        self._supply = Supply(units)  # turns prices into powers
 
         # `_quotes` starts anew whenever the network changes. These sets keep what the earlier networks showed: the
         # traitors that contradicted themselves, and those that quoted any price.
@@ -181,20 +183,30 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._use_units(units)
         self._use_network(network)
 
-        last_event = self.course[-1].start
-        self._step_limit = scenario.max_steps or last_event + self._choose_default_limit()
-        self._shortcut_round = last_event + _ROUNDS_BEFORE_SHORTCUT
-        self._few: FewUnits | None = None  # if it is set, it computes the same rounds faster
+        self._plan_rounds()
+        self._record_start()
 
+    def _plan_rounds(self) -> None:
+        """Find the rounds in which the situation changes, in which the shortcut begins, and in which the run stops."""
+        self._situations_by_start = {situation.start: situation for situation in self.course[1:]}
+        last_event_round = self.course[-1].start
+        self._step_limit = self.scenario.max_steps or (last_event_round + self._choose_default_limit())
+        self._shortcut_round = last_event_round + _ROUNDS_BEFORE_SHORTCUT
+        self._few: FewUnits | None = None  # the shortcut, once the run uses it
+
+    def _record_start(self) -> None:
+        """Record step 0, in which each unit asks for its claimed marginal cost at an equal share of the demand."""
+        units = self.units
         self._at_rest = False
-        self._delivers = np.ones(network.n, dtype=np.bool_)
-        self._opening = self.claimed.marginal(self._supply.reference)  # the first prices
+        self._delivers = np.ones(self.network.n, dtype=np.bool_)
+        self._first_prices = self.claimed.marginal(self._supply.reference)
         self.prices: list[Values] = []
         self.powers: list[Values] = []
         self.mismatches: list[Values] = []
         self.optima: list[Optimum] = []
         self._units_by_round: list[Units] = []
-        self._quote_and_schedule(self._opening, np.full(units.n, units.demand / units.n))
+        equal_shares = np.full(units.n, units.demand / units.n)
+        self._quote_and_schedule(self._first_prices, equal_shares)
 
     def _use_units(self, units: Units) -> None:
         """Use the units and the demand of a situation."""
@@ -206,19 +218,22 @@ class Dispatch(DealingModel[DispatchScenario]):
         """Use the network of a situation."""
         scenario = self.scenario
         self.network = network
-        self._quotes = Quotes(network, self.liars, self.conduct, self.course[0].units.believed, self._luck)
-        self._matrix: csr_array = scenario.weights.matrix(network)
-        # Arrange the weights like the quotes that each unit hears. A neighbour that says nothing has no weight.
+        credible_prices = self.course[0].units.believed  # the lowest and the highest one
+        self._quotes = Quotes(network, self.liars, self.conduct, credible_prices, self._luck)
+        self._matrix: csr_array = scenario.weights.matrix(network)  # the weights for averaging, (n, n)
+
+        # `_quotes.neighbours` is a table with a column of neighbours for each unit. `_quotes.silent` marks its entries
+        # without a quote. Arrange the weights in the same way, and give these entries no weight.
         weights = csr_array(self._matrix[np.arange(network.n), self._quotes.neighbours]).toarray()
         self._quote_weights = np.where(self._quotes.silent, 0.0, weights)
-        self._table = NeighbourTable(self._rule, self._quotes.silent, self._padding)
+        self._averaging = NeighbourTable(self._rule, self._quotes.silent, self._padding)
 
     def _choose_default_limit(self) -> int:
         """Return the step limit for the final situation. Large cases on a ring need many rounds."""
         scenario = self.scenario
         _, units, network = self.course[-1]
-        expected = inf
-        # there is an estimate only for linear averaging without a leader, and it is slow for many units
+        expected = inf  # the expected number of rounds; infinite if it is unknown
+        # There is an estimate only for linear averaging without a leader. It is too slow for more than `LARGEST` units.
         if scenario.rule.is_linear and scenario.leader is None and units.n <= LARGEST:
             weights = scenario.weights.matrix(network).toarray()
             expected = expected_rounds(self._apply_cost_claims(units), weights, self._feedback, scenario.rest)
@@ -235,7 +250,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         see no mismatch. The mismatch of a unit is this power minus its scheduled power. If there is a leader, `target`
         is not used: the leader's mismatch is the demand minus all scheduled powers, and every other unit's is 0.
         """
-        prices = self._quotes.say(self.clock + 1, honest_prices, self._opening)
+        prices = self._quotes.say(self.clock + 1, honest_prices, self._first_prices)
         powers = self._supply.schedule(self.claimed, prices)
         self._record_round(prices, powers, target - powers)
 
@@ -252,21 +267,22 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def advance(self) -> None:
         """Play one round: each unit averages prices, corrects the average for the mismatch and schedules its power."""
-        price, power, missing = self.prices[-1], self.powers[-1], self.mismatches[-1]
+        prices, powers, missing = self.prices[-1], self.powers[-1], self.mismatches[-1]
         if self.clock == self._shortcut_round:
             self._few = self._build_shortcut()
         if self._few is not None:
-            self._record_round(*self._few.after(price, power, missing))
+            self._record_round(*self._few.after(prices, powers, missing))
         else:
-            averaged = self._table.apply_rule(price, self._quotes.heard(price), self._quote_weights)
-            # Each unit averages its estimate of the missing power with those of its neighbours.
-            target = self._matrix @ missing + power
+            averaged = self._averaging.apply_rule(prices, self._quotes.heard(prices), self._quote_weights)
+            # Each unit averages its estimate of the missing power with those of its neighbours. If it added this
+            # average to its power, it would see no mismatch.
+            target = (self._matrix @ missing) + powers
             if self.clock in self._situations_by_start:
                 demand_change = self._enter_situation(self._situations_by_start[self.clock])
                 target += demand_change / self.units.n
             self._quote_and_schedule(averaged + self._feedback * missing, target)
 
-        if self._have_prices_settled(price):
+        if self._have_prices_settled(prices):
             self._at_rest = True
         if self._at_rest or self.clock >= self._step_limit:
             self._sign_schedule()
@@ -283,20 +299,24 @@ class Dispatch(DealingModel[DispatchScenario]):
             self._quotes,
             self._matrix,
             feedback=self._feedback,
-            opening=self._opening,
+            opening=self._first_prices,
             step=self.clock + 1,
         )
 
     def _have_prices_settled(self, before: Values) -> bool:
         """Return whether the prices have come to rest in this round."""
         now = self.prices[-1]
-        rest = self.scenario.rest
-        if abs(now.item(0) - before.item(0)) >= rest:  # one unit decides most rounds, which saves time
+        threshold = self.scenario.rest
+        # In most rounds, the first unit alone shows that prices still move, which saves time.
+        if abs(now.item(0) - before.item(0)) >= threshold:
             return False
-        # Prices react to an event only in the next round. They can also stand still while one unit without curvature
-        # takes over the power of another one. `pull` is the gap between price and marginal cost that still moves it.
+
+        # Prices can stand still while one unit with linear costs gradually takes over the power of another one. `pull`
+        # is the gap between price and marginal cost that still moves such a unit, so it must be small too.
         change = max(np.abs(now - before).max(), self._supply.pull)
-        return bool(change < rest) and self.clock > self.course[-1].start
+        # Prices react to an event only in the next round.
+        is_after_last_event = self.clock > self.course[-1].start
+        return bool(change < threshold) and is_after_last_event
 
     def _enter_situation(self, situation: Situation) -> float:
         """Begin a new situation, and return the change of the demand."""
@@ -312,7 +332,8 @@ class Dispatch(DealingModel[DispatchScenario]):
     def _sign_schedule(self) -> None:
         """Sign the schedule, and catch the traitors that do not deliver, contradict themselves or stay silent."""
         schedule = self.powers[-1]
-        defaulters = self.liars[~honoured_by(self.conduct, self.liars, self._delivery_draws)]
+        honours_deal = honoured_by(self.conduct, self.liars, self._delivery_draws)
+        defaulters = self.liars[~honours_deal]
         self._delivers[defaulters] = False
         ending = Ending.BREACHED if len(defaulters) else Ending.AGREED
         self.deals.append(Deal(tuple(range(self.units.n)), tuple(schedule.tolist()), self.clock, ending))
@@ -330,13 +351,18 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def _collect_cost_claims(self, units: Units) -> dict[int, list[float]]:
         """Return the marginal costs that each liar claims at its two power limits."""
-        truth = units.marginal(np.array([units.low, units.high])).T[self.liars]  # (liars, 2)
-        # `believed` is the range of credible prices. All units are sellers, and each liar makes two claims.
-        low, high = (np.full(truth.size, end) for end in units.believed)
-        buys = np.zeros(truth.size, dtype=np.bool_)
-        claims = Claims(truth.ravel(), buys, low, high)
-        claimed: Any = claims_of(self.conduct, self.liars.repeat(2), claims).reshape(truth.shape)
-        return dict(zip(self.liars.tolist(), claimed.tolist(), strict=True))
+        power_limits = np.array([units.low, units.high])  # (2, n)
+        true_costs = units.marginal(power_limits).T[self.liars]  # (liars, 2)
+
+        # A conduct takes flat arrays with one entry for each claim. All units are sellers, and `units.believed` has
+        # the lowest and the highest credible claim.
+        low, high = (np.full(true_costs.size, end) for end in units.believed)
+        claims = Claims(
+            true_costs.ravel(), buys=np.zeros(true_costs.size, dtype=np.bool_), low=low, high=high
+        )
+        claimants = self.liars.repeat(2)
+        claimed_costs: Any = claims_of(self.conduct, claimants, claims).reshape(true_costs.shape)
+        return dict(zip(self.liars.tolist(), claimed_costs.tolist(), strict=True))
 
     def _apply_cost_claims(self, units: Units) -> Units:
         """Return the units with their claimed costs."""
@@ -383,7 +409,8 @@ class Dispatch(DealingModel[DispatchScenario]):
     def quotes(self, node: int) -> dict[int, float]:
         """Return the prices that a unit quotes to its neighbours in the next round, by neighbour; NaN means silence."""
         own_price = float(self.prices[-1][node])
-        return self._quotes.of(node) or dict.fromkeys(map(int, self.neighbours(node)), own_price)
+        false_quotes = self._quotes.of(node)  # empty unless the unit lies about prices
+        return false_quotes or dict.fromkeys(map(int, self.neighbours(node)), own_price)
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return (*super().cautions_of_run(), *self._padding.cautions)
@@ -410,6 +437,7 @@ class Dispatch(DealingModel[DispatchScenario]):
     @classmethod
     def choose_lead(cls, runs: Any) -> str | None:
         """Lead with a shortage that traitors cause, because it lowers the cost and would look like a saving."""
+        # `runs` is the frame of a sweep, and the result names the outcome that its summary shows first
         is_short = runs["balance"].ne("held") & runs["mismatch"].lt(0)
         return "mismatch" if has_traitors(runs[is_short]) else None
 

@@ -159,10 +159,11 @@ class Exchange(DealingModel[ExchangeScenario]):
         self.rule = scenario.exchange  # `rule.priced` is True for barter, and False if parties exchange money
         n = self.network.n
         self.quantity = ("marginal rates of substitution" if self.rule.priced else "wealth", "1")
-        self.pairs = Pairs(self.network)
+        self.pairs = Pairs(self.network)  # draws the neighbours that meet
 
         initial_rng = self.seed.stream(Purpose.INITIAL)
         endowment = scenario.endowment.on(self.network)
+        # Holdings are stored as whole numbers (`units`) of a smallest amount (`unit`).
         self.units, self.unit = counted(self.rule, endowment, n, initial_rng, scenario.debt)
         self.credit = int(scenario.debt / self.unit)
         self.units += self.credit
@@ -177,8 +178,8 @@ class Exchange(DealingModel[ExchangeScenario]):
         self._traitor_rng = self.seed.stream(Purpose.CONDUCT)
 
         self._latest: Encounters | None = None  # the encounters of the latest step
-        self._latest_quotes = np.full(self.network.n, nan)
-        self._history = History(n)
+        self._latest_quotes = np.full(n, nan)  # the price that each liar last named to an honest party
+        self._history = History(n)  # the deals of all steps, if they are recorded
         self._ginis = [gini(self.wealth)] if Detail.STEPS in self.record else []
         records_parties = bool(self.record & {Detail.PARTIES, Detail.TRAJECTORIES})
         self._snapshots = [self._take_snapshot()] if records_parties else []
@@ -210,7 +211,7 @@ class Exchange(DealingModel[ExchangeScenario]):
         """
         if not self.rule.priced:
             return self.wealth
-        if self.scenario.conduct.quotes:
+        if self.scenario.conduct.quotes:  # whether the traitors name false prices
             return self._latest_quotes.copy()
         # `odds` describes the preferences that the parties claim
         return self.rule.rates(self.units, self.terms.odds)
@@ -227,14 +228,15 @@ class Exchange(DealingModel[ExchangeScenario]):
         initial = self._first_holdings
         components = self.network.components
         if self.scenario.tax:  # the tax levels the expected wealth of all parties, even of unconnected ones
-            return np.asarray(initial.mean() - initial[:, 0])
+            initial_money = initial[:, 0]  # money is the only good
+            return np.asarray(initial.mean() - initial_money)
 
         # Parties can only exchange within their component of the network.
-        due = np.empty(self.network.n)
+        due_wealth = np.empty(self.network.n)
         for component in range(components.max() + 1):
             members = components == component
-            due[members] = self.rule.due(initial[members], self.exponents[members])
-        return due - self.rule.wealth(initial, self.exponents)
+            due_wealth[members] = self.rule.due(initial[members], self.exponents[members])
+        return due_wealth - self.rule.wealth(initial, self.exponents)
 
     def parties(self) -> None:
         """Create a `Holder` for each node."""
@@ -245,26 +247,33 @@ class Exchange(DealingModel[ExchangeScenario]):
 
     def advance(self) -> None:
         """Play the encounters of one step: half as many as there are parties."""
+        # `draw` returns arrays with one row for each step, and here there is only one step
         first, second, luck, draws = (by_step[0] for by_step in self.draw())
-        step = Encounters(first, second)
-        step.luck = luck
-        step.draws = draws
+        encounters = Encounters(first, second)
+        encounters.luck = luck
+        encounters.draws = draws
         has_false_quotes = self.terms.any_lie and self.scenario.conduct.quotes
-        if has_false_quotes:
-            step.honest_rates = self.terms.honest_rates(self.units)
+        if has_false_quotes:  # the lies can depend on the rates of the honest parties before the step
+            encounters.honest_rates = self.terms.honest_rates(self.units)
 
         # a wave is a set of encounters that have no party in common
         for wave in waves(first, second, self.network.n):
-            self.population.play(step, wave, self.clock)
+            self.population.play(encounters, wave, self.clock)
         if self.scenario.tax:
             redistribute(self.units, self.scenario.tax)
 
         if has_false_quotes:
-            for speakers, listeners in ((first, second), (second, first)):
-                lies_to_honest = self.terms.lies[speakers] & ~self.terms.lies[listeners]
-                self._latest_quotes[speakers[lies_to_honest]] = step.price[lies_to_honest]
-        self._latest = step
-        self._record_step(step)
+            self._record_false_quotes(encounters)
+        self._latest = encounters
+        self._record_step(encounters)
+
+    def _record_false_quotes(self, encounters: Encounters) -> None:
+        """Record the price of each encounter between a liar and an honest party as this liar's latest quote."""
+        is_liar = self.terms.lies
+        first, second = encounters.first, encounters.second
+        for speakers, listeners in ((first, second), (second, first)):
+            lies_to_honest = is_liar[speakers] & ~is_liar[listeners]
+            self._latest_quotes[speakers[lies_to_honest]] = encounters.price[lies_to_honest]
 
     def draw(self, steps: int = 1) -> tuple[Nodes, Nodes, Values, Values]:
         """Draw the first parties, the second parties, the luck and the traitors' draws in the encounters of some steps.
@@ -280,20 +289,21 @@ class Exchange(DealingModel[ExchangeScenario]):
 
     # Records ------------------------------------------------------------------------------------
 
-    def _record_step(self, step: Encounters) -> None:
+    def _record_step(self, encounters: Encounters) -> None:
         """Check whether the run is over, catch traitors, and record the step."""
-        self.audit.note(self.units, step, self.clock)
+        self.audit.note(self.units, encounters, self.clock)
         if Detail.STEPS in self.record:
             self._ginis.append(gini(self.wealth))
         if Detail.DEALS in self.record:
-            self._history.note(step, self._read_deal_outcomes(step))
-        self.running = not self.audit.settled
+            self._history.note(encounters, self._read_deal_outcomes(encounters))
+        self.running = not self.audit.settled  # `settled` is the reason why the run is over, or empty
         self._catch_traitors()
         if Detail.TRAJECTORIES in self.record:
             self._snapshots.append(self._take_snapshot())
 
     def _catch_traitors(self) -> None:
         """Record the traitors that broke a deal, and after the last step those that never quoted a price."""
+        # these masks mark the traitors that met an honest party, quoted a price to one, and broke a deal with one
         met, spoke, defaulted = self.population.flags
         for node in np.flatnonzero(defaulted).tolist():
             self.catch(node, Catch.SETTLEMENT)
@@ -314,8 +324,9 @@ class Exchange(DealingModel[ExchangeScenario]):
         """
         self.clock = len(exchanges)
         self.running = False
-        self.audit.kept += exchanges
-        self.audit.apart += [nan] * len(exchanges)  # the disagreement is missing if parties exchange money
+        self.audit.kept += exchanges  # the number of honoured deals in each step
+        # Only runs with money are simulated together, and their disagreement (`apart`) is missing in each step.
+        self.audit.apart += [nan] * len(exchanges)
         self.audit.breached += breached
         self._ginis += ginis
         self._catch_traitors()
@@ -332,39 +343,43 @@ class Exchange(DealingModel[ExchangeScenario]):
         records = []
         remaining = list(seeds)
         while remaining:
-            model = cls(scenario, rng=remaining[0], record=record)
-            group = remaining[: batch.group_size(model.units)]
-            models = [model, *(cls(scenario, rng=seed, record=record) for seed in group[1:])]
-            # `batch.play` finishes all models, and `run` then has nothing left to do. It gives up if it notices a
-            # violation, and the runs are then repeated one by one.
-            if len(group) == 1 or batch.play(models, scenario.max_steps, record, model.scenario.tax):
-                records += [member.run().recorded() for member in models]
+            # The first model of a group shows how many runs of its size fit into one batch.
+            first_model = cls(scenario, rng=remaining[0], record=record)
+            group_seeds = remaining[: batch.group_size(first_model.units)]
+            models = [first_model, *(cls(scenario, rng=seed, record=record) for seed in group_seeds[1:])]
+            # `batch.play` finishes all models, and `run` then has nothing left to do. It returns False if it notices a
+            # violated property, and the runs are then repeated one by one.
+            if len(models) == 1 or batch.play(models, scenario.max_steps, record, first_model.scenario.tax):
+                records += [model.run().recorded() for model in models]
             else:
-                records += super().run_many(scenario, group, record)
-            remaining = remaining[len(group) :]
+                records += super().run_many(scenario, group_seeds, record)
+            remaining = remaining[len(group_seeds) :]
         return records
 
     @property  # computed on demand, because a run can have millions of deals
     def deals(self) -> list[Deal]:  # type: ignore[override]
         """The signed deals of the latest step, including breached ones, in the order of the encounters."""
-        step = self._latest
-        if step is None:
+        encounters = self._latest
+        if encounters is None:
             return []
-        earlier_encounters = (self.clock - 1) * len(step.first)
-        outcomes = self._read_deal_outcomes(step)
+        earlier_encounters = (self.clock - 1) * len(encounters.first)
+        outcomes = self._read_deal_outcomes(encounters)
         return [
             Deal(
-                (int(step.first[index]), int(step.second[index])),
+                (int(encounters.first[index]), int(encounters.second[index])),
                 float(outcomes[index]),
                 earlier_encounters + index,
-                Ending.BREACHED if step.broken[index] else Ending.AGREED,
+                Ending.BREACHED if encounters.broken[index] else Ending.AGREED,
             )
-            for index in np.flatnonzero(step.signed).tolist()
+            for index in np.flatnonzero(encounters.signed).tolist()
         ]
 
-    def _read_deal_outcomes(self, step: Encounters) -> Values:
+    def _read_deal_outcomes(self, encounters: Encounters) -> Values:
         """Return the price of each encounter, or the amount of money that the first party gives."""
-        return step.price if self.rule.priced else np.multiply(step.moved, self.unit, dtype=np.float64)
+        if self.rule.priced:
+            return encounters.price
+        amounts: Values = np.multiply(encounters.moved, self.unit, dtype=np.float64)
+        return amounts
 
     @property
     def breached(self) -> int:

@@ -107,15 +107,15 @@ class Legislature(AgreementModel[LegislatureScenario]):
     def advance(self) -> None:
         """Play one round: a proposal and a vote."""
         round_number = len(self.proposals)
-        proposal = self.propose(
-            round_number, self.continuation.drawn_proposer(round_number, self._proposer_rng)
-        )
+        proposer = self.continuation.drawn_proposer(round_number, self._proposer_rng)
+        proposal = self.propose(round_number, proposer)
         proposal = proposal._replace(votes=self.vote(proposal))
         self.proposals.append(proposal)
         if self.count(proposal.votes) >= self.quota:
             self._end_negotiation(Ending.AGREED, tuple(proposal.shares.tolist()))
         elif round_number + 1 == self.scenario.deadline:
             self._end_negotiation(Ending.DEADLINE)
+        # `break_off` is the probability that the negotiation ends after a failed proposal
         elif self.scenario.break_off and self._luck.random() < self.scenario.break_off:
             self._end_negotiation(Ending.BROKEN_OFF)
 
@@ -126,12 +126,13 @@ class Legislature(AgreementModel[LegislatureScenario]):
         whole dollar. The payments never exceed one dollar, even with a high generosity.
         """
         n = self.network.n
+        # `number` is that of the round. The price of a vote is the share that the member expects if this round fails.
         prices = self.continuation.after(number)
         partners = self.continuation.drawn_partners(number, proposer, self._luck)
 
         shares = np.zeros(n)
         shares[partners] = self.scenario.generosity * prices[partners]
-        shares /= max(shares.sum(), 1.0)
+        shares /= max(shares.sum(), 1.0)  # scale the payments down if they exceed the dollar
         shares[proposer] = max(1 - shares.sum(), 0.0)
         no_votes_yet = np.zeros(n, dtype=bool)
         return Proposal(number, proposer, partners, shares, no_votes_yet)
@@ -144,7 +145,7 @@ class Legislature(AgreementModel[LegislatureScenario]):
         """
         demands = self.scenario.demand * self.continuation.after(proposal.round)
         votes: NDArray[np.bool_] = proposal.shares >= demands * (1 - _ROUNDING)
-        if self.scenario.tremble:
+        if self.scenario.tremble:  # the probability of a mistaken vote
             is_mistaken = self._luck.random(len(votes)) < self.scenario.tremble
             votes ^= is_mistaken
         votes[proposal.proposer] = True
@@ -152,10 +153,11 @@ class Legislature(AgreementModel[LegislatureScenario]):
 
     def count(self, votes: NDArray[np.bool_]) -> int:
         """Return the number of votes for a proposal."""
-        return int(self.continuation.weights[votes].sum())
+        return int(self.continuation.weights[votes].sum())  # a member's weight is its number of votes
 
     def _end_negotiation(self, ending: Ending, division: tuple[float, ...] | None = None) -> None:
-        self.deal = Deal(tuple(range(self.network.n)), division, self.proposals[-1].round, ending)
+        members = tuple(range(self.network.n))
+        self.deal = Deal(members, division, self.proposals[-1].round, ending)
         self.running = False
 
     @property
@@ -183,12 +185,14 @@ class Legislature(AgreementModel[LegislatureScenario]):
 
     def judge(self) -> list[Judgement]:
         scenario = self.scenario
+        # Equilibrium offers are accepted unless members demand more, proposers offer less, or votes are mistaken.
+        in_equilibrium = scenario.demand <= 1 <= scenario.generosity and not scenario.tremble
         account = Account(
             proposals=self.proposals,
             ending=None if self.deal is None else self.deal.ending,
             quota=self.quota,
             continuation=self.continuation,
-            in_equilibrium=scenario.demand <= 1 <= scenario.generosity and not scenario.tremble,
+            in_equilibrium=in_equilibrium,
         )
         return judge(account)
 
@@ -203,7 +207,9 @@ class Legislature(AgreementModel[LegislatureScenario]):
         }
         passed = self.passed
         if passed is None:
-            return {**dict.fromkeys(self.outcomes, nan), **common, "proposer_label": "", "welfare": 0.0}
+            all_missing = dict.fromkeys(self.outcomes, nan)
+            return {**all_missing, **common, "proposer_label": "", "welfare": 0.0}
+
         partner_shares = passed.shares[passed.partners]
         return {
             **common,
@@ -223,17 +229,19 @@ class Legislature(AgreementModel[LegislatureScenario]):
         scenario = self.scenario
         if not scenario.discounts.by_name:  # all members have the same discount factor
             return float(scenario.discount**passed.round)
+        # one factor for each member; `discount` applies to the members that `discounts` does not name
         discounts = scenario.discounts.of("discounts", self.network.node_labels, scenario.discount)
         return float(passed.shares @ np.power(discounts, passed.round))
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, votes and the proposer's share."""
         weights = self.continuation.weights
+        # Step 0 is the state before the first proposal, and step k follows round k - 1.
         votes = np.array([0, *(weights[proposal.votes].sum() for proposal in self.proposals)])
         proposer_shares = [proposal.shares[proposal.proposer] for proposal in self.proposals]
         return {
             "step": np.arange(self.clock + 1),
-            "disagreement": np.maximum(self.quota - votes, 0).astype(float),
+            "disagreement": np.maximum(self.quota - votes, 0).astype(float),  # the votes that were missing
             "votes": votes,
             "proposer_share": np.array([nan, *proposer_shares]),
         }
@@ -262,8 +270,9 @@ class Legislature(AgreementModel[LegislatureScenario]):
         deals = self.deals
         outcome = self.outcome()
         divisions = [self._format_division(deal) for deal in deals]
+        steps = [deal.round + 1 for deal in deals]  # rounds count from 0, and the first round is step 1
         return {
-            **build_deal_columns(self, deals, [deal.round + 1 for deal in deals], divisions),
+            **build_deal_columns(self, deals, steps, divisions),
             "proposer_label": np.full(len(deals), outcome["proposer_label"], dtype=object),
             "proposer_share": np.full(len(deals), outcome["proposer_share"]),
         }

@@ -74,7 +74,9 @@ class MatchingScenario(DealingScenario):
             network = build_undirected_network(self.topology, np.random.default_rng(0))
             self.check_parties_fit_network(network)
             unused_notes = [note for note in network.notes if note.startswith("columns not used")]
-            if unused_notes and network.edge_weights is None and getattr(self.network, "weight", None):
+            # If a file lacks the expected column of weights but has others, the values are probably in one of those.
+            lacks_weights = network.edge_weights is None and getattr(self.network, "weight", None)
+            if unused_notes and lacks_weights:
                 raise InputError(
                     f"network={self.network}: there is no column 'weight' with the values of deals "
                     f"({unused_notes[0]}); name the column, as in file(path=..., weight=price), or use weight=none if "
@@ -88,7 +90,8 @@ class MatchingScenario(DealingScenario):
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
-        if isinstance(conduct, Stubborn) and conduct.value is None and type(self.matching) is Replacement:
+        repeats_first_quote = isinstance(conduct, Stubborn) and conduct.value is None
+        if repeats_first_quote and type(self.matching) is Replacement:
             return (
                 "it repeats its first quote, which stays true if parties are replaced after a deal; use "
                 "conduct='stubborn(value=0.9)', or conduct=bluff"
@@ -97,6 +100,7 @@ class MatchingScenario(DealingScenario):
 
     def largest_ring(self) -> float:
         """Return the greatest number of the traitors' links, because they claim a value for each link."""
+        # A ring is a group of traitors that collude. Here its size is counted in claims, and inf means no known limit.
         if self.network.is_random:
             return inf
         network = build_undirected_network(self.topology, np.random.default_rng(0))
@@ -178,20 +182,22 @@ class Matching(DealingModel[MatchingScenario]):
         self.links = Links.of(self.network)
 
         self._luck = self.seed.stream(Purpose.CONDUCT)
-        # Arrays of the shape (2m,) have an entry for both directions of each link. `links.reverse` has the index of
-        # the opposite direction. The source of a link contributes half of its value, but a liar can claim otherwise.
-        self._links_of_liars = np.flatnonzero(np.isin(self.links.sources, self.liars))
-        contributions = self._claim_contributions()
-        self._hidden_values = self.links.worths / 2 - contributions
-        self.claimed = self.links.but(contributions + contributions[self.links.reverse])
+        # For m links, arrays of the shape (2m,) have an entry for both directions of each link. `links.reverse` has
+        # the index of the opposite direction, and `links.worths` the value of a deal. The source of a link contributes
+        # half of this value, but a liar can claim otherwise.
+        sources = self.links.sources
+        self._links_of_liars = np.flatnonzero(np.isin(sources, self.liars))  # indices into such arrays
+        claimed_contributions = self._claim_contributions()
+        self._hidden_values = self.links.worths / 2 - claimed_contributions
+        claimed_worths = claimed_contributions + claimed_contributions[self.links.reverse]
+        self.claimed = self.links.but(worths=claimed_worths)
         self.play = scenario.matching.begin(self.claimed, self.seed.stream(Purpose.SCHEDULE))
 
         # Some liars, the `speakers`, also lie about their alternatives.
         self._lies = Lies(self.network, self.liars, self.conduct, self._luck)
-        self._links_of_speakers = self._links_of_liars[
-            np.isin(self.links.sources[self._links_of_liars], self._lies.speakers)
-        ]
-        self._opening: Values | None = None  # the first honest statements on their links
+        starts_at_speaker = np.isin(sources[self._links_of_liars], self._lies.speakers)
+        self._links_of_speakers = self._links_of_liars[starts_at_speaker]
+        self._opening: Values | None = None  # the first honest statements on their links; None before round 1
 
         self._steps = [(nan, 0)]  # for each step: disagreement, and honoured deals so far
         records_parties = bool(self.record & {Detail.PARTIES, Detail.TRAJECTORIES})
@@ -203,10 +209,13 @@ class Matching(DealingModel[MatchingScenario]):
         contributions = self.links.worths / 2
         if len(self._links_of_liars):
             truth = contributions[self._links_of_liars]
-            k = len(truth)
+            count = len(truth)
             # Like a buyer, a liar gains from a low claim. It can claim up to the greatest value of any deal.
             claims = Claims(
-                truth, buys=np.ones(k, dtype=bool), low=np.zeros(k), high=np.full(k, self.links.top)
+                truth,
+                buys=np.ones(count, dtype=bool),
+                low=np.zeros(count),
+                high=np.full(count, self.links.top),
             )
             contributions = contributions.copy()
             contributions[self._links_of_liars] = claims_of(
@@ -217,13 +226,14 @@ class Matching(DealingModel[MatchingScenario]):
     def advance(self) -> None:
         """Play one round."""
         signed = self.play.round(self._make_statements)
-        gains, honoured = self._settle_deals(signed)
-        self.play.book(signed, gains)
+        gains, newly_honoured = self._settle_deals(signed)
+        self.play.book(signed, gains)  # the institution keeps the account of each party's gains
         self.running = not self.play.over
         if self.play.over:
             for node in self._lies.silent:
                 self.catch(node, Catch.SILENCE)
-        self._steps.append((self.play.moved, self._honoured_deals + honoured))
+        disagreement = self.play.moved  # the greatest change of a statement or a gain in this round
+        self._steps.append((disagreement, self._honoured_deals + newly_honoured))
         if Detail.TRAJECTORIES in self.record:
             self._snapshots.append(self._take_snapshot())
 
@@ -241,27 +251,28 @@ class Matching(DealingModel[MatchingScenario]):
         """
         if not len(self._lies.speakers):
             return truthful
-        quoting = self._links_of_speakers
+        speaker_links = self._links_of_speakers
         links = self.links
         if self._opening is None:
-            self._opening = truthful[quoting].copy()
+            self._opening = truthful[speaker_links].copy()
 
         quotes = self._lies.tell(
             self.clock,
-            own=truthful[quoting],
+            own=truthful[speaker_links],
             opening=self._opening,
-            listener=truthful[links.reverse[quoting]],
-            believed=(0.0, self.claimed.worths[quoting]),
+            listener=truthful[links.reverse[speaker_links]],  # what the neighbour would honestly say
+            believed=(0.0, self.claimed.worths[speaker_links]),  # the range of credible statements
             honest=np.delete(truthful, self._links_of_liars),
-            seen=_ROUNDING * links.top,
+            seen=_ROUNDING * links.top,  # two statements that differ by more expose their speaker
         )
 
-        if self.scenario.matching.same_to_all:  # only then do different statements prove a lie
+        # Different statements prove a lie only if the institution lets honest parties tell all neighbours the same.
+        if self.scenario.matching.same_to_all:
             for node in sorted(self._lies.exposed):
                 self.catch(node, Catch.COMPARISON)
         statements = truthful.copy()
         # a credible statement lies between 0 and the claimed value of the link
-        statements[quoting] = np.clip(quotes, 0.0, self.claimed.worths[quoting])
+        statements[speaker_links] = np.clip(quotes, 0.0, self.claimed.worths[speaker_links])
         return statements
 
     def _settle_deals(self, signed: Signed) -> tuple[Values, int]:
@@ -271,16 +282,19 @@ class Matching(DealingModel[MatchingScenario]):
         """
         links = self.links
         reverse_links = links.reverse[signed.links]
+        # For k deals, `ends` has the nodes of the two parties, (k, 2).
         ends = np.stack([links.sources[signed.links], links.targets[signed.links]], axis=1)
         # each party gets its agreed share, and the value that it has hidden
-        gains = signed.shares + self._hidden_values[np.stack([signed.links, reverse_links], axis=1)]
+        own_links = np.stack([signed.links, reverse_links], axis=1)  # the direction that starts at each party
+        gains = signed.shares + self._hidden_values[own_links]
         is_honoured = np.ones(len(ends), dtype=bool)
 
         is_liar = np.isin(ends, self.liars)
         if is_liar.any():
-            breaks = is_liar & ~honoured_by(self.conduct, ends, self._luck.random(ends.shape))
+            would_honour = honoured_by(self.conduct, ends, self._luck.random(ends.shape))
+            breaks = is_liar & ~would_honour
             is_honoured[breaks.any(axis=1)] = False
-            has_honest_partner = ~is_liar[:, ::-1]
+            has_honest_partner = ~is_liar[:, ::-1]  # this swaps the two parties of each deal
             for node in np.unique(ends[breaks & has_honest_partner]).tolist():
                 self.catch(node, Catch.SETTLEMENT)
             gains[~is_honoured] = 0.0
@@ -298,7 +312,9 @@ class Matching(DealingModel[MatchingScenario]):
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `deals`."""
-        steps = np.repeat(np.arange(1, self.clock + 1), [len(round_.kept) for round_ in self._deals])
+        # `_deals` yields one entry for each round, whose array `kept` has a flag for each signed deal
+        deals_per_round = [len(round_deals.kept) for round_deals in self._deals]
+        steps = np.repeat(np.arange(1, self.clock + 1), deals_per_round)
         columns = build_deal_columns(self, self.deals, steps)
         # the outcome of a deal is a pair of amounts, which becomes two columns
         columns["outcome"], columns["rest"] = columns["outcome"].reshape(-1, 2).T
@@ -321,6 +337,7 @@ class Matching(DealingModel[MatchingScenario]):
 
     @cached_property
     def _theory(self) -> Theory:
+        """The theoretical results. Runs share them, unless the network is random or code of the user is involved."""
         scenario = self.scenario
         if scenario.network.is_random or self.has_own_code:
             return scenario.matching.theory(self.links)

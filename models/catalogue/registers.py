@@ -41,6 +41,7 @@ __all__ = ["Registers"]
 class RegistersScenario(StoreScenario):
     """Parameters of `Registers`."""
 
+    # Only some protocols promise the optional properties, so a run does not fail if they are inconclusive.
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
         optional=("read_your_writes", "monotonic_reads")
     )
@@ -114,11 +115,12 @@ class Registers(StoreModel[RegistersScenario]):
 
     def setup(self) -> None:
         super().setup()
-        # For each key: the version with the highest stamp so far, and the servers that have stored it.
-        self._newest: dict[int, Version] = {}
-        self._holders: dict[int, set[int]] = {}
-        # For each server: the number of keys whose newest version it stores, and of its ledger entries already read.
-        self._up_to_date_keys: Counter[int] = Counter()
+        # A version is a value of a key with a stamp. Of two versions, the one with the higher stamp is the newer one.
+        self._newest: dict[int, Version] = {}  # the newest version so far, by key
+        self._holders: dict[int, set[int]] = {}  # the servers that have stored this version, by key
+        self._up_to_date_keys: Counter[int] = Counter()  # the number of newest versions that each server has
+        # The ledger of a server has an entry (time, index, version) for each version that it has stored. `noted`, which
+        # runs after each step, has already read so many entries of each ledger.
         self._entries_read = [0] * self.network.n
 
     def noted(self) -> None:
@@ -149,6 +151,7 @@ class Registers(StoreModel[RegistersScenario]):
 
     def ledger(self, node: int) -> list[Version]:
         """Return the versions that a server stores, in order of their keys."""
+        # a later entry for a key replaces the earlier ones
         by_key = {version.key: version for _, _, version in self.simulation.ledgers[node]}
         return [by_key[key] for key in sorted(by_key)]
 
@@ -157,19 +160,22 @@ class Registers(StoreModel[RegistersScenario]):
 
     def outcome(self) -> dict[str, Any]:
         history = self.history
-        # a safe register may return any value to a read that overlaps a write
+        # The guarantees are ordered by strength. Only those above `SAFE` restrict a read that overlaps a write.
         checks_overlapping_reads = self.scenario.protocol.promise > Consistency.SAFE
         # a command without a value is a read
-        results = [response.result for command, response in self.returned.items() if command.value is None]
-        satisfied_levels = (
-            level.name.lower()
-            for level in sorted(Consistency, reverse=True)  # the strongest comes first
-            if CHECKS[level](history, initial=0).status is Status.HELD
+        read_results = [
+            response.result for command, response in self.returned.items() if command.value is None
+        ]
+        # `CHECKS` has a test of the history for each guarantee. Before its first write, each key has the value 0.
+        satisfied_guarantees = (
+            guarantee.name.lower()
+            for guarantee in sorted(Consistency, reverse=True)  # the strongest comes first
+            if CHECKS[guarantee](history, initial=0).status is Status.HELD
         )
         return {
             **super().outcome(),
-            "answered_reads": len(results),
+            "answered_reads": len(read_results),
             "wrong_reads": len(wrong_reads(history, initial=0, overlapping=checks_overlapping_reads)),
-            "blank_reads": sum(result is None for result in results),
-            "consistency_seen": next(satisfied_levels, "none"),
+            "blank_reads": sum(result is None for result in read_results),
+            "consistency_seen": next(satisfied_guarantees, "none"),
         }

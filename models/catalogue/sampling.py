@@ -40,6 +40,10 @@ from ..verdict import Judgement, Kind, Property, Status
 
 __all__ = ["Sampling"]
 
+# The time to compute one chance of a success grows with the number of voters, and a run needs only a few of the
+# possible chances. They are therefore computed on demand, in blocks of this size.
+_BLOCK = 32
+
 
 class SamplingScenario(Scenario):
     """Parameters of `Sampling`."""
@@ -69,6 +73,7 @@ class SamplingScenario(Scenario):
     )
     max_steps: int = Field(1000, ge=1, le=10_000_000, description="maximal number of rounds")
 
+    # the parameters that describe the traitors
     of_traitors: ClassVar[tuple[str, ...]] = ("traitors", "lie")
 
     def traitors_by_kind(self) -> list[Traitors]:
@@ -192,11 +197,11 @@ class Sampling(AgreementModel[SamplingScenario]):
         self._holds_one[liars:] = self.seed.stream(Purpose.INITIAL).permutation(starts_with_one)
 
         self.traitors: NDArray[np.intp] = np.arange(liars)
-        self._mean_lie = np.nan
+        self._mean_lie = np.nan  # the mean answer of the liars in the last round; NaN if they were silent
         self.decided = np.zeros(n, dtype=np.bool_)
         self._initial_opinions = self._holds_one.copy()
         self._last_success_opinion = self._holds_one.copy()
-        self._streak = np.zeros(n, dtype=np.int64)
+        self._streak = np.zeros(n, dtype=np.int64)  # successes in a row for `_last_success_opinion`
         self._lead = np.zeros(n, dtype=np.int64)  # successes of opinion 1 minus successes of opinion 0
         self._luck = self.seed.stream(Purpose.SCHEDULE)
         self._luck_of_liars = self.seed.stream(Purpose.CONDUCT)
@@ -205,7 +210,7 @@ class Sampling(AgreementModel[SamplingScenario]):
         self._decision_step = 0  # at the end of a run in which all decide, the step of the last decision
         # the step in which an honest voter first decided each opinion
         self._first_decisions: dict[bool, int] = {}
-        self._steps = [self._measure_shares()]
+        self._steps = [self._measure_shares()]  # one row of the frame `steps` for each step
 
     def advance(self) -> None:
         """Let all undecided voters ask a sample of the others."""
@@ -219,45 +224,65 @@ class Sampling(AgreementModel[SamplingScenario]):
         zeros = len(self._holds_one) - liars - ones
 
         lies = self._count_lies(ones, zeros)
-        (ones_told_to_zeros, zeros_told_to_zeros), (ones_told_to_ones, _) = lies
-        if ones_told_to_zeros or zeros_told_to_zeros:  # otherwise, no liar answers
-            self._mean_lie = (zeros * ones_told_to_zeros + ones * ones_told_to_ones) / (
-                (zeros + ones) * liars
-            )
-
-        # The row is the opinion of the asking voter. The columns are its chances of a success for 1 and for 0.
-        chances = np.zeros((2, 2))
-        for opinion, (false_ones, false_zeros) in enumerate(lies):
-            holders = ones if opinion else zeros
-            if holders:
-                # a voter does not ask itself
-                answers = ones - opinion + false_ones, zeros - (1 - opinion) + false_zeros
-                chances[opinion] = [self._chance(count) for count in answers]
+        self._record_mean_lie(ones, zeros, lies)
+        chances_for_one, chances_for_zero = self._compute_chances(ones, zeros, lies)
 
         # The two successes exclude each other, so one random number decides: low for 1, and high for 0.
         opinions = self._holds_one.astype(np.intp)
         luck = self._luck.random(len(opinions))
-        for_one = active & (luck < chances[opinions, 0])
-        for_zero = active & (luck >= 1 - chances[opinions, 1])
+        for_one = active & (luck < chances_for_one[opinions])
+        for_zero = active & (luck >= 1 - chances_for_zero[opinions])
         self._update_voters(for_one, for_zero, active)
 
         if self.decided[liars:].any() and active.any():
-            self._decision_step = self.clock
-            decisions = self._holds_one[liars:][self.decided[liars:]]
-            for opinion in (decisions.min(), decisions.max()):
-                self._first_decisions.setdefault(bool(opinion), self.clock)
+            self._record_decisions()
         self._steps.append(self._measure_shares())
         self.running = not self.decided[liars:].all()
+
+    def _record_mean_lie(self, ones: int, zeros: int, lies: list[tuple[int, int]]) -> None:
+        """Record the share of 1 among the answers that all liars would give to all honest voters."""
+        liars = self.scenario.traitors
+        if not liars or self.scenario.lie == "silent":
+            return
+        (ones_told_to_zeros, _), (ones_told_to_ones, _) = lies
+        ones_told = zeros * ones_told_to_zeros + ones * ones_told_to_ones
+        self._mean_lie = ones_told / ((zeros + ones) * liars)
+
+    def _compute_chances(
+        self, ones: int, zeros: int, lies: list[tuple[int, int]]
+    ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+        """Return the chances of a success for 1, and those for 0. Their index is the opinion of the asking voter."""
+        chances_for_one, chances_for_zero = np.zeros(2), np.zeros(2)
+        for opinion, (false_ones, false_zeros) in enumerate(lies):
+            holders = ones if opinion == 1 else zeros
+            if holders:
+                # a voter does not ask itself
+                other_ones, other_zeros = (ones - 1, zeros) if opinion == 1 else (ones, zeros - 1)
+                chances_for_one[opinion] = self._chance(other_ones + false_ones)
+                chances_for_zero[opinion] = self._chance(other_zeros + false_zeros)
+        return chances_for_one, chances_for_zero
+
+    def _record_decisions(self) -> None:
+        """Update `_decision_step` and `_first_decisions`, after a round by whose end some voters have decided."""
+        liars = self.scenario.traitors
+        self._decision_step = self.clock
+        decisions = self._holds_one[liars:][self.decided[liars:]]
+        if not decisions.all():
+            self._first_decisions.setdefault(False, self.clock)
+        if decisions.any():
+            self._first_decisions.setdefault(True, self.clock)
 
     def _chance(self, answers: int) -> float:
         """Return the chance of a success for an opinion with which this many other voters answer."""
         block, offset = divmod(answers, _BLOCK)
-        return float(_chances(len(self._holds_one) - 1, self.scenario.k, self.scenario.alpha, block)[offset])
+        others = len(self._holds_one) - 1
+        return float(_chances(others, self.scenario.k, self.scenario.alpha, block)[offset])
 
     def _count_lies(self, ones: int, zeros: int) -> list[tuple[int, int]]:
-        """Return how many liars answer with 1 and with 0 to voters with opinion 0, and to voters with opinion 1.
+        """Return two pairs: the lies for a voter with the opinion 0, and those for a voter with the opinion 1.
 
-        `ones` and `zeros` are the numbers of honest voters with these opinions.
+        Each pair has the numbers of liars that answer with 1 and with 0. The arguments `ones` and `zeros` are the
+        numbers of honest voters with these opinions.
         """
         liars, lie = self.scenario.traitors, self.scenario.lie
         if not liars or lie == "silent":
@@ -266,9 +291,11 @@ class Sampling(AgreementModel[SamplingScenario]):
             return [(liars, 0), (0, liars)]
         if lie == "random":
             false_ones = int(self._luck_of_liars.binomial(liars, 0.5))
-        elif lie == "balance":  # both opinions get equally many answers, if there are enough liars
-            false_ones = min(max((liars + zeros - ones + 1) // 2, 0), liars)
-        else:
+        elif lie == "balance":
+            # Solve ones + false_ones = zeros + (liars - false_ones), and round up. There may be too few liars for it.
+            balancing_ones = (liars + zeros - ones + 1) // 2
+            false_ones = min(max(balancing_ones, 0), liars)
+        else:  # "minority"
             false_ones = liars if ones < zeros else 0
         return [(false_ones, liars - false_ones)] * 2
 
@@ -292,8 +319,11 @@ class Sampling(AgreementModel[SamplingScenario]):
             self._holds_one = np.where(for_zero & (self._lead < 0), False, self._holds_one)
         else:
             self._holds_one = np.where(success, for_one, self._holds_one)
-        ready = self._streak >= scenario.beta if scenario.rule != "slush" else self.clock >= scenario.beta
-        self.decided |= active & ready
+
+        if scenario.rule != "slush":
+            self.decided |= active & (self._streak >= scenario.beta)
+        elif self.clock >= scenario.beta:
+            self.decided |= active
 
     def _measure_shares(self) -> tuple[float, float]:
         """Return the shares of honest voters with the less frequent opinion, and of those that have decided."""
@@ -314,7 +344,8 @@ class Sampling(AgreementModel[SamplingScenario]):
     def parties(self) -> None:
         """Create a `Negotiator` or a `Traitor` for each voter."""
         for voter in range(len(self._holds_one)):
-            (Traitor if voter < self.scenario.traitors else Negotiator)(self, voter)
+            agent_class = Traitor if voter < self.scenario.traitors else Negotiator
+            agent_class(self, voter)
 
     def judge(self) -> list[Judgement]:
         return [self._judge_agreement(), self._judge_validity(), self._judge_termination()]
@@ -322,10 +353,11 @@ class Sampling(AgreementModel[SamplingScenario]):
     def _judge_agreement(self) -> Judgement:
         honest = slice(self.scenario.traitors, None)
         decisions = self._holds_one[honest][self.decided[honest]]
-        if decisions.any() and not decisions.all():
-            return Judgement(
-                Status.VIOLATED, max(self._first_decisions.values()), self._find_disagreeing_voters()
-            )
+        has_both_opinions = decisions.any() and not decisions.all()
+        if has_both_opinions:
+            step = max(self._first_decisions.values())  # when the second opinion was first decided
+            return Judgement(Status.VIOLATED, step, self._find_disagreeing_voters())
+        # a judgement is vacuous if the run never put the property to the test
         return Judgement(Status.HELD, vacuous=len(decisions) < 2)
 
     def _judge_validity(self) -> Judgement:
@@ -333,9 +365,8 @@ class Sampling(AgreementModel[SamplingScenario]):
         initial = self._initial_opinions[honest]
         decided = self.decided[honest]
         began_alike = bool(initial.all() or not initial.any())
-        changed_voters = (
-            np.flatnonzero(decided & (self._holds_one[honest] != initial[0])) + self.scenario.traitors
-        )
+        decided_otherwise = decided & (self._holds_one[honest] != initial[0])
+        changed_voters = np.flatnonzero(decided_otherwise) + self.scenario.traitors  # ids among all voters
         if began_alike and len(changed_voters):
             other_opinion = not initial[0]
             return Judgement(Status.VIOLATED, self._first_decisions[other_opinion], (int(changed_voters[0]),))
@@ -351,7 +382,9 @@ class Sampling(AgreementModel[SamplingScenario]):
     def _find_disagreeing_voters(self) -> tuple[int, ...]:
         """Return one honest voter that decided for 0, and one that decided for 1."""
         decided = np.flatnonzero(self.decided)
-        return tuple(int(decided[self._holds_one[decided] == opinion][0]) for opinion in (False, True))
+        decided_one = decided[self._holds_one[decided]]
+        decided_zero = decided[~self._holds_one[decided]]
+        return int(decided_zero[0]), int(decided_one[0])
 
     # Columns ------------------------------------------------------------------------------------
 
@@ -378,11 +411,6 @@ class Sampling(AgreementModel[SamplingScenario]):
         }
 
 
-# The time to compute one chance grows with the number of voters, and a run needs only a few of the possible chances.
-# They are therefore computed on demand, in blocks of this size.
-_BLOCK = 32
-
-
 @lru_cache(maxsize=4096)
 def _chances(others: int, k: int, alpha: int, block: int = 0) -> NDArray[np.float64]:
     """Return the chance of a success for an opinion, by the number of other voters that answer with it.
@@ -395,4 +423,5 @@ def _chances(others: int, k: int, alpha: int, block: int = 0) -> NDArray[np.floa
     from scipy.stats import hypergeom  # takes a second to import, and no other model needs it
 
     answers = np.arange(block * _BLOCK, min((block + 1) * _BLOCK, others + 1))
+    # `sf(alpha - 1, ...)` is the probability of at least alpha such answers in a sample of k
     return np.asarray(hypergeom.sf(alpha - 1, others, answers, k))

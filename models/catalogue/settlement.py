@@ -216,38 +216,58 @@ class Settlement(DealingModel[SettlementScenario]):
 
     def setup(self) -> None:
         """Place the traders and the servers."""
+        self._place_traders()
+        self.deals = []
+        self._luck = self.seed.stream(Purpose.CONDUCT)
+        self._prepare_price_search()
+        self._prepare_ledger()
+
+        # These lists grow by one entry in each period.
+        self._prices = [self.search.prices]
+        self._gains_by_period = [np.zeros(self.network.n)]
+        self._imbalances: list[int] = []
+
+    def _place_traders(self) -> None:
+        """Put the buyers and the sellers on the network, and give them their endowments."""
         scenario = self.scenario
         initial_rng = self.seed.stream(Purpose.INITIAL)
         self.schedules: Schedules = build(scenario.valuation, initial_rng)
         self.equilibrium = equilibrium(self.schedules)
-        # `traders` has the number in the schedules of the trader at each node. There, the buyers come first.
+        # The schedules number the traders, first the buyers and then the sellers. `traders[node]` is such a number.
         network, traders = scenario.seat(self.schedules, self.seed.stream(Purpose.NETWORK), initial_rng)
-        self.place(network, self.schedules.sides(traders))
-        self.deals = []
+        self.place(network, roles=self.schedules.sides(traders))
 
+        # The worths of a trader are the values of its units if it buys, and their costs if it sells.
         worths = (*self.schedules.values, *self.schedules.costs)
         buys = traders < self.schedules.buyers
         self.endowments = Endowments([worths[trader] for trader in traders.tolist()], buys, scenario.tick)
-        self._dues_per_period = dues(self.schedules)[traders]
+        self._dues_per_period = dues(self.schedules)[traders]  # each node's gain in the equilibrium
         self._sellers_by_buyer: dict[int, list[int]] = {}
         for buyer in np.flatnonzero(buys).tolist():
-            self._sellers_by_buyer[buyer] = [
-                node for node in network.neighbours(buyer).tolist() if not buys[node]
-            ]
+            neighbours = network.neighbours(buyer).tolist()
+            self._sellers_by_buyer[buyer] = [node for node in neighbours if not buys[node]]
 
-        self._luck = self.seed.stream(Purpose.CONDUCT)
+    def _prepare_price_search(self) -> None:
+        """Prepare the forwarding of bids and the averaging of prices. Each trader starts at the mean of its worths."""
+        scenario, network = self.scenario, self.network
         price_range = self.schedules.low, self.schedules.high
-        # `super().liars` also has the liars whose fault begins later, unlike `self.liars`.
-        forwarding = Forwarding(
-            network, super().liars, self.conduct, price_range, self._luck, scenario.proofs
-        )
-        # The rule is set up for the most liars that are fewer than a third of the traders.
-        self._rule: Rule = scenario.rule.facing(tolerated(network.n))
-        self._padding = Padding(self._rule, warns=self.issues_warnings)
-        first_prices = np.array([float(np.mean(units)) for units in self.endowments.worths])
-        self.search = PriceSearch(buys, price_range, self._rule, forwarding, first_prices, self._padding)
+        all_liars = super().liars  # unlike `self.liars`, it includes those whose fault begins later
+        forwarding = Forwarding(network, all_liars, self.conduct, price_range, self._luck, scenario.proofs)
 
-        # the servers' votes use other keys, so that no vote is a signature of a trader
+        max_liars = tolerated(network.n)  # the greatest number below a third of the traders
+        self._rule: Rule = scenario.rule.facing(max_liars)
+        # `_padding` decides whether the rule sees the entries of NaN that fill the table of heard prices
+        self._padding = Padding(self._rule, warns=self.issues_warnings)
+        first_prices = np.array([float(np.mean(worths)) for worths in self.endowments.worths])
+        self.search: PriceSearch = PriceSearch(
+            self.endowments.buys, price_range, self._rule, forwarding, first_prices, self._padding
+        )
+
+    def _prepare_ledger(self) -> None:
+        """Create the accounts, the servers, and the clearing, which settles deals through these servers."""
+        scenario = self.scenario
+        # The keys in the book derive from this secret. The servers vote with other keys, so that a vote cannot pass
+        # as the signature of a trader.
         secret = f"settlement {self.seed.number}/{self.seed.replicate}".encode()
         self.book = Book(self.endowments, secret, scenario.servers)
         servers = Servers(scenario.voting, rng=self.seed)
@@ -259,23 +279,18 @@ class Settlement(DealingModel[SettlementScenario]):
             self.book, self.committee, self.lies, scenario.proofs, self.liars.tolist(), self.catch
         )
 
-        # These lists grow by one entry in each period.
-        self._prices = [self.search.prices]
-        self._gains_by_period = [np.zeros(network.n)]
-        self._imbalances = list[int]()
-
     def advance(self) -> None:
         """Play a period."""
         self.book.open()
         balances_before = self.book.accounts.balances
         offered = self._claim_units()
-        if self.clock == 1:
+        if self.clock == 1:  # traders bid only in the first period
             self.search.collect(self._make_bids(offered))
         # the higher ids in `evidence` belong to servers
         convicted_traders = [node for node in self.evidence if node < self.network.n]
         self.search.run(excluded=convicted_traders)
 
-        self.clearing.traitors = frozenset(self.liars.tolist())
+        self.clearing.traitors = frozenset(self.liars.tolist())  # more faults can have begun in the search
         self._prices.append(self.search.prices)
         truthful = np.setdiff1d(np.arange(self.network.n), self.liars)
         imbalance = self.endowments.imbalance(truthful, self.search.prices[truthful], self._tolerance)
@@ -285,7 +300,7 @@ class Settlement(DealingModel[SettlementScenario]):
         goods_change, money_change = self.book.accounts.balances - balances_before
         self._gains_by_period.append(self.endowments.gains(goods_change, money_change))
 
-        # Traders bid only in the first period. Later, false prices count as lies that no comparison catches.
+        # Later periods have no bids to compare. Their false prices count as lies that no comparison has caught.
         if self.clock == 1:
             self._compare_bids()
         else:
@@ -297,15 +312,16 @@ class Settlement(DealingModel[SettlementScenario]):
         search = self.search
         silent = search.silent
         exposed = search.contradictions
-        # a contradiction consists of a unit and its two prices
-        self.clearing.convict(
+        # A contradiction is a unit and its two prices. The two signed bids are the evidence against their author.
+        signed_bids = (
             self.book.bid(node, unit, price) for node, (unit, *prices) in exposed.items() for price in prices
         )
+        self.clearing.convict(signed_bids)
         for node in exposed:
             self.catch(node, Catch.COMPARISON)
         for node in silent:
             self.catch(node, Catch.SILENCE)
-        unnoticed = search.liars - len(silent) - len(exposed)
+        unnoticed = search.liars - len(silent) - len(exposed)  # `search.liars` is a count
         self.lies.note(Check.COMPARISON, caught=len(exposed), missed=unnoticed)
 
     def _claim_units(self) -> list[tuple[float, ...]]:
@@ -325,6 +341,7 @@ class Settlement(DealingModel[SettlementScenario]):
 
         overclaimers = np.flatnonzero(claimed > owned).tolist()
         if self.scenario.proofs:
+            # a trader whose claim the proof does not confirm can trade only what it owns
             proven = self.book.proven(claimed, self.network.degrees)
             claimed = np.where(proven, claimed, owned)
             for node in overclaimers:
@@ -337,9 +354,13 @@ class Settlement(DealingModel[SettlementScenario]):
 
         convicted = self.evidence
         offered: list[tuple[float, ...]] = []
-        for node, (units, count) in enumerate(zip(self.endowments.worths, claimed.tolist(), strict=True)):
-            additional = units[:1] * (count - len(units))
-            offered.append(() if node in convicted else (*additional, *units[:count]))
+        for node, (worths, count) in enumerate(zip(self.endowments.worths, claimed.tolist(), strict=True)):
+            if node in convicted:  # it may no longer trade
+                offered.append(())
+                continue
+            invented_units = count - len(worths)
+            invented_worths = worths[:1] * invented_units  # the best unit comes first
+            offered.append((*invented_worths, *worths[:count]))
         return offered
 
     def _make_bids(self, offered: list[tuple[float, ...]]) -> list[tuple[float, ...]]:
@@ -351,6 +372,7 @@ class Settlement(DealingModel[SettlementScenario]):
         liars = self.liars.tolist()
         truth = np.array([worth for node in liars for worth in offered[node]])
         if len(truth):
+            # `truth` has an entry for each unit of each liar, and `owners` has the liar of each entry
             owners = np.repeat(liars, [len(offered[node]) for node in liars])
             low, high = (np.full(len(truth), end) for end in (self.schedules.low, self.schedules.high))
             claims = Claims(truth, self.endowments.buys[owners], low, high)
@@ -361,17 +383,18 @@ class Settlement(DealingModel[SettlementScenario]):
 
     def _make_and_settle_deals(self, offered: list[tuple[float, ...]]) -> None:
         """Let neighbours make deals, which traitors can break, and let the servers settle them."""
-        # `strike` makes the deals, and counts money in ticks. `clearing.apart` has the pairs that no longer trade.
+        # `strike` makes the deals. It counts money in ticks, which are the smallest amounts of money.
         tick = self.scenario.tick
-        worths = [[worth / tick for worth in units] for units in offered]
+        worths = [[worth / tick for worth in own_worths] for own_worths in offered]
         prices = (self.search.prices / tick).tolist()
-        error = self._tolerance / tick
-        agreed = strike(self._sellers_by_buyer, worths, prices, self.clearing.apart, error)
+        estranged_pairs = self.clearing.apart  # buyers and sellers that no longer deal with each other
+        agreed = strike(self._sellers_by_buyer, worths, prices, estranged_pairs, error=self._tolerance / tick)
 
-        ends = np.array([(deal.buyer, deal.seller) for deal in agreed], dtype=np.intp).reshape(-1, 2)
-        honours = honoured_by(self.conduct, ends, self._luck.random(ends.shape)).tolist()
+        # For the buyer and the seller of each deal, `honours` says whether it would honour the deal if it is a liar.
+        deal_parties = np.array([(deal.buyer, deal.seller) for deal in agreed], dtype=np.intp).reshape(-1, 2)
+        honours = honoured_by(self.conduct, deal_parties, self._luck.random(deal_parties.shape)).tolist()
         unbroken: dict[int, Agreed] = {}  # the deals that nobody breaks, by their index in `self.deals`
-        broken: list[Broken] = []
+        broken: list[Broken] = []  # the other deals, each with the parties that break it
         liars = set(self.liars.tolist())
         for deal, honoured in zip(agreed, honours, strict=True):
             parties = deal.buyer, deal.seller
@@ -386,8 +409,9 @@ class Settlement(DealingModel[SettlementScenario]):
             for node in breaking:
                 self.catch(node, Catch.SETTLEMENT)
 
-        settled = self.clearing.settle(self.clock, [*unbroken.values()], broken)
-        for index in compress(unbroken, settled):
+        # An unbroken deal stays UNSETTLED unless the servers settle it.
+        is_settled = self.clearing.settle(self.clock, [*unbroken.values()], broken)
+        for index in compress(unbroken, is_settled):
             self.deals[index] = self.deals[index]._replace(ending=Ending.AGREED)
 
     # State and results --------------------------------------------------------------------------
@@ -396,7 +420,8 @@ class Settlement(DealingModel[SettlementScenario]):
     def liars(self) -> NDArray[np.intp]:
         """The nodes of the traitors whose fault has begun, ascending."""
         conducts = map_nodes_to_conducts(self.conduct, self.traitors)
-        return self.traitors[[has_begun(conduct, self.search.rounds) for conduct in conducts.values()]]
+        is_active = [has_begun(conduct, self.search.rounds) for conduct in conducts.values()]
+        return self.traitors[is_active]
 
     @property
     def _tolerance(self) -> float:
@@ -448,7 +473,8 @@ class Settlement(DealingModel[SettlementScenario]):
     def parties(self) -> None:
         """Create a `Buyer` or a `Seller` for each node."""
         for node, buys in enumerate(self.endowments.buys.tolist()):
-            (Buyer if buys else Seller)(self, node)
+            agent_class = Buyer if buys else Seller
+            agent_class(self, node)
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return (*super().cautions_of_run(), *self._padding.cautions)
@@ -482,6 +508,7 @@ class Settlement(DealingModel[SettlementScenario]):
                 imbalances=self._imbalances,
                 lying_units=self._lying_units,
                 unbounded=self._why_unbounded,
+                # the next lists have the violations of conservation, uniqueness and atomicity
                 created=clearing.created,
                 doubled=clearing.doubled,
                 halved=clearing.halved,
@@ -496,8 +523,8 @@ class Settlement(DealingModel[SettlementScenario]):
 
     def outcome(self) -> dict[str, Any]:
         surplus = float(self.gains().sum())
-        greatest = self.equilibrium.surplus * self.clock
-        efficiency = surplus / greatest if greatest else nan
+        max_surplus = self.equilibrium.surplus * self.clock
+        efficiency = surplus / max_surplus if max_surplus else nan
         price, lies, clearing = self.price, self.lies, self.clearing
         return {
             **self.shared(),
@@ -519,16 +546,16 @@ class Settlement(DealingModel[SettlementScenario]):
             "faulty": len(self.committee.servers.traitors),
             "covered": not self.uncovered,
             "quotes": self.search.sent,
-            "messages": self.committee.messages + 2 * clearing.questions,
+            "messages": self.committee.messages + 2 * clearing.questions,  # each has an answer
             "hashes": self.book.hashes,
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, price, efficiency and stolen units."""
         prices = np.array(self._prices)
-        greatest = self.equilibrium.surplus
+        max_surplus = self.equilibrium.surplus
         surplus = np.sum(self._gains_by_period, axis=1)[1:]  # step 0 is not a period
-        efficiency = surplus / greatest if greatest else surplus * nan
+        efficiency = surplus / max_surplus if max_surplus else np.full(len(surplus), nan)
         return {
             "step": np.arange(self.clock + 1),
             "disagreement": np.ptp(prices[:, self.compared], axis=1),
@@ -545,7 +572,8 @@ class Settlement(DealingModel[SettlementScenario]):
             "buys": self.endowments.buys.copy(),
             "price": self.opinions,
             "goods": goods.copy(),
-            "money": np.round(money * self.scenario.tick, 12),  # accounts count money in ticks
+            # Accounts count money in ticks. Rounding removes the error of the product, as in 3 * 0.1.
+            "money": np.round(money * self.scenario.tick, 12),
         }
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:

@@ -88,7 +88,7 @@ class SwarmScenario(Scenario):
         """Return the robots, and the pairs that see each other at the start. `Plane.pairs` checks later steps."""
         # A robot sees a disc, which covers this share of the square.
         seen_share = min(np.pi * min(self.sight / self.side, 1) ** 2, 1)
-        if not self.behaviour.wraps:
+        if not self.behaviour.wraps:  # the square has borders, instead of being a torus
             # robots near the border see fewer others, but at least a quarter as many
             seen_share /= 4
         all_pairs = self.robots * (self.robots - 1) / 2
@@ -192,7 +192,7 @@ class Swarm(AgreementModel[SwarmScenario]):
         self.plane = Plane(scenario.side, wraps=scenario.behaviour.wraps)
         self.positions: Values = self.plane.scatter(n, scenario.clearance, rng)
         self.traitors: NDArray[np.intp] = np.arange(scenario.traitors)
-        self._honest: slice = slice(scenario.traitors, None)
+        self._honest: slice = slice(scenario.traitors, None)  # the traitors are the first robots
         self.velocities: Values = np.zeros((n, 2))
         if scenario.behaviour.is_flock:
             self.velocities = scenario.speed * _make_unit_vectors(rng.uniform(0, 2 * np.pi, n))
@@ -206,7 +206,7 @@ class Swarm(AgreementModel[SwarmScenario]):
         self._update_scene()
         self._initial_goal_vectors = self._compute_goal_vectors()
         self._last_step_apart = -1  # the latest step at which the robots were not at their goal
-        self._steps = [self._measure_step()]
+        self._steps = [self._measure_step()]  # for each step: the disagreement and the order
 
     def advance(self) -> None:
         """Let all robots choose their velocities, and move them."""
@@ -217,15 +217,17 @@ class Swarm(AgreementModel[SwarmScenario]):
         scene = self.scene
         wanted = scenario.behaviour.velocities(scene)
         if scenario.noise:
-            wanted = _rotate_vectors(wanted, scenario.noise * (self._noise_rng.random(len(wanted)) - 0.5))
+            angles = scenario.noise * (self._noise_rng.random(len(wanted)) - 0.5)
+            wanted = _rotate_vectors(wanted, angles)
         if scenario.traitors:
             wanted = np.concatenate([self._choose_traitor_velocities(wanted), wanted[self._honest]])
         self.velocities = _limit_lengths(wanted, scenario.speed)
 
         moves = self.velocities
         if scenario.clearance:
+            # `scene.gaps` has the vector between the two robots of each pair
             moves = keep_apart(moves, scene.pairs, scene.gaps, scenario.clearance)
-        self.positions = self.plane.inside(self.positions + moves)
+        self.positions = self.plane.inside(self.positions + moves)  # on a torus, robots wrap around
 
         self._update_scene()
         self._steps.append(self._measure_step())
@@ -246,12 +248,17 @@ class Swarm(AgreementModel[SwarmScenario]):
             self.plane.wraps,
         )
         if scenario.clearance:
-            is_honest_pair = (pairs >= scenario.traitors).all(axis=1)
-            distances = np.where(is_honest_pair, np.hypot(*self.scene.gaps.T), np.inf)
-            smallest_so_far, _, _ = self._nearest
-            if len(distances) and distances.min() < smallest_so_far:
-                index = int(distances.argmin())
-                self._nearest = float(distances[index]), self.clock, tuple(sorted(pairs[index].tolist()))
+            self._record_nearest_pair()
+
+    def _record_nearest_pair(self) -> None:
+        """Update `_nearest` if two honest robots that see each other are nearer than any two before."""
+        pairs = self.scene.pairs
+        is_honest_pair = (pairs >= self.scenario.traitors).all(axis=1)
+        distances = np.where(is_honest_pair, np.hypot(*self.scene.gaps.T), np.inf)
+        smallest_so_far, _, _ = self._nearest
+        if len(distances) and distances.min() < smallest_so_far:
+            index = int(distances.argmin())
+            self._nearest = float(distances[index]), self.clock, tuple(sorted(pairs[index].tolist()))
 
     def _choose_traitor_velocities(self, wanted: Values) -> Values:
         """Return the velocities of the traitors, (k, 2). A silent traitor stands still.
@@ -262,29 +269,35 @@ class Swarm(AgreementModel[SwarmScenario]):
         speed = self.scenario.speed
         own = wanted[self.traitors].ravel()
         honest = wanted[self._honest]
-        summaries = honest.min(axis=0), honest.max(axis=0), honest.mean(axis=0)
-        low, high, mean = (np.tile(summary, len(self.traitors)) for summary in summaries)
+        # Each traitor sees the same least, greatest and mean velocity of the honest robots.
+        traitors = len(self.traitors)
+        honest_low = np.tile(honest.min(axis=0), traitors)
+        honest_high = np.tile(honest.max(axis=0), traitors)
+        honest_mean = np.tile(honest.mean(axis=0), traitors)
         luck = self._luck.random(len(own)) if self.scenario.conduct.needs_luck else np.zeros(len(own))
         quotes = self.scenario.conduct.quote(
             View(
                 step=self.clock,
                 own=own,
                 opening=self._opening,
-                listener=mean,
+                listener=honest_mean,  # a robot has no single listener, so the mean stands for it
                 low=np.full(len(own), -speed),
                 high=np.full(len(own), speed),
-                honest_low=low,
-                honest_high=high,
-                honest_mean=mean,
-                turn=np.zeros(len(own)),
+                honest_low=honest_low,
+                honest_high=honest_high,
+                honest_mean=honest_mean,
+                turn=np.zeros(len(own)),  # the position of this listener among all, so always the first
                 luck=luck,
             )
         )
-        velocities: Values = np.nan_to_num(quotes, nan=0.0).reshape(-1, 2)
+        velocities: Values = np.nan_to_num(quotes, nan=0.0).reshape(-1, 2)  # NaN is silence
         return velocities
 
     def _compute_goal_vectors(self) -> Values:
-        """Return the vectors of the honest robots that are equal if they have reached their goal, (h, 2)."""
+        """Return a vector for each of the h honest robots, (h, 2). They have reached their goal if all are equal.
+
+        The behaviour chooses the vector: for example, the position for a rendezvous, and the velocity for a flock.
+        """
         common: Values = self.scenario.behaviour.common(self.scene)
         return common[self._honest]
 
@@ -293,17 +306,18 @@ class Swarm(AgreementModel[SwarmScenario]):
         velocities = self.velocities[self._honest]
         lengths = np.hypot(*velocities.T)
         moving = lengths > 0
-        order = np.nan
+        order = np.nan  # the length of the mean direction: 1 if all robots move the same way
         if moving.any():
+            # `np.compress` selects the moving robots like a mask
             directions = np.compress(moving, velocities, axis=0)
             directions /= np.compress(moving, lengths)[:, None]
             order = float(np.hypot(*directions.mean(axis=0)))
 
-        common = self._compute_goal_vectors()
-        is_at_goal = np.ptp(common, axis=0).max() <= self.scenario.tolerance
+        goal_vectors = self._compute_goal_vectors()
+        is_at_goal = np.ptp(goal_vectors, axis=0).max() <= self.scenario.tolerance
         if not is_at_goal:
             self._last_step_apart = self.clock
-        return disagreement(common), order
+        return disagreement(goal_vectors), order
 
     @property
     def opinions(self) -> Values:
@@ -317,13 +331,14 @@ class Swarm(AgreementModel[SwarmScenario]):
 
     def neighbours(self, node: int) -> list[int]:
         """Return the robots that a robot sees."""
-        pairs = self.scene.pairs
-        return sorted([*pairs[pairs[:, 0] == node, 1].tolist(), *pairs[pairs[:, 1] == node, 0].tolist()])
+        first, second = self.scene.pairs.T  # each pair occurs once, so the robot can be on either side
+        return sorted([*second[first == node].tolist(), *first[second == node].tolist()])
 
     def parties(self) -> None:
         """Create a `Negotiator` or a `Traitor` for each robot."""
         for robot in range(len(self.positions)):
-            (Traitor if robot < len(self.traitors) else Negotiator)(self, robot)
+            agent_class = Traitor if robot < len(self.traitors) else Negotiator
+            agent_class(self, robot)
 
     def _find_honest_groups(self) -> NDArray[np.int32]:
         """Return the group of each honest robot, (h,). Robots of different groups do not see each other."""
@@ -357,12 +372,14 @@ class Swarm(AgreementModel[SwarmScenario]):
     @classmethod
     def choose_lead(cls, runs: Any) -> str | None:
         """Lead with the distance from the goal in tasks whose success is not measured by alignment."""
-        behaviours = list_entry_names(runs, "behaviour")
-        return "final_disagreement" if behaviours & {"formation", "rendezvous"} else None
+        # `runs` is the frame of a sweep, and the result names the outcome that its summary shows first
+        used_behaviours = list_entry_names(runs, "behaviour")
+        return "final_disagreement" if used_behaviours & {"formation", "rendezvous"} else None
 
     def outcome(self) -> dict[str, Any]:
-        sizes = np.bincount(self._find_honest_groups())
-        second_half = self._steps[-(self.clock // 2 + 1) :]
+        group_sizes = np.bincount(self._find_honest_groups())
+        half_length = self.clock // 2 + 1  # `_steps` has clock + 1 entries, and a middle one is included
+        second_half = self._steps[-half_length:]
         orders = np.array([order for _, order in second_half])
         orders = orders[~np.isnan(orders)]
         final_disagreement, _ = self._steps[-1]
@@ -370,8 +387,8 @@ class Swarm(AgreementModel[SwarmScenario]):
         return {
             "order": float(orders.mean()) if len(orders) else np.nan,
             "final_disagreement": final_disagreement,
-            "groups": len(sizes),
-            "alone": int((sizes == 1).sum()),
+            "groups": len(group_sizes),
+            "alone": int((group_sizes == 1).sum()),
             "nearest": nearest if nearest_pair else np.nan,
         }
 
@@ -383,8 +400,10 @@ class Swarm(AgreementModel[SwarmScenario]):
         """Return the position and the velocity of each robot, at the current step."""
         return {
             **self.build_identity_columns(len(self.positions), self.traitors),
-            **dict(zip(("x", "y"), self.positions.T, strict=True)),
-            **dict(zip(("velocity_x", "velocity_y"), self.velocities.T, strict=True)),
+            "x": self.positions[:, 0],
+            "y": self.positions[:, 1],
+            "velocity_x": self.velocities[:, 0],
+            "velocity_y": self.velocities[:, 1],
         }
 
 

@@ -43,6 +43,9 @@ from ..verdict import Judgement, Property, Status
 
 __all__ = ["Treaty"]
 
+_PROPOSER = 0  # the node of the country that drafts the deal
+_FIRST_DRAFT = 0  # the number of the draft that an honest proposer sends
+
 # the columns that a treaty shares with the other models of deals
 _SHARED_COLUMNS = (
     "nodes",
@@ -59,7 +62,8 @@ class TreatyScenario(MessageScenario, FittedScenario):
     """Parameters of `Treaty`."""
 
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.BROADCAST})
-    has_sender: ClassVar[bool] = True
+    has_sender: ClassVar[bool] = True  # the proposer is the sender of the broadcast
+    # Only some protocols promise an optional property, so a run does not fail if it is inconclusive.
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(optional=("consent",))
     liars: ClassVar[int] = 0  # the number of faulty clients; a treaty has no clients
 
@@ -78,7 +82,8 @@ class TreatyScenario(MessageScenario, FittedScenario):
     )
     relay: bool | None = declare_relay_field()
 
-    # If the user omits the domain, it adapts to the size of the network. The nodes are sorted like its parties.
+    # These settings and the three private methods below are for `FittedScenario`. If the user omits the domain, it gets
+    # one party for each node of the network. The nodes are sorted like the parties of the domain.
     fitted: ClassVar[str] = "domain"
     sorts_nodes: ClassVar[bool] = True
     setup_class: ClassVar[type[TreatySetup]] = TreatySetup
@@ -87,20 +92,27 @@ class TreatyScenario(MessageScenario, FittedScenario):
     def accepts(cls, parameter: str, entry: str) -> bool:
         """Return whether a parameter accepts a catalogue entry. The protocol must be a broadcast that counts votes."""
         fits = super().accepts(parameter, entry)
-        # `needed` is None for a protocol without votes, whatever the numbers of parties and traitors
-        return fits and (parameter != "protocol" or protocols[entry]().needed(4, 0) is not None)
+        if not fits or parameter != "protocol":
+            return fits
+        # `needed` returns the votes for a deal, here among 4 parties with 0 traitors. Any numbers would do, because
+        # the result is always None for a protocol without votes.
+        protocol = protocols[entry]()
+        return protocol.needed(4, 0) is not None
 
     def limited_sizes(self) -> Sizes:
         return {**super().limited_sizes(), UTILITIES: self.domain.number_of_utilities}
 
     def _fit_default(self, nodes: int) -> Domain:
+        """Return the default domain with one party for each node."""
         domain: Domain = self.domain.but(parties=nodes)
         return domain
 
     def _find_fixed_labels(self) -> Sequence[str]:
-        return self.domain.party_names or super()._find_fixed_labels()  # the nodes follow the domain's order
+        """Return the names of the nodes. Those of the domain have priority, because the nodes follow its order."""
+        return self.domain.party_names or super()._find_fixed_labels()
 
     def _needed_nodes(self) -> int:
+        """Return the number of parties in the domain, which has one profile of preferences for each."""
         return len(build(self.domain, np.random.default_rng(0)).profiles)
 
 
@@ -224,12 +236,16 @@ class Treaty(MessageModel[TreatyScenario]):
     def setup(self) -> None:
         """Place the parties, none of which has voted yet."""
         super().setup()
-        # the step of each vote of an honest party, by its node and the draft
+        # the step in which an honest party first voted for a draft, by its node and the draft
         self._vote_steps: dict[tuple[int, Any], int] = {}
+
+    # A party ratifies a deal when it decides in the protocol. The value of this decision is the number of a draft, or
+    # any other value if traitors invented the deal. `collect_decisions().first` has the first decision of each honest
+    # party that has decided, by node.
 
     def noted(self) -> None:
         """Record the disagreement, the number of honest parties that ratified a deal, and the number of messages."""
-        ratifications = self.collect_decisions().first  # the first decision of each honest party, by node
+        ratifications = self.collect_decisions().first
         different_deals = len({decision.value for decision in ratifications.values()})
         disagreement = float(max(different_deals - 1, 0))
         self._steps.append((disagreement, len(ratifications), sum(self.simulation.sent)))
@@ -279,19 +295,21 @@ class Treaty(MessageModel[TreatyScenario]):
 
         deals = []
         for nodes in ratifiers_by_draft.values():
-            earliest = ratifications[nodes[0]]
-            step = ceil(earliest.time)
+            earliest = ratifications[nodes[0]]  # the ratifications are in order of time
+            step = ceil(earliest.time)  # a step is one round, and events can happen within a round
             deals.append(Deal(tuple(sorted(nodes)), self._read_deal_number(earliest), step, Ending.AGREED))
         return deals
 
     def _read_deal_number(self, decision: Decision) -> float:
         """Return the number of the ratified deal; NaN if it is not a draft, because traitors invented it."""
-        drafts: dict[Any, float] = dict(enumerate(self.party_setup.drafts))
-        return drafts.get(decision.value, np.nan)
+        # `party_setup.drafts` has the index of each draft among all possible deals of the domain
+        deal_by_draft: dict[Any, float] = dict(enumerate(self.party_setup.drafts))
+        return deal_by_draft.get(decision.value, np.nan)
 
     def gains(self) -> NDArray[np.float64]:
         """Return each party's gain from the deal compared with no deal, (n,); 0 without a deal or with several."""
         ratified_drafts = {decision.value for decision in self.collect_decisions().first.values()}
+        # `surplus` has a row for each draft, with each party's gain from it
         gains_by_draft: dict[Any, NDArray[np.float64]] = dict(enumerate(self.party_setup.surplus))
         zeros = np.zeros(self.network.n)
         if len(ratified_drafts) != 1:
@@ -300,9 +318,8 @@ class Treaty(MessageModel[TreatyScenario]):
 
     def dues(self) -> NDArray[np.float64]:
         """Return each party's gain if all parties are honest, (n,)."""
-        # an honest proposer sends draft 0
-        gains = self.party_setup.surplus[0]
-        would_pass = self.party_setup.approving(0) >= self.party_setup.needed
+        gains = self.party_setup.surplus[_FIRST_DRAFT]
+        would_pass = self.party_setup.approving(_FIRST_DRAFT) >= self.party_setup.needed
         return gains if would_pass else np.zeros_like(gains)
 
     @property
@@ -332,8 +349,7 @@ class Treaty(MessageModel[TreatyScenario]):
         simulation, setup = self.simulation, self.party_setup
         honest, deals = self.honest, self.deals
         times = [decision.time for decision in self.collect_decisions().first.values()]
-        only_deal = deals[0].outcome if len(deals) == 1 else np.nan
-        deal = None if np.isnan(only_deal) else only_deal
+        has_one_drafted_deal = len(deals) == 1 and not np.isnan(deals[0].outcome)  # an invented deal has NaN
         return {
             **summarise_gains(
                 self.network,
@@ -344,18 +360,18 @@ class Treaty(MessageModel[TreatyScenario]):
                 traitor_names=self.format_party_names(self.traitors.tolist()),
             ),
             "connectivity": self.connectivity,
-            "proposer": "traitor" if 0 in self._traitors else "honest",
+            "proposer": "traitor" if _PROPOSER in self._traitors else "honest",
             "needed": setup.needed,
-            "approvals": setup.approving(0),
-            "honest_approvals": setup.approving(0, honest),
+            "approvals": setup.approving(_FIRST_DRAFT),
+            "honest_approvals": setup.approving(_FIRST_DRAFT, honest),
             "covered": not self.uncovered,
             "uncovered": self.uncovered,
             "ended": self._describe_ending(),
-            "deal": deal,
+            "deal": deals[0].outcome if has_one_drafted_deal else None,
             "deals": len(deals),
             "ratified": len(times),
             "votes": sum(bool(self.drafts_of(node)) for node in honest),
-            "proposer_gain": float(self.gains()[0]),
+            "proposer_gain": float(self.gains()[_PROPOSER]),
             "first_ratification": min(times, default=np.nan),
             "last_ratification": max(times, default=np.nan),
             "caught": len(self.caught),
@@ -370,7 +386,7 @@ class Treaty(MessageModel[TreatyScenario]):
         if len(deals) > 1:
             return "conflict"
         if not self.over:
-            return self._reached_limit
+            return self._reached_limit  # a text such as "step-limit"
         if not deals:
             return "rejected"
         return "ratified" if len(deals[0].parties) == len(self.honest) else "partly"
@@ -391,7 +407,7 @@ class Treaty(MessageModel[TreatyScenario]):
                 traitors=self.traitors,
                 caught=self.caught,
             ),
-            "approves": self.party_setup.surplus[0] >= 0,
+            "approves": self.party_setup.surplus[_FIRST_DRAFT] >= 0,
             "deal": self.opinions,
             "time": np.array(times, dtype=np.float64),
             "messages": np.array(self.simulation.sent, dtype=np.int64),
