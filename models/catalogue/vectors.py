@@ -63,18 +63,20 @@ class VectorsScenario(AveragingScenario):
 
     def _assign_party_values(self) -> None:
         """Also take the number of dimensions from `initial`, if it reads several columns of a table."""
-        columns = len(self.initial.columns) if isinstance(self.initial, Attribute) else 1
-        if columns > 1:
-            self._set_default("dimensions", columns)
-            if self.dimensions != columns:
+        column_count = len(self.initial.columns) if isinstance(self.initial, Attribute) else 1
+        if column_count > 1:
+            self._set_default("dimensions", column_count)
+            if self.dimensions != column_count:
                 raise InputError(
-                    f"dimensions={self.dimensions}, but initial={self.initial} has {columns} columns; omit dimensions"
+                    f"dimensions={self.dimensions}, but initial={self.initial} has {column_count} columns; "
+                    "omit dimensions"
                 )
             self._check_size_limits()
         super()._assign_party_values()
 
     def limited_sizes(self) -> Sizes:
-        # A run tries its placements of traitors one after the other, so their number multiplies only `PLACED`.
+        # `PLACED` is the limit for the number of traitors in all placements that a run tries. The run tries them one
+        # after the other, so the other sizes do not grow with the number of placements.
         return {
             **estimate_run_sizes(self.network, self.rule, self.traitors, self.dimensions),
             PLACED: self._placements * self.traitors,
@@ -158,7 +160,8 @@ class Vectors(AgreementModel[VectorsScenario]):
     def setup(self) -> None:
         """Build the network, place the traitors and draw the initial opinions."""
         scenario = self.scenario
-        # There is one candidate for each placement of the traitors that is tried, and usually only one.
+        # A setting has the network, the traitors and the initial opinions. Usually there is only one candidate. If the
+        # scenario tries several placements of the traitors, each gives a candidate, and the most harmful one is used.
         candidates = draw_initial_settings(scenario, self.seed)
         placements = [candidate.traitors for candidate in candidates]
         worst = find_worst_placement(self, candidates[0].network, placements, Vectors._measure_harm)
@@ -166,31 +169,37 @@ class Vectors(AgreementModel[VectorsScenario]):
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
 
-        # Does the rule conserve the mean opinion? For a linear rule, None lets the weight matrix decide.
-        conserves = None if scenario.rule.is_linear else bool(scenario.rule.conserves_average)
-        if self.network.delays is not None and self.network.delays.any():
-            conserves = False
-        rule = scenario.rule.facing(scenario.traitors)
+        conserves_mean = self._predict_conservation_of_mean()
+        rule = scenario.rule.facing(scenario.traitors)  # with its parameters set for this number of traitors
 
-        # A batch simulates several runs of `Averaging` at once. Here, each coordinate is one run, and all end together.
+        # A batch simulates several runs of `Averaging` at once. Here, each coordinate is one run, and `joined` lets all
+        # of them end together. A subclass with its own steps may disturb the runs by changing the opinions.
         self._batch = Batch(
             self._build_coordinate_settings(setting),
             rule,
             scenario.conduct,
             tolerance=scenario.tolerance,
             max_steps=scenario.max_steps,
-            conserves=conserves,
+            conserves=conserves_mean,
             record=self.record,
             joined=True,
             may_be_disturbed=has_own_steps(type(self)),
             padding=Padding(rule, warns=self.issues_warnings),
         )
 
+    def _predict_conservation_of_mean(self) -> bool | None:
+        """Return whether the updates conserve the mean opinion; None if this depends on the weight matrix."""
+        rule = self.scenario.rule
+        if self.network.delays is not None and self.network.delays.any():
+            return False
+        return None if rule.is_linear else bool(rule.conserves_average)
+
     def _build_coordinate_settings(self, setting: Setting) -> list[Setting]:
         """Return a setting for each coordinate.
 
         The coordinates share the random numbers of the rule, so that a party hears the same neighbours in all of them.
-        They also share the changes of the links.
+        They also share the changes of the links. In a setting, `chance` is the generator for the rule, and `luck` is
+        the generator for the traitors.
         """
         scenario = self.scenario
         network = setting.network
@@ -199,11 +208,11 @@ class Vectors(AgreementModel[VectorsScenario]):
         return [
             replace(
                 setting,
-                opinions=scenario.initial.coordinate(number).opinions(network, initial_rng),
-                luck=luck,
+                opinions=scenario.initial.coordinate(axis).opinions(network, initial_rng),
+                luck=traitor_rng,
                 chance=self.seed.stream(Purpose.RULE),
             )
-            for number, luck in enumerate(conduct_rng.spawn(scenario.dimensions))
+            for axis, traitor_rng in enumerate(conduct_rng.spawn(scenario.dimensions))
         ]
 
     def _measure_harm(self) -> tuple[int, float]:
@@ -214,7 +223,8 @@ class Vectors(AgreementModel[VectorsScenario]):
         """Make one synchronous step."""
         self._batch.advance()
         if self.network.changes is not None:
-            self.network = self._batch.opinions.present.network
+            engine = self._batch.opinions
+            self.network = engine.present.network  # with the links of the current step
         self.running = bool(self._batch.running)
 
     @property
@@ -225,7 +235,8 @@ class Vectors(AgreementModel[VectorsScenario]):
     @property
     def mean_quotes(self) -> NDArray[np.float64]:
         """The mean of the opinions that each traitor quoted in the last step, (n, dimensions); NaN means silence."""
-        engine = self._batch.opinions  # has a run, a speaker and a value for each quote of a traitor
+        # The arrays `runs`, `speakers` and `quotes` of the engine have one entry for each quote of a traitor.
+        engine = self._batch.opinions
         silence = np.full(self.network.n, np.nan)
         means = []
         for axis in self._axes:
@@ -254,14 +265,17 @@ class Vectors(AgreementModel[VectorsScenario]):
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties. A property holds if it holds in each coordinate."""
+        # This calls the imported function `judge`, which returns a judgement on each property for one coordinate.
         by_axis = [judge(self._batch.build_account_for_judge(axis)) for axis in self._axes]
-        return [_combine_judgements(judgements) for judgements in zip(*by_axis, strict=True)]
+        by_property = zip(*by_axis, strict=True)
+        return [_combine_judgements(judgements) for judgements in by_property]
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return self._batch.opinions.padding.cautions
 
     def outcome(self) -> dict[str, Any]:
         outcomes = [self._batch.outcome(axis) for axis in self._axes]
+        # These results are equal in all coordinates.
         shared = {name: outcomes[0][name] for name in ("nodes", "edges", "messages", "traitor_nodes")}
         initial = [outcome["initial_disagreement"] for outcome in outcomes]
         final = [outcome["final_disagreement"] for outcome in outcomes]
@@ -287,12 +301,12 @@ class Vectors(AgreementModel[VectorsScenario]):
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, party, label, role, coordinate and opinion."""
         by_axis = [self._batch.party_columns(axis) for axis in self._axes]
-        rows = len(by_axis[0]["step"])
-        # a new column of `Averaging` must not appear here without a declaration
+        rows_per_axis = len(by_axis[0]["step"])
+        # The batch has the columns of `Averaging`. Take only those that this model declares, and the step.
         names = ("step", "party", "label", "role", "opinion")
         return {
             **{name: np.concatenate([columns[name] for columns in by_axis]) for name in names},
-            "coordinate": np.repeat(np.arange(len(by_axis)), rows),
+            "coordinate": np.repeat(np.arange(len(by_axis)), rows_per_axis),
         }
 
 
@@ -300,6 +314,7 @@ def _combine_judgements(judgements: tuple[Judgement, ...]) -> Judgement:
     """Return the judgement on a property from those on its coordinates.
 
     It is the first violated one, or else the first inconclusive one, or else the first that held and was not vacuous.
+    A judgement is vacuous if the run never put the property to the test.
     """
     for status in (Status.VIOLATED, Status.INCONCLUSIVE):
         for judgement in judgements:

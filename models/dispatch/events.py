@@ -46,6 +46,7 @@ class Event(Parameters, ABC):
 
     def __str__(self) -> str:
         name = next(name for name, kind in _KINDS.items() if kind is type(self))
+        # Iterating over a pydantic model yields the name and the value of each field.
         arguments = ", ".join(f"{key}={written(value)}" for key, value in self)
         return f"{name}({arguments})"
 
@@ -72,7 +73,8 @@ class UnitFails(Event):
     def after(self, before: Situation) -> Situation | None:
         """Return the situation in which the unit has no power."""
         unit = _find_unit_node(self.unit, before.network)
-        if before.units.low[unit] == before.units.high[unit] == 0:
+        has_no_power = before.units.low[unit] == before.units.high[unit] == 0  # the limits of its output
+        if has_no_power:
             return None
         return before._replace(units=before.units.stopping(unit))
 
@@ -87,12 +89,14 @@ class LinkFails(Event):
         """Return the situation without the link."""
         network = before.network
         one, other = (_find_unit_node(end, network) for end in self.between)
-        # `rows` and `indices` have the two ends of each link, once for each direction.
+        # The arrays `rows`, `indices` and `link_numbers` list each link twice, once for each direction. They have its
+        # first node, its second node, and its number among the `m` links.
         joins_the_units = (network.rows == one) & (network.indices == other)
         failing_links = network.link_numbers[joins_the_units]
         if not len(failing_links):
             return None
-        remaining_network = network.with_links(np.arange(network.m) != failing_links[0])
+        is_remaining = np.arange(network.m) != failing_links[0]
+        remaining_network = network.with_links(is_remaining)
         if not remaining_network.is_connected:
             raise InputError(
                 f"events: {self} splits the network, and its parts cannot agree on a price; let another link fail, or "
@@ -148,9 +152,9 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
     InputError
         If an event has no effect, names an unknown unit or splits the network, or if the demand cannot be met.
     """
-    course = [Situation(0, units, network)]
+    timeline = [Situation(0, units, network)]
     for at, group in groupby(events, key=lambda event: event.at):
-        situation = course[-1]._replace(start=at)
+        situation = timeline[-1]._replace(start=at)
         events_of_round = list(group)
         if sum(isinstance(event, Demand) for event in events_of_round) > 1:
             raise InputError(f"events: the demand changes twice in round {at}; remove one of the changes")
@@ -163,12 +167,13 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
                 )
             situation = after
 
-        least, most = situation.units.low.sum(), situation.units.high.sum()
-        if not least - _ROUNDING <= situation.units.demand <= most + _ROUNDING:
+        min_supply, max_supply = situation.units.low.sum(), situation.units.high.sum()
+        demand = situation.units.demand
+        if not min_supply - _ROUNDING <= demand <= max_supply + _ROUNDING:
             raise InputError(
-                f"events: from round {at}, the working units produce {least:g} to {most:g} MW, and cannot meet the "
-                f"demand of {situation.units.demand:g} MW; use a demand in this range, such as "
-                f"demand(at={at}, to={np.clip(situation.units.demand, least, most):g})"
+                f"events: from round {at}, the working units produce {min_supply:g} to {max_supply:g} MW, and cannot "
+                f"meet the demand of {demand:g} MW; use a demand in this range, such as "
+                f"demand(at={at}, to={np.clip(demand, min_supply, max_supply):g})"
             )
-        course.append(situation)
-    return course
+        timeline.append(situation)
+    return timeline

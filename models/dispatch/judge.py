@@ -14,6 +14,8 @@ __all__ = ["PROPERTIES", "Account", "judge"]
 
 Values = NDArray[np.float64]
 
+# Each property has a name, a kind, a statement, and the condition under which a run puts it to the test. If this
+# condition is false, the property holds trivially, and its judgement is called vacuous.
 PROPERTIES = (
     Property(
         "agreement",
@@ -130,11 +132,12 @@ def _judge_agreement(account: Account) -> Judgement:
     prices = account.prices[-1]
     spread = np.ptp(prices[honest])
     if not spread <= allowed_spread:  # also true for NaN, after an overflow of prices
-        # The witnesses are the honest units whose prices are far from the median.
+        # A violation names witnesses: here, the honest units whose prices are far from the median.
         is_outlier = np.zeros(len(prices), dtype=np.bool_)
         is_outlier[honest] = np.abs(prices[honest] - np.median(prices[honest])) > allowed_spread / 2
         return account.broken(is_outlier, f"the prices of honest units differ by {spread:.4g}")
-    return account.held(vacuous=bool(np.ptp(account.prices[0][honest]) <= allowed_spread))
+    initial_spread = np.ptp(account.prices[0][honest])
+    return account.held(vacuous=bool(initial_spread <= allowed_spread))
 
 
 def _judge_validity(account: Account) -> Judgement:
@@ -145,7 +148,8 @@ def _judge_validity(account: Account) -> Judgement:
         if is_outside_limits.any():
             reason = "a unit was scheduled outside its limits"
             return Judgement(Status.VIOLATED, step, tuple(np.flatnonzero(is_outside_limits).tolist()), reason)
-    return Judgement(Status.HELD, vacuous=bool((powers[0] == powers[-1]).all()))
+    is_unchanged = bool((powers[0] == powers[-1]).all())
+    return Judgement(Status.HELD, vacuous=is_unchanged)
 
 
 def _judge_balance(account: Account) -> Judgement:
@@ -154,8 +158,10 @@ def _judge_balance(account: Account) -> Judgement:
     allowed_error = account.tolerance * max(abs(demand), 1.0)
     if abs(supply - demand) > allowed_error:
         reason = f"{supply:.6g} MW are delivered, but the demand is {demand:.6g} MW"
-        return account.broken(~account.kept, reason)
-    return account.held(vacuous=bool(abs(account.powers[0].sum() - demand) <= allowed_error))
+        fails_to_deliver = ~account.kept
+        return account.broken(fails_to_deliver, reason)
+    initial_error = abs(account.powers[0].sum() - demand)
+    return account.held(vacuous=bool(initial_error <= allowed_error))
 
 
 def _judge_optimality(account: Account, is_balanced: bool) -> Judgement:
@@ -168,10 +174,12 @@ def _judge_optimality(account: Account, is_balanced: bool) -> Judgement:
         is_off_optimum = np.abs(account.delivered - best.powers) > account.tolerance * units.demand
         reason = f"the dispatch costs {excess:.4g} per hour more than the least cost, {best.cost:.6g}"
         return account.broken(is_off_optimum, reason)
-    return account.held(vacuous=bool(abs(units.cost(account.powers[0]) - best.cost) <= allowed_excess))
+    initial_cost_gap = abs(units.cost(account.powers[0]) - best.cost)
+    return account.held(vacuous=bool(initial_cost_gap <= allowed_excess))
 
 
 def _judge_termination(account: Account) -> Judgement:
     if account.at_rest:
-        return account.held(vacuous=bool((account.prices[0] == account.prices[-1]).all()))
+        are_unchanged = bool((account.prices[0] == account.prices[-1]).all())
+        return account.held(vacuous=are_unchanged)
     return Judgement(Status.INCONCLUSIVE, reason=f"not finished at round {len(account.prices) - 1}")

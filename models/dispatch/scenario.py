@@ -28,11 +28,17 @@ from .units import Units
 
 __all__ = ["DispatchScenario"]
 
-_ROUNDING = 1e-12  # a smaller limit of the feedback is 0, apart from rounding errors
-_GROWTH_TOLERANCE = 1e-7  # smaller growth can be a rounding error of the eigenvalues
+_ROUNDING = 1e-12  # if the largest feedback with which prices converge is below this number, it counts as 0
+_GROWTH_TOLERANCE = 1e-7  # a factor of growth can exceed 1 by so much through rounding errors of eigenvalues
 _SAME_PRICE = 1e-9  # closer prices differ only by rounding
 _MAX_HALVINGS = 40  # how often the search for a feedback without oscillation halves the feedback
 _CALM = 0.5  # default feedback, as a share of the limit beyond which prices oscillate
+
+
+def _build_units(case: Case) -> Units:
+    """Return the units of a case before a run. The seed of the run is not known yet, so a fixed seed is used."""
+    units: Units = build(case, np.random.default_rng(0))
+    return units
 
 
 class DispatchScenario(DealingScenario):
@@ -107,12 +113,11 @@ class DispatchScenario(DealingScenario):
         """Return None, so that the default network stays a ring even if `parties` has a table."""
 
     def _needed_nodes(self) -> int:
-        unit_count: int = build(self.case, np.random.default_rng(0)).n
-        return unit_count
+        return _build_units(self.case).n
 
     @model_validator(mode="before")
     @classmethod
-    def _seated(cls, settings: Any) -> Any:
+    def _add_default_network(cls, settings: Any) -> Any:
         """Unless a network is given, link all units in a ring. Two units are simply linked with each other."""
         if not isinstance(settings, Mapping) or "network" in settings or "case" not in settings:
             return settings
@@ -120,16 +125,16 @@ class DispatchScenario(DealingScenario):
             case = cases.choose(settings["case"])
             if not isinstance(case, Case):
                 return settings
-            n = build(case, np.random.default_rng(0)).n
+            n = _build_units(case).n
         except InputError:  # the validation of the field `case` raises the same error with the field's name
             return settings
         network = f"ring(n={n})" if n > 2 else "complete(n=2)"
         return {**settings, "network": network}
 
     @model_validator(mode="after")
-    def _fits(self) -> "DispatchScenario":
+    def _check_settings(self) -> "DispatchScenario":
         """Check everything that can be checked before a run."""
-        units = build(self.case, np.random.default_rng(0))
+        units = _build_units(self.case)
         if units.n < 2:
             raise InputError(f"case={self.case} has one unit, but agreement needs at least two; add a unit")
         if not self.rule.hears_only_neighbours():
@@ -149,10 +154,15 @@ class DispatchScenario(DealingScenario):
             if not events:
                 self._check_payment(units)
             return self
-        network = self.seat(build_undirected_network(self.topology, np.random.default_rng(0)), units)
+        network = self._build_network(units)
         self.check_parties_fit_network(network)
         self.check_course(situations(events, units, network))
         return self
+
+    def _build_network(self, units: Units) -> Network:
+        """Return the network of the units before a run, with a fixed seed in place of the seed of the run."""
+        network = build_undirected_network(self.topology, np.random.default_rng(0))
+        return self.seat(network, units)
 
     def _describe_use_of_link_weights(self) -> str:
         return "" if self.weights.reads_link_weights else "weights not used"
@@ -172,15 +182,16 @@ class DispatchScenario(DealingScenario):
 
     def _list_units_by_round(self) -> dict[int, Units]:
         """Return the units and their demand, by the round from which they apply."""
-        units: Units = build(self.case, np.random.default_rng(0))
+        units = _build_units(self.case)
         events = [event for event in events_of(self.events) if not isinstance(event, LinkFails)]
         if events:
             with suppress(InputError):  # a random network is checked later
-                network = self.seat(build_undirected_network(self.topology, np.random.default_rng(0)), units)
+                network = self._build_network(units)
                 return {situation.start: situation.units for situation in situations(events, units, network)}
         return {0: units}
 
     def _check_payment(self, units: Units) -> None:
+        """Raise an InputError if VCG payments are chosen, and a trial computation shows that they do not exist."""
         if self.payment == "vcg":
             try:
                 payments(units, optimum(units).powers, 0.0, self.payment)
@@ -203,7 +214,7 @@ class DispatchScenario(DealingScenario):
         for situation in course:
             self._check_payment(situation.units)
 
-        feedback = self.gentle(course)
+        feedback = self.gentle(course)  # the user's feedback, or else the default
         for situation in course:
             if obstacle := self._describe_obstacle(course[0].units, situation, feedback):
                 since = f"from round {situation.start}, " if situation.start else ""
@@ -223,8 +234,8 @@ class DispatchScenario(DealingScenario):
                 "use weights='metropolis', or a leader"
             )
 
-        # Other rules are not linear, and the quotes of traitors do not follow the feedback.
-        # With more than `LARGEST` units, the function `growth` would take too long.
+        # The test for oscillations below needs a linear rule, and prices that follow the feedback, which false quotes
+        # do not. With more than `LARGEST` units, it would take too long.
         has_false_quotes = self.traitors and self.conduct.quotes
         if not self.rule.is_linear or has_false_quotes or initial_units.n > LARGEST:
             return ""
@@ -238,8 +249,9 @@ class DispatchScenario(DealingScenario):
         leader = self.find_leader(situation.network)
         for halvings in range(_MAX_HALVINGS):
             trial_feedback = float(f"{feedback / 2**halvings:.2g}") if halvings else feedback
-            if growth(situation.units, weights, trial_feedback, leader, slopes) <= 1 + _GROWTH_TOLERANCE:
-                if halvings == 0:
+            growth_factor = growth(situation.units, weights, trial_feedback, leader, slopes)
+            if growth_factor <= 1 + _GROWTH_TOLERANCE:
+                if halvings == 0:  # the original feedback causes no oscillation
                     return ""
                 # Suggest half of this value, because prices converge very slowly just below the limit.
                 return f"prices oscillate with feedback={feedback:.3g}; use feedback={trial_feedback / 2:.2g}"
@@ -275,7 +287,7 @@ class DispatchScenario(DealingScenario):
     def _describe_ambiguous_nodes(self) -> list[str]:
         if self.leader is None:
             return []
-        labels = build(self.case, np.random.default_rng(0)).names or self._find_fixed_labels()
+        labels = _build_units(self.case).names or self._find_fixed_labels()
         return describe_ambiguity("leader", [self.leader], labels)
 
     def gentle(self, course: Sequence[Situation]) -> float:

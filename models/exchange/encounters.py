@@ -149,26 +149,38 @@ class Terms:
         self.pairs = pairs
         self.exponents = exponents
 
-        self.lies = np.isin(np.arange(len(exponents)), traitors)
-        self.honest: Any = ~self.lies if 0 < len(traitors) < len(exponents) else slice(None)
+        n = len(exponents)
+        self.lies = np.isin(np.arange(n), traitors)
+        self.honest: Any = ~self.lies if 0 < len(traitors) < n else slice(None)
         self.any_lie = bool(len(traitors))
         self._has_false_quotes = self.any_lie and conduct.quotes
-        self._is_quoter = np.isin(np.arange(len(exponents)), quoters(conduct, traitors))
+        # A quoter is a traitor whose conduct names a price in each encounter.
+        self._is_quoter = np.isin(np.arange(n), quoters(conduct, traitors))
 
         self._true_odds = exponents / (1 - exponents)
         self.odds = self._true_odds
-        rates = self.rates(units)
+        true_rates = self.rates(units)
         lowest_rate, highest_rate, _ = self.honest_rates(units)
         self._initial_rate_range = lowest_rate, highest_rate
-        if rule.priced and self.any_lie:
-            truth = rates[traitors]
-            price = walras_price(units.T.astype(np.float64), exponents)
-            low, high = (np.full(len(truth), end) for end in (rates.min(), rates.max()))
-            # A traitor wants to buy the first good if its true rate is above the equilibrium price.
-            claimed = claims_of(conduct, traitors, Claims(truth, truth > price, low, high))
-            self.odds = self.odds.copy()
-            self.odds[traitors] *= claimed / truth  # a rate is proportional to the odds
-        self._opening = rates * self.odds / self._true_odds  # the claimed rates at the start
+        if (
+            rule.priced and self.any_lie
+        ):  # a rule is priced if parties barter goods, and do not exchange money
+            self.odds = self._compute_claimed_odds(traitors, units, true_rates)
+        self._opening = true_rates * self.odds / self._true_odds  # the claimed rates at the start
+
+    def _compute_claimed_odds(self, traitors: NDArray[np.intp], units: Units, true_rates: Values) -> Values:
+        """Return the odds of all parties, (n,), after the traitors have claimed their rates."""
+        traitor_rates = true_rates[traitors]
+        equilibrium_price = walras_price(units.T.astype(np.float64), self.exponents)
+        wants_first_good = traitor_rates > equilibrium_price
+        lowest_rate = np.full(len(traitors), true_rates.min())
+        highest_rate = np.full(len(traitors), true_rates.max())
+        claims = Claims(traitor_rates, wants_first_good, lowest_rate, highest_rate)
+        claimed_rates = claims_of(self.conduct, traitors, claims)
+
+        odds = self._true_odds.copy()
+        odds[traitors] *= claimed_rates / traitor_rates  # a rate is proportional to the odds
+        return odds
 
     @classmethod
     def joined(cls, terms: Sequence["Terms"]) -> "Terms":
@@ -193,11 +205,12 @@ class Terms:
         `units` has the holdings, (goods, n). `wave` has the indices of the encounters of `step` to compute. The
         conduct's quotes may depend on `clock`, the number of the current step.
         """
+        # `ends`, `held`, `odds` and `amounts` are pairs of arrays: for the first parties, and for the second parties.
         ends = step.first[wave], step.second[wave]
         held = units.take(ends[0], axis=1), units.take(ends[1], axis=1)
         odds = (self.odds.take(ends[0]), self.odds.take(ends[1])) if self.rule.priced else _ODDS_FOR_MONEY
         amounts: tuple[Held, Held] = held
-        if not self.rule.whole:
+        if not self.rule.whole:  # the rule computes with floats, and not with whole units
             amounts = held[0].astype(np.float64), held[1].astype(np.float64)
 
         price = self.rule.price(*amounts, *odds)
@@ -213,22 +226,26 @@ class Terms:
 
         breaks = np.zeros((2, len(ends[0])), dtype=bool)
         if self.any_lie:
-            are_traitors = self.lies[ends[0]], self.lies[ends[1]]
-            for nodes, holdings, lying, handed_over in zip(
-                ends, held, are_traitors, (moved, -moved), strict=True
-            ):
-                # A traitor refuses deals that do not increase its true utility.
-                with_traitor = np.flatnonzero(lying)
-                gains = self.rule.better(
-                    holdings[:, with_traitor],
-                    self._true_odds[nodes[with_traitor]],
-                    handed_over[:, with_traitor],
-                )
-                moved[:, with_traitor[~gains]] = 0
+            self._cancel_deals_that_traitors_refuse(ends, held, moved)
             for side, handed_over in enumerate((moved, -moved)):
-                must_deliver = are_traitors[side] & (handed_over > 0).any(axis=0)
-                breaks[side] = must_deliver & ~honoured_by(self.conduct, ends[side], step.draws[side][wave])
+                is_traitor = self.lies[ends[side]]
+                must_deliver = (handed_over > 0).any(axis=0)
+                honours_deal = honoured_by(self.conduct, ends[side], step.draws[side][wave])
+                breaks[side] = is_traitor & must_deliver & ~honours_deal
         return Outcome(ends, held, price, moved, breaks)
+
+    def _cancel_deals_that_traitors_refuse(
+        self, ends: tuple[Nodes, Nodes], held: tuple[Units, Units], moved: Units
+    ) -> None:
+        """Set the amounts in `moved` to 0 for each deal that does not increase the true utility of a traitor in it."""
+        for nodes, holdings, handed_over in zip(ends, held, (moved, -moved), strict=True):
+            with_traitor = np.flatnonzero(self.lies[nodes])
+            is_better_off = self.rule.better(
+                holdings[:, with_traitor],
+                self._true_odds[nodes[with_traitor]],
+                handed_over[:, with_traitor],
+            )
+            moved[:, with_traitor[~is_better_off]] = 0
 
     def _impose_quotes(
         self,
@@ -249,23 +266,24 @@ class Terms:
             if not len(with_quoter):
                 continue
             speaker, listener = ends[side][with_quoter], ends[other_side][with_quoter]
-            rate = self.rule.rates(held[other_side], odds[other_side])
-            low, high = (np.full(len(with_quoter), end) for end in self._initial_rate_range)
+            listener_rates = self.rule.rates(held[other_side], odds[other_side])
+            low, high = (np.full(len(with_quoter), rate) for rate in self._initial_rate_range)
             honest_low, honest_high, honest_mean = (
                 np.full(len(with_quoter), value) for value in step.honest_rates
             )
+            # The conduct chooses its quotes from this view, whose arrays have one entry for each quoter.
             view = View(
                 step=clock,
                 own=price[with_quoter],
                 opening=self._opening[speaker],
-                listener=rate[with_quoter],
+                listener=listener_rates[with_quoter],
                 low=low,
                 high=high,
                 honest_low=honest_low,
                 honest_high=honest_high,
                 honest_mean=honest_mean,
                 turn=self.pairs.turn(speaker, listener),
-                luck=step.draws[2 + side][wave][with_quoter],
+                luck=step.draws[2 + side][wave][with_quoter],  # rows 2 and 3 have the draws for quotes
             )
             asked[side][with_quoter] = quotes_of(self.conduct, speaker, view)
 
@@ -294,10 +312,10 @@ class Terms:
         # With the largest possible draws, a traitor breaks only the deals that it is certain to break.
         step.draws = np.full((4, len(step.first)), np.nextafter(1, 0))
         outcome = self.meet(units, step, slice(None), clock)
-        rates = (
+        first_rates, second_rates = (
             self.rule.rates(held, self.odds[end])
             for end, held in zip(outcome.ends, outcome.held, strict=True)
         )
-        rates_differ = abs(np.log(np.divide(*rates))) > tolerance
+        rates_differ = abs(np.log(first_rates / second_rates)) > tolerance
         would_exchange = outcome.moved.any(axis=0) & ~outcome.breaks.any(axis=0)
         return not (would_exchange & rates_differ).any()

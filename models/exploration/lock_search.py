@@ -27,7 +27,7 @@ from .search import Budget
 
 __all__ = ["TURNS", "LockSearch", "LockState"]
 
-TURNS = 3
+TURNS = 3  # a turn is one entry of a thread into the critical section
 
 
 class LockState(NamedTuple):
@@ -57,20 +57,23 @@ class LockSearch:
     def __init__(self, lock: Lock, threads: int, budget: Budget) -> None:
         self._lock = lock
         self._threads = [Thread(number, threads) for number in range(threads)]
-        first = LockState((State(),) * threads, frozenset(), (0,) * threads if lock.counts else ())
+        initial_turns = (0,) * threads if lock.counts else ()
+        first = LockState(threads=(State(),) * threads, words=frozenset(), turns=initial_turns)
         self.numbers: dict[LockState, int] = {first: 0}
         self.stopped = ""
         self._states = [first]
         self._parents = [(0, 0)]  # for each state, the number of the previous state and the thread that acted
         self._successors = array("q")  # a flat table (states, threads) with the number of the next state
-        self._unexplored: list[
-            int
-        ] = []  # the states at which the search ended; they count as their own successors
+        # These are the states at which the search ended. They count as their own successors.
+        self._unexplored: list[int] = []
 
         deadline = monotonic() + budget.seconds
         for number, state in enumerate(self._states):  # the list grows
-            if not self.stopped and (len(self._states) > budget.states or monotonic() > deadline):
-                self.stopped = "states" if len(self._states) > budget.states else "seconds"
+            if not self.stopped:
+                if len(self._states) > budget.states:
+                    self.stopped = "states"
+                elif monotonic() > deadline:
+                    self.stopped = "seconds"
             if self.stopped or TURNS in state.turns:
                 self._unexplored.append(number)
                 self._successors.extend([number] * threads)
@@ -89,20 +92,20 @@ class LockSearch:
 
     def stuck(self) -> LockState | None:
         """Return the first state after which no thread can ever enter, or None if there is none."""
-        after, enters, _ = self._transitions
-        size = len(after)
+        successors, enters, _ = self._transitions
+        state_count, thread_count = successors.shape
         # An entry can follow a state if a thread enters next. It may also follow an unexplored state.
         may_enter: NDArray[np.bool_] = np.any(enters, axis=1, keepdims=False)
         may_enter[self._unexplored] = True
 
         # Reverse all operations, and add a root with a link to each of these states. One search from the root then
         # finds every state that can lead to an entry.
-        root = size
-        numbers = np.arange(size)
-        sources = np.append(after.ravel(), np.full(may_enter.sum(), root))
-        targets = np.append(numbers.repeat(after.shape[1]), numbers[may_enter])
-        backwards = _build_adjacency(sources, targets, size + 1)
-        is_stuck = np.ones(size + 1, dtype=bool)
+        root = state_count
+        numbers = np.arange(state_count)
+        sources = np.append(successors.ravel(), np.full(may_enter.sum(), root))
+        targets = np.append(numbers.repeat(thread_count), numbers[may_enter])
+        backwards = _build_adjacency(sources, targets, state_count + 1)
+        is_stuck = np.ones(state_count + 1, dtype=bool)
         is_stuck[breadth_first_order(backwards, root, return_predecessors=False)] = False
         return self._states[int(np.argmax(is_stuck))] if is_stuck.any() else None
 
@@ -112,28 +115,36 @@ class LockSearch:
         The run repeats some operations forever. Return the state before these operations, and the operations. Each
         thread performs at least one of them.
         """
+        # An operation is a pair of a state and a thread, so arrays about operations have the shape (states, threads).
+        # `before` and `after` have the numbers of the states before and after each operation.
         after, enters, waits = self._transitions
-        size, threads = after.shape
-        # An operation is a pair of a state and a thread. It leads from its entry in `before` to its entry in `after`.
-        before = np.arange(size)[:, None].repeat(threads, axis=1)
-        for waiting in waits.T:
-            allowed = waiting[:, None] & waiting[after]  # the operations during which this thread waits
-            links = _build_adjacency(before[allowed], after[allowed], size)
-            _, components = connected_components(links, connection="strong")
-            allowed &= components[before] == components[after]  # only these can repeat forever
+        state_count, thread_count = after.shape
+        before = np.arange(state_count)[:, None].repeat(thread_count, axis=1)
 
-            # The run needs a component with an operation of each thread, and with an entry. For each of these needs,
-            # `needs` says in which states it can be met. `meets_need` has one row for each label of a component.
-            needs = [*allowed.T, (allowed & enters).any(axis=1)]
-            meets_need = np.zeros((size, len(needs)), dtype=bool)
-            for need, is_possible in enumerate(needs):
-                meets_need[components[is_possible], need] = True
+        # Try each thread as the one that starves. `is_waiting` says in which states it waits.
+        for is_waiting in waits.T:
+            # Allow only the operations before and after which this thread waits. Of these, only the operations within a
+            # strongly connected component can repeat forever.
+            allowed = is_waiting[:, None] & is_waiting[after]
+            links = _build_adjacency(before[allowed], after[allowed], state_count)
+            _, component_of_state = connected_components(links, connection="strong")
+            allowed &= component_of_state[before] == component_of_state[after]
 
-            meets_all_needs = meets_need.all(axis=1)
-            if meets_all_needs.any():
-                allowed &= components[before] == np.argmax(meets_all_needs)
-                by_thread = [allowed & (np.arange(threads) == thread) for thread in range(threads)]
-                return self._find_closed_walk(allowed, [*by_thread, allowed & enters])
+            # The run needs one operation of each thread, and one by which a thread enters the critical section.
+            needed = [allowed & (np.arange(thread_count) == thread) for thread in range(thread_count)]
+            needed.append(allowed & enters)
+            is_suitable_component = np.ones(
+                state_count, dtype=bool
+            )  # there are at most as many components as states
+            for operations in needed:
+                has_operation = np.zeros(state_count, dtype=bool)
+                has_operation[component_of_state[before[operations]]] = True
+                is_suitable_component &= has_operation
+
+            if is_suitable_component.any():
+                is_in_component = component_of_state[before] == np.argmax(is_suitable_component)
+                needed_in_component = [operations & is_in_component for operations in needed]
+                return self._find_closed_walk(allowed & is_in_component, needed_in_component)
         return None
 
     def path(self, state: LockState) -> tuple[str, ...]:
@@ -152,7 +163,8 @@ class LockSearch:
         """
         graph: nx.DiGraph[int] = nx.DiGraph()
         for number, state in enumerate(self._states):
-            step = graph.nodes[self._parents[number][0]]["step"] + 1 if number else 0
+            parent, _ = self._parents[number]
+            step = graph.nodes[parent]["step"] + 1 if number else 0
             graph.add_node(number, step=step, decisions=" ".join(map(str, state.inside)), crashed="")
         successors, _, _ = self._transitions
         for number, following in enumerate(successors.tolist()):
@@ -165,8 +177,9 @@ class LockSearch:
     def _transitions(self) -> tuple[NDArray[np.int64], NDArray[np.bool_], NDArray[np.bool_]]:
         """Three arrays with the shape (states, threads), about the next operation of a thread in a state.
 
-        They have the number of the state after the operation, whether the thread enters the critical section with this
-        operation, and whether the thread is waiting to enter before it.
+        1. The number of the state after the operation.
+        2. Whether the thread enters the critical section with this operation.
+        3. Whether the thread is waiting to enter before the operation.
         """
         shape = len(self._states), len(self._threads)
         after = np.array(self._successors, dtype=np.int64).reshape(shape)
@@ -199,10 +212,12 @@ class LockSearch:
             walk.extend((before, thread_of_link[before, then]) for before, then in pairwise(path))
 
         for operations in needed:
-            if not any(operations[step] for step in walk):
-                paths = nx.single_source_shortest_path(graph, current)
+            if not any(operations[before, thread] for before, thread in walk):
                 # Go to the nearest state in which one of these operations is possible, and perform it.
-                before, thread = min(np.argwhere(operations).tolist(), key=lambda step: len(paths[step[0]]))
+                paths = nx.single_source_shortest_path(graph, current)
+                candidates = np.argwhere(operations).tolist()
+                distances = [len(paths[before]) for before, _ in candidates]
+                before, thread = candidates[distances.index(min(distances))]
                 follow_path(paths[before])
                 walk.append((before, thread))
                 current = int(after[before, thread])
@@ -225,12 +240,12 @@ class LockSearch:
                 continue
 
             operation = self._lock.operation(thread, thread_state)
+            # An operation accesses one word of the memory. At the start, a mailbox is empty, and any other word is 0.
             is_mailbox = operation.kind in (Kind.SEND, Kind.RECEIVE)
             content = words.get(operation.word, () if is_mailbox else 0)
             new_thread_state = self._lock.after(thread, thread_state, content)
-            after = self._build_next_state(
-                state, thread, new_thread_state, words | {operation.word: operation.result(content)}
-            )
+            new_words = words | {operation.word: operation.result(content)}
+            after = self._build_next_state(state, thread, new_thread_state, new_words)
             text = f"{thread}: {operation}"
             if new_thread_state.phase is Phase.INSIDE:
                 text += " and enters"

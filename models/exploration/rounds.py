@@ -47,28 +47,39 @@ class Party(NamedTuple):
     sent: tuple[Message, ...] = ()
 
 
-Parties = tuple[Party, ...]
+Parties = tuple[Party, ...]  # a state of the graph
+
+
+class _CoinResult(NamedTuple):
+    """One way in which the coins of a party can fall in a phase, with its probability and the party afterwards."""
+
+    chance: float
+    coins: tuple[Coin, ...]
+    party: Party
 
 
 class _Option(NamedTuple):
-    """One thing that can happen to a party in a phase.
-
-    `heard` has the senders that it hears, in order. `results` has one entry for each way in which its coins can fall:
-    the probability, the coins, and the party afterwards.
-    """
+    """One choice of the adversary for one party in a phase: the senders that it hears, in order, and the results."""
 
     heard: tuple[int, ...]
-    results: tuple[tuple[float, tuple[Coin, ...], Party], ...]
+    results: tuple[_CoinResult, ...]
+
+
+def _apply_reaction(party: Party, reaction: Reaction) -> Party:
+    """Return the party after a reaction of its machine: with the new state, decisions and messages."""
+    decided = tuple(effect.value for effect in reaction.effects if isinstance(effect, Decide))
+    sent = tuple(effect.message for effect in reaction.effects if isinstance(effect, Send))
+    return Party(reaction.state, party.decisions + decided, (*party.sent, *sent))
 
 
 def _build_idle_option(party: Party) -> _Option:
     """Return the option in which a party hears nobody and stays as it is."""
-    return _Option(heard=(), results=((1.0, (), party),))
+    return _Option(heard=(), results=(_CoinResult(chance=1.0, coins=(), party=party),))
 
 
 def has_rounds(protocol: Protocol) -> bool:
     """Return whether a protocol can be explored phase by phase."""
-    return type(protocol).phase is not Protocol.phase
+    return type(protocol).phase is not Protocol.phase  # its class overrides the method `phase`
 
 
 @dataclass
@@ -107,7 +118,8 @@ class RoundGraph:
     budget: Budget = Budget()  # noqa: RUF009  # immutable
     phases: dict[Parties, list[dict[Parties, float]]] = field(default_factory=dict)
     stopped: str = ""
-    # Each `Party` gets a number. `_next` maps the numbers of all parties after a phase to the state that they form.
+    # `_numbers` gives each distinct `Party` a number. `_next` is a cache, which maps the numbers of all parties after a
+    # phase to the next state.
     _numbers: dict[Party, int] = field(default_factory=dict, repr=False)
     _next: dict[tuple[int, ...], Parties] = field(default_factory=dict, repr=False)
 
@@ -125,10 +137,10 @@ class RoundGraph:
             # Choices that lead to the same states with the same probabilities count as one.
             distinct: dict[frozenset[tuple[Parties, float]], dict[Parties, float]] = {}
             for options in self._list_choices(state, alike=self.alike):
-                after = self._compute_next_states(options)
-                distinct.setdefault(frozenset(after.items()), after)
+                next_states = self._compute_next_states(options)
+                distinct.setdefault(frozenset(next_states.items()), next_states)
             self.phases[state] = list(distinct.values())
-            waiting += [successor for after in self.phases[state] for successor in after]
+            waiting += self._list_successors(state)
 
     # States -----------------------------------------------------------------------------------------
 
@@ -138,9 +150,9 @@ class RoundGraph:
 
     def _start_parties(self, inputs: tuple[Value, ...]) -> Parties:
         parties = []
-        for node, machine in enumerate(self._create_machines(inputs)):
+        for machine in self._create_machines(inputs):
             (reaction,) = reactions(machine, None, START, prompt=False)
-            parties.append(self._apply_reaction(node, Party(None), reaction))
+            parties.append(_apply_reaction(Party(state=None), reaction))
         return self._rewind_to_first_round(parties)
 
     def is_decided(self, state: Parties) -> bool:
@@ -149,16 +161,15 @@ class RoundGraph:
 
     def is_over(self, state: Parties) -> bool:
         """Return whether nothing can change any more: all parties have decided, or the others wait forever."""
-        return self.phases.get(state) == [{state: 1.0}]
+        return self.phases.get(state) == [{state: 1.0}]  # the only choice leads back to the same state
+
+    def _list_successors(self, state: Parties) -> list[Parties]:
+        """Return the states that can follow after one phase, for all choices of the adversary."""
+        return [successor for next_states in self.phases[state] for successor in next_states]
 
     def _create_machines(self, inputs: Sequence[Value]) -> list[Machine]:
         n = len(inputs)
         return [self.protocol.machine(Seat(node, n, self.f, value)) for node, value in enumerate(inputs)]
-
-    def _apply_reaction(self, node: int, before: Party, reaction: Reaction) -> Party:
-        decided = tuple(effect.value for effect in reaction.effects if isinstance(effect, Decide))
-        sent = tuple(effect.message for effect in reaction.effects if isinstance(effect, Send))
-        return Party(reaction.state, before.decisions + decided, (*before.sent, *sent))
 
     def _sort_if_alike(self, state: Parties) -> Parties:
         return tuple(sorted(state, key=repr)) if self.alike else state
@@ -166,13 +177,15 @@ class RoundGraph:
     def _rewind_to_first_round(self, parties: Sequence[Party]) -> Parties:
         """Return the state without old messages, and as if its round were the first."""
         phases = self._list_undecided_phases(parties)
-        if not phases:
+        if not phases:  # no undecided party has sent a message, so only the decisions matter
             return tuple(Party(None, party.decisions) for party in parties)
 
         # Round r has the phases 2r and 2r + 1, and the first round is r = 1.
         current_phase = max(phases)
         past_rounds = (current_phase - 2) // 2
-        renumber = self.protocol.renumbered
+        renumber = (
+            self.protocol.renumbered
+        )  # subtracts a number from all round numbers in a state or a message
         rewound = []
         for party in parties:
             state = renumber(party.state, past_rounds)
@@ -204,15 +217,18 @@ class RoundGraph:
         """
         if self.is_decided(state):
             return iter([tuple(_build_idle_option(party) for party in state)])
+        # The parties have already started, so any input will do for their machines.
         machines = self._create_machines([0] * len(state))
         messages = self._collect_messages(state)
         options = [self._list_options(machines[node], party, messages) for node, party in enumerate(state)]
         if not alike:
             return product(*options)
         # Equal parties form a group. It only matters how often each option occurs within a group.
-        groups = [(options[state.index(party)], count) for party, count in Counter(state).items()]
-        selections = product(*(combinations_with_replacement(shared, count) for shared, count in groups))
-        return (tuple(chain(*options_by_group)) for options_by_group in selections)
+        selections_by_group = [
+            combinations_with_replacement(options[state.index(party)], group_size)
+            for party, group_size in Counter(state).items()
+        ]
+        return (tuple(chain(*selections)) for selections in product(*selections_by_group))
 
     def _collect_messages(self, state: Parties) -> dict[int, Message]:
         """Return the message of each party in the current phase."""
@@ -233,7 +249,7 @@ class RoundGraph:
             return [_build_idle_option(party)]
 
         node = machine.seat.node
-        options: dict[Any, _Option] = {}
+        options: dict[Any, _Option] = {}  # by the probabilities and the parties in their results
         # Try all orders of the messages. An entry has the senders heard so far, and the party's state after them. An
         # order ends as soon as the party flips a coin or has an effect, such as a message or a decision.
         waiting: list[tuple[tuple[int, ...], State]] = [((), party.state)]
@@ -252,10 +268,10 @@ class RoundGraph:
                     waiting.append(((*heard, sender), possible_reactions[0].state))
                     continue
                 results = tuple(
-                    (reaction.chance, reaction.coins, self._apply_reaction(node, party, reaction))
+                    _CoinResult(reaction.chance, reaction.coins, _apply_reaction(party, reaction))
                     for reaction in possible_reactions
                 )
-                without_coins = tuple((chance, after) for chance, _, after in results)
+                without_coins = tuple((result.chance, result.party) for result in results)
                 options.setdefault(without_coins, _Option((*heard, sender), results))
 
         if not options:  # too few messages are left, so that the party waits forever
@@ -264,27 +280,32 @@ class RoundGraph:
 
     def _compute_next_states(self, options: tuple[_Option, ...]) -> dict[Parties, float]:
         """Return the next states and their probabilities for one choice of the adversary."""
-        # Each party is replaced by its number, because numbers are much faster to compare.
+        # Each party is replaced by its number, because numbers are much faster to compare. In `setdefault`, a party
+        # that has not occurred before gets the next free number.
         numbers = self._numbers
-        results = [
+        results_by_party = [
             [(chance, numbers.setdefault(party, len(numbers))) for chance, _, party in option.results]
             for option in options
         ]
 
-        chances: dict[tuple[int, ...], float] = {}
-        for combination in product(*results):
+        # The parties flip their coins independently, so the probabilities of their results multiply.
+        chance_of_numbers: dict[tuple[int, ...], float] = {}
+        for combination in product(*results_by_party):
             party_numbers = [number for _, number in combination]
             key = tuple(sorted(party_numbers) if self.alike else party_numbers)
-            chances[key] = chances.get(key, 0.0) + prod([chance for chance, _ in combination])
+            joint_chance = prod([chance for chance, _ in combination])
+            chance_of_numbers[key] = chance_of_numbers.get(key, 0.0) + joint_chance
 
-        after: dict[Parties, float] = {}
-        for key, chance in chances.items():
+        # Turn the numbers back into states. Different numbers can give the same state, whose probabilities then add up.
+        next_states: dict[Parties, float] = {}
+        for key, chance in chance_of_numbers.items():
             if key not in self._next:
                 party_by_number = list(numbers)
                 parties = [party_by_number[number] for number in key]
                 self._next[key] = self._sort_if_alike(self._rewind_to_first_round(parties))
-            after[self._next[key]] = after.get(self._next[key], 0.0) + chance
-        return after
+            state = self._next[key]
+            next_states[state] = next_states.get(state, 0.0) + chance
+        return next_states
 
     # Answers ----------------------------------------------------------------------------------------
 
@@ -302,16 +323,14 @@ class RoundGraph:
 
     def _find_states_after_round(self, state: Parties) -> set[Parties]:
         """Return the states with which the next round can begin, which are at most two phases away."""
-        reached = {successor for after in self.phases[state] for successor in after}
-        ends = set()
-        for successor in reached:
+        next_round_states = set()
+        for successor in set(self._list_successors(state)):
             if self._begins_round(successor):
-                ends.add(successor)
+                next_round_states.add(successor)
             else:
-                two_phases_later = {last for after in self.phases[successor] for last in after}
-                for last in two_phases_later:
-                    ends.add(last)
-        return ends
+                for two_phases_later in set(self._list_successors(successor)):
+                    next_round_states.add(two_phases_later)
+        return next_round_states
 
     def values(self, state: Parties) -> set[Value]:
         """Return all values that parties can still decide in the runs from a state. With two values it is bivalent."""
@@ -329,11 +348,11 @@ class RoundGraph:
         if state not in stalling:
             return None
         path = [state]
-        while len(set(path)) == len(path):
+        while len(set(path)) == len(path):  # until a state occurs twice
             successors: set[Parties] = set()
-            for after in self.phases[path[-1]]:
-                if stalling.issuperset(after):
-                    successors.update(after)
+            for next_states in self.phases[path[-1]]:
+                if stalling.issuperset(next_states):
+                    successors.update(next_states)
             # Prefer a state that closes the cycle. Ties are broken by the text of the state.
             path.append(min(successors, key=lambda successor: (successor not in path, repr(successor))))
         return path
@@ -350,16 +369,17 @@ class RoundGraph:
         """
         events: list[Choice | Coin] = [Choice(node, START, None) for node in range(len(path[0]))]
         state = self._start_parties(self.inputs[0])
-        for number, after in enumerate(path[1:]):
+        for past_phases, target in enumerate(path[1:]):
             messages = self._collect_messages(state)
-            options, coins, state = next(self._find_ways(state, after))
+            options, coins, state = next(self._find_ways(state, target))
             # All states look like the first round, so messages and coins must get their true rounds back.
-            past_rounds = number // 2
+            past_rounds = past_phases // 2
             for node, option in enumerate(options):
                 for sender in option.heard:
                     message = self.protocol.renumbered(messages[sender], -past_rounds)
                     if sender != node or not self.prompt:
                         events.append(Choice(node, sender, message))
+                # If the key of a coin is an integer, it is the number of the round.
                 events += [
                     coin._replace(key=coin.key + past_rounds) if isinstance(coin.key, int) else coin
                     for coin in coins[node]
@@ -367,28 +387,31 @@ class RoundGraph:
         return events
 
     def _find_ways(
-        self, state: Parties, after: Parties
+        self, state: Parties, target: Parties
     ) -> Iterator[tuple[tuple[_Option, ...], list[tuple[Coin, ...]], Parties]]:
-        """Yield the options and the coins that lead to a state that counts as `after`, and this state."""
+        """Yield the ways from `state` to `target` in one phase: the options, the coins, and the state that is reached.
+
+        If parties are `alike`, the state that is reached can have the parties of `target` in another order.
+        """
         for options in self._list_choices(state):
-            for coins, then in self._list_coin_results(options):
-                if self._sort_if_alike(then) == after:
-                    yield options, coins, then
+            for coins, reached in self._list_coin_results(options):
+                if self._sort_if_alike(reached) == target:
+                    yield options, coins, reached
 
     def _list_coin_results(
         self, options: tuple[_Option, ...]
     ) -> Iterator[tuple[list[tuple[Coin, ...]], Parties]]:
         """Return the coins of each party and the next state, for each result of the coin flips."""
         for results in product(*(option.results for option in options)):
-            parties = [party for _, _, party in results]
-            yield [coins for _, coins, _ in results], self._rewind_to_first_round(parties)
+            parties = [result.party for result in results]
+            yield [result.coins for result in results], self._rewind_to_first_round(parties)
 
     def _find_stalling_states(self) -> set[Parties]:
         """Return the states from which the adversary can prevent that all parties decide, whatever the coins show."""
         stalling = {state for state in self.phases if not self.is_decided(state)}
 
         def can_keep_stalling(state: Parties) -> bool:
-            return any(stalling.issuperset(after) for after in self.phases[state])
+            return any(stalling.issuperset(next_states) for next_states in self.phases[state])
 
         while True:
             still_stalling = set(filter(can_keep_stalling, stalling))
@@ -408,28 +431,39 @@ class RoundGraph:
 
         undecided = [state for state in self.phases if not self.is_decided(state)]
         states = [state for state in undecided if state not in endless]
-        index_of = {state: number for number, state in enumerate(states)}
         # A round is counted in the state with which it begins.
         costs = np.array([float(self._begins_round(state)) for state in states])
-        # Each state has a matrix with one row for each choice, which has the probabilities of the next states.
-        transitions = [np.zeros((len(self.phases[state]), len(states))) for state in states]
-        for state, choices in zip(states, transitions, strict=True):
-            for row, after in zip(choices, self.phases[state], strict=True):
-                for successor, chance in after.items():
-                    if successor in index_of:
-                        row[index_of[successor]] += chance
+        transitions = self._build_transition_matrices(states)
 
         # Every policy ends with probability 1, because the adversary cannot stall from any of these states.
         expected = _iterate_policies(transitions, costs)
 
-        rounds = dict.fromkeys(self.phases, 0.0) | dict.fromkeys(endless, inf)
-        return rounds | dict(zip(states, expected, strict=True))
+        rounds = dict.fromkeys(self.phases, 0.0)  # this value remains if all parties have decided
+        rounds.update(dict.fromkeys(endless, inf))
+        rounds.update(zip(states, expected, strict=True))
+        return rounds
+
+    def _build_transition_matrices(self, states: Sequence[Parties]) -> list[NDArray[np.float64]]:
+        """Return a matrix for each of these states, with the probability that a choice (row) leads to a state (column).
+
+        Successors that are not among `states` are left out.
+        """
+        column_of_state = {state: column for column, state in enumerate(states)}
+        matrices = []
+        for state in states:
+            matrix = np.zeros((len(self.phases[state]), len(states)))
+            for row, next_states in enumerate(self.phases[state]):
+                for successor, chance in next_states.items():
+                    if successor in column_of_state:
+                        matrix[row, column_of_state[successor]] += chance
+            matrices.append(matrix)
+        return matrices
 
     def _build_phase_graph(self) -> "nx.DiGraph[Parties]":
         """Return the graph of the states at the beginning of each phase."""
         graph: nx.DiGraph[Parties] = nx.DiGraph()
-        for state, choices in self.phases.items():
-            graph.add_edges_from((state, successor) for after in choices for successor in after)
+        for state in self.phases:
+            graph.add_edges_from((state, successor) for successor in self._list_successors(state))
         return graph
 
 
@@ -440,11 +474,12 @@ def _iterate_policies(transitions: Sequence[NDArray[np.float64]], costs: NDArray
     """
     policy = np.zeros(len(transitions), dtype=np.intp)
     while True:
-        step = np.array([choices[choice] for choices, choice in zip(transitions, policy, strict=True)])
-        totals = np.linalg.solve(np.eye(len(transitions)) - step, costs)
+        # Under a fixed policy with the transition matrix P, the expected totals solve totals = costs + P @ totals.
+        policy_matrix = np.array([matrix[choice] for matrix, choice in zip(transitions, policy, strict=True)])
+        totals = np.linalg.solve(np.eye(len(transitions)) - policy_matrix, costs)
         improved_policy = policy.copy()
-        for number, choices in enumerate(transitions):
-            total_by_choice = choices @ totals
+        for number, matrix in enumerate(transitions):
+            total_by_choice = matrix @ totals
             # Another choice must be better by more than a rounding error.
             if total_by_choice.max() > total_by_choice[policy[number]] * (1 + 1e-9) + 1e-12:
                 improved_policy[number] = total_by_choice.argmax()

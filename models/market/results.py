@@ -149,6 +149,7 @@ class Benchmark(NamedTuple):
     @staticmethod
     def total(each: Values, periods: int) -> Values:
         """Return the sum of a field over all finished periods."""
+        # A field with a single column has the same value in all periods.
         summed: Values = each[:, 0] * periods if each.shape[1] == 1 else each.sum(axis=1)
         return summed
 
@@ -198,51 +199,69 @@ class Results:
         runs, periods, n = self.gained.shape
         theory = self.benchmark
         trades = self.trades.sum(axis=1)
-        late = np.arange(periods) >= self.early
-        start = np.broadcast_to(self.start, (runs, 1, n))
-        apart = (np.diff(self.gained, axis=1, prepend=start) - theory.due) ** 2
-        late_trades = self.trades[:, late].sum(axis=1)
 
-        own = {
+        # The late periods are those that count for `price_at_end`.
+        is_late_period = np.arange(periods) >= self.early
+        late_trades = self.trades[:, is_late_period].sum(axis=1)
+        is_late_deal = np.repeat(np.tile(is_late_period, runs), self.trades.ravel())
+
+        # The profit dispersion compares each trader's gain in a period with its gain in equilibrium.
+        initial_gains = np.broadcast_to(self.start, (runs, 1, n))
+        period_gains = np.diff(self.gained, axis=1, prepend=initial_gains)
+        dispersion_by_period = np.sqrt(((period_gains - theory.due) ** 2).mean(axis=2))
+
+        # `sums(values, counts)` splits the values into groups of these sizes, here one for each run, and sums each.
+        network_surplus = theory.greatest if theory.linked is None else theory.linked
+        totals = {
             "periods": np.full(runs, periods),
             "trades": trades,
             "paid": sums(self.paid, trades),
             "late_trades": late_trades,
-            "late_paid": sums(self.paid[np.repeat(np.tile(late, runs), self.trades.ravel())], late_trades),
-            "dispersion": np.sqrt(apart.mean(axis=2)).sum(axis=1),
+            "late_paid": sums(self.paid[is_late_deal], late_trades),
+            "dispersion": dispersion_by_period.sum(axis=1),
             "due": theory.total(theory.due, periods),
             "greatest": theory.total(theory.greatest, periods),
-            "linked": theory.total(theory.greatest if theory.linked is None else theory.linked, periods),
+            "linked": theory.total(network_surplus, periods),
             "deadweight": theory.total(theory.greatest - theory.surplus, periods),
         }
 
-        # the errors for Smith's alpha
-        if theory.price.shape[1] == 1 and "quantity" not in self.earlier:
+        # Smith's alpha needs the error of each price. Only if the equilibrium changes between periods, the totals have
+        # the keys "quantity", "prices" and "turnover", and the errors are relative to the price of each period.
+        has_constant_equilibrium = theory.price.shape[1] == 1 and "quantity" not in self.earlier
+        if has_constant_equilibrium:
             errors = self.paid - np.repeat(theory.price[:, 0], trades)
-        else:  # each price is compared with the equilibrium of its own period
+        else:
             prices = np.where(theory.price > 0, theory.price, nan)
             errors = self.paid / np.repeat(prices.ravel(), self.trades.ravel()) - 1
-            own["quantity"] = theory.quantity.sum(axis=1)
-            own["prices"] = theory.price.sum(axis=1)
-            own["turnover"] = (theory.price * theory.quantity).sum(axis=1)
-        own["squares"] = sums(errors**2, trades)
-        return {name: self.earlier[name] + total for name, total in own.items()} if self.earlier else own
+            totals["quantity"] = theory.quantity.sum(axis=1)
+            totals["prices"] = theory.price.sum(axis=1)
+            totals["turnover"] = (theory.price * theory.quantity).sum(axis=1)
+        totals["squares"] = sums(errors**2, trades)
+
+        if not self.earlier:
+            return totals
+        return {name: self.earlier[name] + total for name, total in totals.items()}
 
     def outcomes(self) -> dict[str, NDArray[Any]]:
         """Return the values of `OUTCOMES`. Each array has one value for each run."""
         total = self.totals()
         trades, greatest = total["trades"], total["greatest"]
         taxes = trades * self.tax
-        gains = self.gained[:, -1:].sum(axis=1)  # (runs, n); zeros before the first period
+        # These are the gains after the last period, (runs, n). The sum over a slice gives zeros if no period has ended.
+        gains = self.gained[:, -1:].sum(axis=1)
         surplus = gains.sum(axis=1) + taxes
 
-        price = unit = self.benchmark.price[:, 0]
-        if "quantity" in total:  # the mean price of all units; without any units, that of the periods
-            quantity = total["quantity"]
-            unit = np.ones(len(trades))  # the squared errors are already relative
-            price = np.where(
-                quantity, _divide_or_nan(total["turnover"], quantity), total["prices"] / total["periods"]
-            )
+        has_changing_equilibrium = "quantity" in total
+        if has_changing_equilibrium:
+            # Weight the price of each period by its quantity. If all quantities are 0, take the plain mean.
+            weighted_mean = _divide_or_nan(total["turnover"], total["quantity"])
+            plain_mean = total["prices"] / total["periods"]
+            equilibrium_price = np.where(total["quantity"], weighted_mean, plain_mean)
+            error_scale = np.ones(len(trades))  # the errors are already relative
+        else:
+            equilibrium_price = self.benchmark.price[:, 0]
+            error_scale = np.maximum(equilibrium_price, 0)  # alpha is missing if the price is not positive
+        root_mean_squared_error = np.sqrt(_divide_or_nan(total["squares"], trades))
 
         return {
             "trades": trades,
@@ -250,10 +269,8 @@ class Results:
             "surplus": surplus,
             "price": _divide_or_nan(total["paid"], trades),
             "price_at_end": _divide_or_nan(total["late_paid"], total["late_trades"]),
-            "equilibrium_price": price,
-            "alpha": _divide_or_nan(
-                100 * np.sqrt(_divide_or_nan(total["squares"], trades)), np.maximum(unit, 0)
-            ),
+            "equilibrium_price": equilibrium_price,
+            "alpha": _divide_or_nan(100 * root_mean_squared_error, error_scale),
             "profit_dispersion": _divide_or_nan(total["dispersion"], total["periods"]),
             "shouts_made": self.shouted,
             "revenue": self.revenue,
@@ -271,30 +288,32 @@ class Results:
         theory = self.benchmark
         runs, periods = self.trades.shape
 
-        def from_start(values: NDArray[Any], first: float = 0) -> NDArray[Any]:
+        def prepend_step_0(values: NDArray[Any], initial: float = 0) -> NDArray[Any]:
             """Return the values of all periods after a value for step 0."""
-            column = np.full((runs, periods + 1), first, dtype=values.dtype)
+            column = np.full((runs, periods + 1), initial, dtype=values.dtype)
             column[:, 1:] = values
             return column
 
-        trades, prices = from_start(self.trades), from_start(theory.price, nan)
-        counts = trades.ravel()
-        surplus = (
-            np.diff(self.gained.sum(axis=2), axis=1, prepend=np.sum(self.start)) + self.trades * self.tax
-        )
+        trades = prepend_step_0(self.trades)
+        prices = prepend_step_0(theory.price, nan)
+        counts = (
+            trades.ravel()
+        )  # `spreads`, `means` and `alphas` split the prices paid into groups of these sizes
+        period_gains = np.diff(self.gained.sum(axis=2), axis=1, prepend=np.sum(self.start))
+        surplus = period_gains + self.trades * self.tax
 
         columns = {
             "step": np.tile(np.arange(periods + 1), runs),
             "disagreement": spreads(self.paid, counts),
             "price": means(self.paid, counts),
             "alpha": alphas(self.paid, counts, prices.ravel()),
-            "efficiency": from_start(_divide_or_nan(surplus, theory.greatest), nan),
+            "efficiency": prepend_step_0(_divide_or_nan(surplus, theory.greatest), nan),
             "trades": trades,
             "equilibrium_price": prices,
-            "equilibrium_quantity": from_start(theory.quantity),
-            "equilibrium_surplus": from_start(theory.surplus),
-            "deadweight_loss": from_start(theory.greatest - theory.surplus),
-            "realised_loss": from_start(theory.greatest - surplus),
+            "equilibrium_quantity": prepend_step_0(theory.quantity),
+            "equilibrium_surplus": prepend_step_0(theory.surplus),
+            "deadweight_loss": prepend_step_0(theory.greatest - theory.surplus),
+            "realised_loss": prepend_step_0(theory.greatest - surplus),
         }
         return {name: column.reshape(trades.shape) for name, column in columns.items()}
 

@@ -51,7 +51,12 @@ __all__ = ["Balanced", "balanced", "offers", "pairs"]
 Values = NDArray[np.float64]
 Nodes = NDArray[np.intp]
 
-_SLACK_FACTOR = 10  # assumed distance of messages from the fixed point, as a multiple of the last change
+# When the messages stop, they are assumed to be at most so many times their last change away from the fixed point.
+_SLACK_FACTOR = 10
+
+# `Links` lists each of the m links twice, once in each direction. Its arrays `sources`, `targets` and `worths` have the
+# two nodes and the value of a deal, (2m,). `reverse` has the index of the opposite direction, and `once` selects each
+# link in the direction from its lower to its higher node. `top` is the greatest value of a deal.
 
 
 class Balanced(NamedTuple):
@@ -96,7 +101,7 @@ def balanced(
     >>> balanced(Links.of(network("ring(n=3)"))).cycle
     (0, 1, 2)
     """
-    # `links.top` is the greatest value of a deal. Amounts that differ by at most `slack` count as equal.
+    # Amounts that differ by at most `slack` count as equal.
     slack = _SLACK_FACTOR * tolerance * links.top
     first_attempt = _find_fixed_point(links, np.zeros(2 * links.m), damping, tolerance, rounds)
     if first_attempt.stable:
@@ -106,7 +111,8 @@ def balanced(
     if cycle:
         return first_attempt._replace(cycle=cycle)
 
-    # Start again from a stable outcome. The messages then only have to balance it.
+    # Start again from a stable outcome. The messages then only have to balance it. A party's alternative to a link is
+    # the most that it could get on one of its other links, after the neighbour there has taken its gain.
     left_for_source = np.maximum(links.worths - gains[links.targets], 0.0)
     alternatives = links.greatest_of_others(left_for_source)
     second_attempt = _find_fixed_point(links, alternatives, damping, tolerance, rounds)
@@ -117,13 +123,16 @@ def _find_fixed_point(
     links: Links, alternatives: Values, damping: float, tolerance: float, rounds: int
 ) -> Balanced:
     """Return the fixed point that the messages reach from the given initial alternatives."""
-    alternatives, played = _settle_alternatives(links, alternatives, damping, tolerance * links.top, rounds)
+    alternatives, round_count = _settle_alternatives(
+        links, alternatives, damping, tolerance * links.top, rounds
+    )
     received_offers = offers(links, alternatives)[links.reverse]
-    gains = links.greatest(received_offers)
+    gains = links.greatest(received_offers)  # the best offer to each party
     slack = _SLACK_FACTOR * tolerance * links.top
     partners = pairs(links, gains, slack)
+    # An outcome with these gains exists if the deals are worth enough to pay all of them.
     is_stable = bool(gains.sum() <= _sum_deal_values(links, partners) + links.n * slack)
-    return Balanced(gains, partners, is_stable, cycle=(), rounds=played)
+    return Balanced(gains, partners, is_stable, cycle=(), rounds=round_count)
 
 
 def _sum_deal_values(links: Links, partners: Nodes) -> float:
@@ -139,12 +148,15 @@ def _settle_alternatives(
 
     Return the last alternatives and the number of rounds.
     """
-    if links.loops:  # numba is worth its start, so use the compiled form of the loop below
+    if (
+        links.loops
+    ):  # numba is available and saves time, so use `settled`, the compiled form of the loop below
         return settled(links, alternatives, damping, tolerance, rounds)
-    for played in range(1, rounds + 1):
-        change = links.greatest_of_others(offers(links, alternatives)[links.reverse]) - alternatives
+    for round_count in range(1, rounds + 1):
+        received_offers = offers(links, alternatives)[links.reverse]
+        change = links.greatest_of_others(received_offers) - alternatives
         if np.abs(change).max(initial=0.0) <= tolerance:
-            return alternatives, played
+            return alternatives, round_count
         alternatives = alternatives + damping * change
     return alternatives, rounds
 
@@ -156,30 +168,30 @@ def pairs(links: Links, asked: Values, slack: float) -> Nodes:
     only one possible partner left, it signs with this partner. The remaining parties are matched so that the total
     value of their deals is as great as possible.
     """
-    # `links.once` selects each link in one direction, from its lower to its higher node.
     low, high = links.sources[links.once], links.targets[links.once]
     worths = links.worths[links.once]
-    willing = (asked[low] + asked[high] <= worths + slack) & (worths > 0)
+    can_sign = (asked[low] + asked[high] <= worths + slack) & (worths > 0)
+    is_demanding = asked > slack
     arrays_as_bytes = [
-        array.tobytes() for array in (low[willing], high[willing], worths[willing], asked > slack)
+        array.tobytes() for array in (low[can_sign], high[can_sign], worths[can_sign], is_demanding)
     ]
     return _match_willing_pairs(*arrays_as_bytes).copy()  # the cache keeps the original
 
 
 @lru_cache(maxsize=4)
-def _match_willing_pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes) -> Nodes:
+def _match_willing_pairs(lows: bytes, highs: bytes, worths: bytes, demands: bytes) -> Nodes:
     """Return the partner of each party, (n,), for the links on which both parties want to sign.
 
     The arguments are arrays as bytes, so that the results can be cached. A run and its theory usually need the same
     matching, and networkx takes most of the time of a run.
 
-    `lows`, `highs` and `worths` have the two nodes of each link and the value of a deal. `wants` says for each party
+    `lows`, `highs` and `worths` have the two nodes of each link and the value of a deal. `demands` says for each party
     whether it demands a positive share.
     """
     import networkx as nx
 
-    demanding = np.frombuffer(wants, dtype=bool)
-    partners = np.full(len(demanding), -1)
+    is_demanding = np.frombuffer(demands, dtype=bool)
+    partners = np.full(len(is_demanding), -1)
     low, high = (np.frombuffer(ends, dtype=np.intp).tolist() for ends in (lows, highs))
     graph: nx.Graph[int] = nx.Graph()
     graph.add_weighted_edges_from(zip(low, high, np.frombuffer(worths).tolist(), strict=True))
@@ -189,9 +201,9 @@ def _match_willing_pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes)
     waiting = list(graph)
     while waiting:
         one = waiting.pop()
-        if one in graph and len(graph[one]) == 1 and demanding[one]:
+        if one in graph and len(graph[one]) == 1 and is_demanding[one]:
             (other,) = graph[one]
-            waiting += graph[other]
+            waiting += graph[other]  # these neighbours lose a possible partner, so look at them again
             partners[one], partners[other] = other, one
             graph.remove_nodes_from([one, other])
 
@@ -206,9 +218,11 @@ def _matching(graph: Any, component: set[int]) -> Iterable[tuple[int, int]]:
     import networkx as nx
 
     subgraph = graph.subgraph(component)
-    values = {worth for _, _, worth in graph.edges(component, data="weight")}
-    saved_microseconds = len(component) ** 2 / 10  # an estimate of the time that the compiled loop would save
-    if len(values) != 1 or not is_worthwhile(saved_microseconds, Loops.MATCHINGS):
+    distinct_worths = {worth for _, _, worth in graph.edges(component, data="weight")}
+    # If all links have the same value, the best matching is one with the most links, which a compiled loop can find.
+    # But numba takes time to start. The formula roughly estimates the time that the loop saves for so many nodes.
+    saved_microseconds = len(component) ** 2 / 10
+    if len(distinct_worths) != 1 or not is_worthwhile(saved_microseconds, Loops.MATCHINGS):
         return nx.max_weight_matching(subgraph)
     from .cardinality import matched
 
@@ -216,6 +230,7 @@ def _matching(graph: Any, component: set[int]) -> Iterable[tuple[int, int]]:
     index_of = {node: index for index, node in enumerate(nodes)}
     # Read the neighbours from the whole graph. They have the same order there, and each access to a subgraph is slow.
     neighbours = [[index_of[other] for other in graph[node]] for node in nodes]
+    # `matched` takes all neighbours in one array, and the index at which those of each node start.
     starts = np.cumsum([0, *map(len, neighbours)])
     partners = matched(starts, np.array([*chain.from_iterable(neighbours)], dtype=np.intp))
     return [(nodes[one], nodes[other]) for one, other in enumerate(partners.tolist()) if other > one]
@@ -231,7 +246,7 @@ def _find_odd_cycle_or_stable_gains(links: Links, slack: float) -> tuple[tuple[i
     import networkx as nx
 
     # Find the best fractional matching. There is one variable for each link, and one constraint for each node.
-    once = links.once  # the index of each link in one of its two directions
+    once = links.once
     ends = np.concatenate([links.sources[once], links.targets[once]])
     link_of_end = np.tile(np.arange(links.m), 2)
     incidence: Any = coo_array((np.ones(2 * links.m), (ends, link_of_end)), shape=(links.n, links.m))
@@ -240,7 +255,8 @@ def _find_odd_cycle_or_stable_gains(links: Links, slack: float) -> tuple[tuple[i
         -links.worths[once], A_ub=incidence.tocsr(), b_ub=np.ones(links.n), method="highs-ds"
     )
 
-    half_links = once[(solution.x > 0.25) & (solution.x < 0.75)]
+    is_half = (solution.x > 0.25) & (solution.x < 0.75)
+    half_links = once[is_half]
     if len(half_links):
         # If nobody demands anything, `pairs` returns a matching with the greatest value.
         partners = pairs(links, np.zeros(links.n), 0.0)

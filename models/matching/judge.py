@@ -17,6 +17,9 @@ __all__ = ["PROPERTIES", "Account", "judge"]
 
 _ROUNDING = 1e-9  # the largest error in the sum of two shares, relative to the greatest value of a deal
 
+# Each property has a name, a kind, a statement, and the condition under which a run puts it to the test. If this
+# condition is false, the property holds trivially, and its judgement is called vacuous. A violation names witnesses,
+# which are the nodes of the parties that show it.
 PROPERTIES = (
     Property(
         "agreement",
@@ -102,14 +105,16 @@ def _judge_agreement(account: Account) -> Judgement:
     has_honest_link = (is_honest[links.sources] & is_honest[links.targets]).any()
 
     lacks_deal = is_honest.copy()
-    for round_ in account.signed:
-        lacks_deal[round_.parties[round_.kept]] = False
+    for round_deals in account.signed:
+        parties_of_honoured_deals = round_deals.parties[round_deals.kept]
+        lacks_deal[parties_of_honoured_deals] = False
 
     unused_links = np.flatnonzero(lacks_deal[links.sources] & lacks_deal[links.targets])
     if not len(unused_links):
         return Judgement(Status.HELD, account.clock, vacuous=not has_honest_link)
     if account.play.over:
-        witnesses = int(links.sources[unused_links[0]]), int(links.targets[unused_links[0]])
+        link = unused_links[0]
+        witnesses = int(links.sources[link]), int(links.targets[link])
         return Judgement(Status.VIOLATED, account.clock, witnesses, "both parties are without a deal")
     return Judgement(Status.INCONCLUSIVE, reason="some parties have no deal yet", vacuous=not account.clock)
 
@@ -120,15 +125,20 @@ def _judge_validity(account: Account) -> Judgement:
     # additional last key keeps the result of the search inside the arrays, also for parties that are not neighbours.
     link_keys = np.append(links.sources * links.n + links.targets, links.n**2)
     worths = np.append(claimed.worths, np.nan)
+    allowed_error = _ROUNDING * claimed.top  # `top` is the greatest value of a deal
 
-    for step, (parties, shares, periods, _) in enumerate(account.signed, 1):
+    for step, round_deals in enumerate(account.signed, 1):
+        parties, shares = (
+            round_deals.parties,
+            round_deals.shares,
+        )  # each has a row of two entries for each deal
         deal_keys = parties[:, 0].astype(np.intp) * links.n + parties[:, 1]
         link_of_deal = np.searchsorted(link_keys, deal_keys)
         worth = worths[link_of_deal]
         are_strangers = link_keys[link_of_deal] != deal_keys
         has_negative_share = shares.min(axis=1) < 0
-        has_wrong_sum = np.abs(shares.sum(axis=1) - worth) > _ROUNDING * claimed.top
-        is_second_deal = _mark_second_deals(parties, periods)
+        has_wrong_sum = np.abs(shares.sum(axis=1) - worth) > allowed_error
+        is_second_deal = _mark_second_deals(parties, round_deals.periods)
         invalid_deals = np.flatnonzero(are_strangers | has_negative_share | has_wrong_sum | is_second_deal)
         if not len(invalid_deals):
             continue
@@ -148,16 +158,19 @@ def _judge_validity(account: Account) -> Judgement:
 
 
 def _mark_second_deals(parties: NDArray[np.int32], periods: NDArray[np.intp]) -> NDArray[np.bool_]:
-    """Return for each deal whether one of its parties made an earlier deal in the same period."""
+    """Return for each deal whether one of its parties made an earlier deal in the same period.
+
+    A round can have several periods. Deals in the same period count as made at the same time.
+    """
     if (np.diff(periods) > 0).all():  # each deal has its own period
         return np.zeros(len(periods), dtype=bool)
     # Each deal gives two pairs (period, party), one after the other. Mark all pairs that have occurred before.
-    _, first_occurrences = np.unique(
-        np.stack([periods.repeat(2), parties.ravel()]), axis=1, return_index=True
-    )
-    repeated = np.ones(parties.size, dtype=bool)
-    repeated[first_occurrences] = False
-    return repeated[::2] | repeated[1::2]
+    period_and_party = np.stack([periods.repeat(2), parties.ravel()])
+    _, first_occurrences = np.unique(period_and_party, axis=1, return_index=True)
+    is_repeated = np.ones(parties.size, dtype=bool)
+    is_repeated[first_occurrences] = False
+    first_party_repeats, second_party_repeats = is_repeated[::2], is_repeated[1::2]
+    return first_party_repeats | second_party_repeats
 
 
 def _judge_stability(account: Account) -> Judgement:
@@ -166,13 +179,15 @@ def _judge_stability(account: Account) -> Judgement:
     reason = "both parties would gain from a deal with each other"
     if account.odd_cycle:
         reason += f"; the odd cycle {account.odd_cycle} excludes all stable outcomes"
-    return _judge_by_witnesses(account.play.blocking(account.links), reason, account)
+    blocking_pair = account.play.blocking(account.links)  # two such neighbours; empty if there are none
+    return _judge_by_witnesses(blocking_pair, reason, account)
 
 
 def _judge_balance(account: Account) -> Judgement:
     reason = "the deal does not divide its surplus as theory predicts"
-    witnesses = account.play.unbalanced(account.links)
-    return _judge_by_witnesses(witnesses, reason, account, step=account.play.date_imbalance())
+    parties_of_unbalanced_deal = account.play.unbalanced(account.links)
+    step_of_deal = account.play.date_imbalance()
+    return _judge_by_witnesses(parties_of_unbalanced_deal, reason, account, step=step_of_deal)
 
 
 def _judge_by_witnesses(
@@ -189,7 +204,8 @@ def _judge_by_witnesses(
 
 def _judge_termination(account: Account) -> Judgement:
     if account.play.over:
-        return Judgement(Status.HELD, account.clock, vacuous=not account.links.m)
+        has_links = account.links.m > 0
+        return Judgement(Status.HELD, account.clock, vacuous=not has_links)
     return Judgement(
         Status.INCONCLUSIVE,
         reason="the bargaining has not ended yet",
