@@ -162,9 +162,8 @@ class Terms:
         true_rates = self.rates(units)
         lowest_rate, highest_rate, _ = self.honest_rates(units)
         self._initial_rate_range = lowest_rate, highest_rate
-        if (
-            rule.priced and self.any_lie
-        ):  # a rule is priced if parties barter goods, and do not exchange money
+        # A rule is priced if parties barter goods, and do not exchange money.
+        if rule.priced and self.any_lie:
             self.odds = self._compute_claimed_odds(traitors, units, true_rates)
         self._opening = true_rates * self.odds / self._true_odds  # the claimed rates at the start
 

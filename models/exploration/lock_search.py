@@ -133,9 +133,9 @@ class LockSearch:
             # The run needs one operation of each thread, and one by which a thread enters the critical section.
             needed = [allowed & (np.arange(thread_count) == thread) for thread in range(thread_count)]
             needed.append(allowed & enters)
-            is_suitable_component = np.ones(
-                state_count, dtype=bool
-            )  # there are at most as many components as states
+
+            # A component is suitable if it has all these operations. There are at most as many components as states.
+            is_suitable_component = np.ones(state_count, dtype=bool)
             for operations in needed:
                 has_operation = np.zeros(state_count, dtype=bool)
                 has_operation[component_of_state[before[operations]]] = True

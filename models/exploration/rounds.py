@@ -183,9 +183,8 @@ class RoundGraph:
         # Round r has the phases 2r and 2r + 1, and the first round is r = 1.
         current_phase = max(phases)
         past_rounds = (current_phase - 2) // 2
-        renumber = (
-            self.protocol.renumbered
-        )  # subtracts a number from all round numbers in a state or a message
+        # This function subtracts a number from all round numbers in a machine's state or in a message.
+        renumber = self.protocol.renumbered
         rewound = []
         for party in parties:
             state = renumber(party.state, past_rounds)

@@ -296,9 +296,8 @@ class Results:
 
         trades = prepend_step_0(self.trades)
         prices = prepend_step_0(theory.price, nan)
-        counts = (
-            trades.ravel()
-        )  # `spreads`, `means` and `alphas` split the prices paid into groups of these sizes
+        # `spreads`, `means` and `alphas` split the prices paid into groups of these sizes.
+        counts = trades.ravel()
         period_gains = np.diff(self.gained.sum(axis=2), axis=1, prepend=np.sum(self.start))
         surplus = period_gains + self.trades * self.tax
 

@@ -148,9 +148,8 @@ def _settle_alternatives(
 
     Return the last alternatives and the number of rounds.
     """
-    if (
-        links.loops
-    ):  # numba is available and saves time, so use `settled`, the compiled form of the loop below
+    # If numba is available and saves time, use `settled`, which is the compiled form of the loop below.
+    if links.loops:
         return settled(links, alternatives, damping, tolerance, rounds)
     for round_count in range(1, rounds + 1):
         received_offers = offers(links, alternatives)[links.reverse]

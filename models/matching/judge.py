@@ -128,10 +128,7 @@ def _judge_validity(account: Account) -> Judgement:
     allowed_error = _ROUNDING * claimed.top  # `top` is the greatest value of a deal
 
     for step, round_deals in enumerate(account.signed, 1):
-        parties, shares = (
-            round_deals.parties,
-            round_deals.shares,
-        )  # each has a row of two entries for each deal
+        parties, shares = round_deals.parties, round_deals.shares  # both have the shape (deals, 2)
         deal_keys = parties[:, 0].astype(np.intp) * links.n + parties[:, 1]
         link_of_deal = np.searchsorted(link_keys, deal_keys)
         worth = worths[link_of_deal]

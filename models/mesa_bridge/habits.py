@@ -23,7 +23,10 @@ from .versions import agent_records
 
 __all__ = ["HabitChecks", "is_own", "unwatch"]
 
-_BEHAVIOURS = "tactic trader exchange matching controller algorithm behaviour lock recovery rule protocol"
+_BEHAVIOUR_PARAMETERS = (
+    "tactic", "trader", "exchange", "matching", "controller", "algorithm", "behaviour", "lock", "recovery", "rule",
+    "protocol",
+)  # fmt: skip
 """The parameters that define what honest parties do. If a model has several of them, the first one matters most."""
 
 
@@ -35,7 +38,7 @@ class HabitChecks(mesa.Model):
 
     if TYPE_CHECKING:  # `MesaBridge` and `AgreementModel` define these members
         clock: int
-        _is_fixed: bool  # true except while the model itself works
+        _is_fixed: bool  # false while the model's own code runs, as in a step; true between such calls
         _looked_at: bool  # whether the parties have been created
 
         @property
@@ -48,27 +51,31 @@ class HabitChecks(mesa.Model):
 
     @cached_property
     def _uncalled_since(self) -> dict[tuple[type, str], int | None]:
-        """For each class of the user's agents and its method `step` or `advance`, the step since which no call came.
+        """The step from which a method of the user's agents has waited for its first call, by class and method name.
 
-        The value is None if the method is not watched: it was called or reported, or accord itself calls it.
+        The methods are `step` and `advance`. The value is None if the method is not watched: it has been called, the
+        user has been warned of it, or accord itself calls it.
         """
         return {}
 
     def _watch_methods(self, agent: Agent) -> None:
-        """Put a stand-in in front of the agent's own `step` and `advance`, until their first call."""
+        """Watch whether the methods `step` and `advance` that the user wrote for an agent are ever called.
+
+        The agent gets a stand-in for each method: an instance attribute that hides the method until its first call.
+        """
         for name in ("step", "advance"):
             if is_own(getattr(type(agent), name)):
-                is_called_by_accord = getattr(agent, "_acts", False)
-                since = self._uncalled_since.setdefault(
-                    (type(agent), name), None if is_called_by_accord else self.clock
-                )
-                if since is not None:
+                key = type(agent), name
+                if key not in self._uncalled_since:
+                    is_called_by_accord = getattr(agent, "_acts", False)
+                    self._uncalled_since[key] = None if is_called_by_accord else self.clock
+                if self._uncalled_since[key] is not None:
                     vars(agent)[name] = partial(_first_call, agent, name)
                     self._has_additions = True
 
-    def _stop_watching(self, kind: type, name: str) -> None:
-        self._uncalled_since[kind, name] = None
-        for agent in self._agents_by_type.get(kind, ()):
+    def _stop_watching(self, agent_class: type, name: str) -> None:
+        self._uncalled_since[agent_class, name] = None
+        for agent in self._agents_by_type.get(agent_class, ()):
             unwatch(agent, name)
 
     def _check_habits(self) -> None:
@@ -81,11 +88,13 @@ class HabitChecks(mesa.Model):
             )
         if not self._looked_at and not is_of_accord(type(self).parties):
             self._look()  # the user's own `parties` may create agents whose methods must be watched
-        for (kind, name), since in list(self._uncalled_since.items()):
-            if since is not None and self._agents_by_type.get(kind) and not self._may_call(kind, name, since):
-                self._stop_watching(kind, name)
+        for (agent_class, name), since in list(self._uncalled_since.items()):
+            if since is None or not self._agents_by_type.get(agent_class):
+                continue
+            if not self._may_call(agent_class, name, since):
+                self._stop_watching(agent_class, name)
                 _warn_of_habit(
-                    f"{model_name} does not call {kind.__name__}.{name}; {self._advice_on(kind, name)}"
+                    f"{model_name} does not call {agent_class.__name__}.{name}; {self._advice_on(agent_class, name)}"
                 )
         if not self.running and _is_unused(self.__dict__.get("datacollector")):
             _warn_of_habit(
@@ -93,20 +102,19 @@ class HabitChecks(mesa.Model):
                 "step(), or in the method advance of a subclass"
             )
 
-    def _may_call(self, kind: type, name: str, since: int) -> bool:
+    def _may_call(self, agent_class: type, name: str, since: int) -> bool:
         """Return whether the model's code may call a method, although the stand-in has seen no call so far."""
         # A string counts as a mention, because Mesa calls methods by name, as in `agents.do("step")`.
-        mentioning_functions = []
-        for names, strings in self._names_and_strings_in_user_code:
-            if name in names or name in strings:
-                mentioning_functions.append(names)
+        user_functions = self._names_and_strings_in_user_code
+        is_mentioned = any(name in names or name in strings for names, strings in user_functions)
 
         # A call through the class, as in `agents.do(Walker.step)`, bypasses the stand-in.
         may_call_through_class = any(
-            kind.__name__ in names and name in names for names in mentioning_functions
+            agent_class.__name__ in names and name in names for names, _ in user_functions
         )
-        can_still_come = self.running or since == self.clock
-        return may_call_through_class or (bool(mentioning_functions) and can_still_come)
+        # A method has had no chance of a call if the watch began only at the current step.
+        may_be_called_later = self.running or since == self.clock
+        return may_call_through_class or (is_mentioned and may_be_called_later)
 
     @cached_property
     def _names_and_strings_in_user_code(self) -> list[tuple[tuple[str, ...], list[str]]]:
@@ -115,12 +123,13 @@ class HabitChecks(mesa.Model):
         for owner in (self, *type(self).__mro__):
             codes += [method.__code__ for method in read_members(owner).values() if is_own(method)]
 
-        words = []
-        for code in codes:  # the list grows
+        names_and_strings = []
+        # The code of a nested function is a constant of the outer one, so the list grows during the loop.
+        for code in codes:
             codes += [constant for constant in code.co_consts if isinstance(constant, CodeType)]
-            texts = [constant for constant in code.co_consts if isinstance(constant, str)]
-            words.append((code.co_names, texts))
-        return words
+            strings = [constant for constant in code.co_consts if isinstance(constant, str)]
+            names_and_strings.append((code.co_names, strings))
+        return names_and_strings
 
     def check_idle_call(self, name: str) -> None:
         """Check a call of `step` or `advance` of a party that has no such method of its own.
@@ -130,7 +139,8 @@ class HabitChecks(mesa.Model):
         InputError
             If the call comes from outside the model, and no agent has this method. The call then does nothing at all.
         """
-        if any(name == method for _, method in self._uncalled_since):
+        some_agent_has_method = any(name == method for _, method in self._uncalled_since)
+        if some_agent_has_method:
             return
         model_name = type(self).__name__
         reason = f"the parties of {model_name} have no {name} of their own, because the model moves them"
@@ -139,17 +149,18 @@ class HabitChecks(mesa.Model):
         if self._has_engine():
             _warn_of_habit(f"{reason}; call only super().advance()")
 
-    def _advice_on(self, kind: type, name: str) -> str:
+    def _advice_on(self, agent_class: type, name: str) -> str:
         """Return how the user can give parties of this model a behaviour, in place of a method that nobody calls."""
+        # `acting` lists the parameters of the scenario that accept a class of agents.
         accepts_agents = {"rule", "protocol", "mechanism"} & {*self.scenario.acting}
-        if accepts_agents and name == "step" and issubclass(kind, Party):
-            parameter = "conduct" if issubclass(kind, Traitor) else self.scenario.acting[0]
-            return f"pass the class to the model as {parameter}={kind.__name__}"
+        if accepts_agents and name == "step" and issubclass(agent_class, Party):
+            parameter = "conduct" if issubclass(agent_class, Traitor) else self.scenario.acting[0]
+            return f"pass the class to the model as {parameter}={agent_class.__name__}"
         advice_to_call = f"call self.agents.shuffle_do({name!r}) in the method advance of your own model"
         if not self._has_engine():
             return advice_to_call
 
-        for parameter in _BEHAVIOURS.split():
+        for parameter in _BEHAVIOUR_PARAMETERS:
             ancestors = type(getattr(self.scenario, parameter, None)).__mro__
             if Parameters in ancestors:
                 # The class directly below `Parameters` is the base of all behaviours of this kind.
@@ -175,7 +186,9 @@ def _first_call(agent: Agent, name: str, *arguments: Any, **keywords: Any) -> An
 
 def unwatch(agent: Agent, name: str) -> None:
     """Remove the stand-in for a method of an agent."""
-    if getattr(vars(agent).get(name), "func", None) is _first_call:
+    attribute = vars(agent).get(name)
+    # A stand-in is a `partial` of `_first_call`.
+    if getattr(attribute, "func", None) is _first_call:
         del vars(agent)[name]
 
 

@@ -29,9 +29,9 @@ from .versions import MODELS_HAVE_EVENTS, MODELS_HAVE_STEPS, count_steps_begun, 
 
 __all__ = ["MesaBridge"]
 
-_GENERATORS = "random", "rng", "_seed", "_rng"
+_RANDOM_ATTRIBUTES = "random", "rng", "_seed", "_rng"
 """The attributes of `mesa.Model` for random numbers."""
-_DISCARDED = np.random.default_rng(0)
+_PLACEHOLDER_RNG = np.random.default_rng(0)
 """A generator for Mesa's constructor. accord replaces everything that the constructor makes with it."""
 
 
@@ -46,7 +46,7 @@ class MesaBridge(HabitChecks):
     has_own_code = False
     """Whether the model or a part of the scenario is code of the user."""
     _is_fixed = False
-    """Whether parameters are protected from changes: always, except while the model itself works."""
+    """Whether parameters are protected from changes: always, except while the model's own code runs, as in a step."""
     _is_building = True
     """Whether `setup` or `parties` is running."""
     _has_default_agents = False
@@ -54,18 +54,20 @@ class MesaBridge(HabitChecks):
     _last_agent_id = 0
     """The largest id of an agent so far."""
     _looked_at = False
-    """Whether the parties have been created."""
+    """Whether the parties have been created. `_look` creates them when the agents are first read."""
     _agents_by_node: dict[int, Party] | None = None
-    """The agent of each node; None after a change of the agents."""
+    """The cache behind the property `_agent_of_node`; None after a change of the agents."""
+    # Unless a model assigns its own, `grid` gives the network as a space of Mesa, and `G` says where the graph is.
     grid: Any = DefaultGrid()
     G: Any = MissingGraph()
     _default_grid: Any = None
     """The space behind `grid`; None until it is asked for."""
 
     def __init__(self) -> None:
-        super().__init__(rng=_DISCARDED)
-        for name in _GENERATORS:
+        super().__init__(rng=_PLACEHOLDER_RNG)
+        for name in _RANDOM_ATTRIBUTES:
             self.__dict__.pop(name, None)  # see the properties with these names
+        # Here and below, writing to `__dict__` bypasses `__setattr__` of `AgreementModel`, which guards parameters.
         self.__dict__["_created_agents"] = {}
 
     @abstractmethod
@@ -95,6 +97,7 @@ class MesaBridge(HabitChecks):
         attributes = self.__dict__
         # Mesa sets the attribute `step` of each model to `_wrapped_step`. Any other value comes from the user.
         has_other_steps = "advance" in attributes or attributes.get("step") != self._wrapped_step
+        # `_has_additions` is true if the user has added a data collector, or agents with their own steps.
         is_changed = self._has_additions or has_other_steps
         has_events = MODELS_HAVE_EVENTS and len(self._event_list) > 1  # the next step is always an event
         return self.has_original_steps() and not is_changed and not has_events
@@ -133,7 +136,8 @@ class MesaBridge(HabitChecks):
         InputError
             If this version of Mesa cannot make a part of a step.
         """
-        self.run_until((self.time if MODELS_HAVE_EVENTS else self.clock) + duration)
+        now = self.time if MODELS_HAVE_EVENTS else self.clock
+        self.run_until(now + duration)
 
     def run_until(self, end_time: float) -> None:
         """Run the model until a time, or until the run is over. The run starts at time 0.
@@ -196,6 +200,7 @@ class MesaBridge(HabitChecks):
         By default, each node of `network` gets a `Negotiator` or a `Traitor`. If a model of the user does not derive
         from a model of the catalogue and creates agents itself, it gets no others.
         """
+        # A model has an engine if code of accord moves its parties, as in the models of the catalogue.
         has_engine = self._has_engine()
         has_created_agents = bool(self._last_agent_id)
         if has_engine or not has_created_agents:
@@ -270,7 +275,9 @@ class MesaBridge(HabitChecks):
         sources, targets, _ = network.edge_list
         self._default_grid.set_links(zip(sources.tolist(), targets.tolist(), strict=True))
         agents: Mapping[int, Agent] = self._agent_of_node
-        self._default_grid.seat_agents(agents or dict(enumerate(self.agents)))
+        if not agents:  # no agent has a node, so place the agents on the nodes in their order
+            agents = dict(enumerate(self.agents))
+        self._default_grid.seat_agents(agents)
         return self._default_grid
 
     def _look(self) -> None:
@@ -293,7 +300,8 @@ class MesaBridge(HabitChecks):
 
         _ = self._agent_of_node  # fill this cache before the user can change the set of agents
         # If `setup` is still running and there are no agents, it may build its network later. Then try again.
-        self._looked_at = bool(self._last_agent_id) or not self._is_building
+        must_try_again = self._is_building and not self._last_agent_id
+        self._looked_at = not must_try_again
 
     @contextmanager
     def _building_agents(self) -> Iterator[None]:
@@ -321,12 +329,16 @@ class MesaBridge(HabitChecks):
     @classmethod
     def _has_engine(cls) -> bool:
         """Return whether the class is, or derives from, a model of accord that moves its parties itself."""
-        advance_methods = (vars(kind).get("advance") for kind in cls.__mro__ if is_of_accord(kind))
+        # Such a model implements `advance`, which is abstract in the base class.
+        advance_methods = (vars(base).get("advance") for base in cls.__mro__ if is_of_accord(base))
         return any(method and not hasattr(method, "__isabstractmethod__") for method in advance_methods)
 
     @property
     def _has_fixed_parties(self) -> bool:
-        """Whether the model would ignore a party that is added or removed now."""
+        """Whether the model would ignore a party that is added or removed now.
+
+        An engine always ignores it. A model of the user with default agents ignores it if its own code is not running.
+        """
         if self._is_building:
             return False
         return self._has_engine() or (self._is_fixed and self._has_default_agents)
@@ -345,13 +357,15 @@ class MesaBridge(HabitChecks):
             self._look()
             if isinstance(agent, Party):
                 self._check_newcomer(agent)
-        elif self._has_default_agents:  # the model creates agents itself after all
+        elif self._has_default_agents:
+            # The model creates agents itself after all, so they replace the default agents.
             self._has_default_agents = False
             if self._is_building and _has_node(agent) and agent.node == len(self._all_agents):
                 # The user has numbered this agent by the count of all agents, which included the default agents.
+                # Without them, it is the first agent.
                 agent.node = 0
-            for default in list(self._all_agents):
-                default.remove()
+            for default_agent in list(self._all_agents):
+                default_agent.remove()
             self._last_agent_id = 0
 
         super().register_agent(agent)
@@ -363,7 +377,7 @@ class MesaBridge(HabitChecks):
     def _give_id(self, agent: Agent) -> None:
         """Give an agent its id. The id of a party follows from its node."""
         node = getattr(agent, "node", None) if isinstance(agent, Party) else None
-        agent.unique_id = 1 + (self._last_agent_id if node is None else node)
+        agent.unique_id = self._last_agent_id + 1 if node is None else node + 1
         self.__dict__["_last_agent_id"] = max(self._last_agent_id, agent.unique_id)
 
     def _check_newcomer(self, party: Party) -> None:

@@ -28,11 +28,17 @@ __all__ = ["Collected"]
 
 Columns = dict[str, NDArray[Any]]
 
-_REPORTED = "_reported"
-_KEYS = ("step", "party")
-_CHANGEABLE = (list, set, dict, deque, np.ndarray)
-_SAME = 1e-9
+_NAME_CLASH_SUFFIX = "_reported"
+_INDEX_NAMES = ("step", "party")
+_MUTABLE_TYPES = (list, set, dict, deque, np.ndarray)
+_TIME_TOLERANCE = 1e-9
 """Times that differ by less are equal. Mesa adds up intervals, and ten times 0.1 is then 0.9999999999999999."""
+
+# A DataCollector stores a row for each agent and time: the time, the agent's `unique_id`, and the value of each
+# reporter. The "records" of a group of agent reporters map each time to such rows.
+_ID_POSITION = 1
+_FIRST_VALUE_POSITION = 2
+_NUMERIC_KINDS = "biuf"  # numpy's codes for booleans, integers, unsigned integers and floats
 
 
 class Collected:
@@ -45,47 +51,53 @@ class Collected:
         self._model = model
         self._simulator = simulator
         self._taken = taken
-        self._ends: list[float] = []  # the times of the start and of the end of each step
+        self._step_end_times: list[float] = []  # the times of the start and of the end of each step
         # Mesa 3.3 does not store the times at which a model collects data, so accord notes them after each event
-        self._seen: Any = None  # the latest DataCollector
-        self._noted: list[float] = []  # the time of each value of the model reporters
-        self._agents: dict[float, Any] = {}  # the records of `agent_reporters`, by time
-        self._kinds: dict[float, Any] = {}  # those of `agenttype_reporters`
+        self._latest_collector: Any = None
+        self._noted_times: list[float] = []  # the time of each value of the model reporters
+        self._agent_records_by_time: dict[float, Any] = {}  # of `agent_reporters`
+        self._type_records_by_time: dict[float, Any] = {}  # of `agenttype_reporters`
         self.end_step()
 
     def end_step(self) -> None:
         """Note that the model has made a step, or that it was created."""
-        time: float = len(self._ends)
+        # If neither the model nor a simulator has a time, the number of the step serves as the time.
+        time: float = len(self._step_end_times)
         if MODELS_HAVE_TIME:
             time = self._model.time
         elif self._simulator is not None:
             time = self._simulator.time
         self.note(time)
-        self._ends.append(time)
+        self._step_end_times.append(time)
 
     def note(self, time: float) -> None:
         """Note that the model may have collected data at the given time."""
         collector = self._collector
         # the data of a DataCollector that the model has replaced does not count
-        if collector is not self._seen:
-            self._seen, self._noted, self._agents, self._kinds = collector, [], {}, {}
-        count = len(next(iter(_values(collector).values()), ()))
-        if count < len(self._noted):  # the model has deleted its data
-            self._noted.clear()
-        self._noted += [time] * (count - len(self._noted))
-        if MODELS_HAVE_TIME:
-            return
-        for noted, records in zip((self._agents, self._kinds), agent_records(collector), strict=True):
-            latest = next(reversed(records.values()), None)
-            if latest is not next(reversed(noted.values()), None):
-                noted[time] = latest
+        if collector is not self._latest_collector:
+            self._latest_collector = collector
+            self._noted_times = []
+            self._agent_records_by_time = {}
+            self._type_records_by_time = {}
+
+        # All model reporters have equally many values. Those that are new get this time.
+        values_of_first_reporter = next(iter(_read_model_values(collector).values()), ())
+        value_count = len(values_of_first_reporter)
+        if value_count < len(self._noted_times):  # the model has deleted its data
+            self._noted_times.clear()
+        self._noted_times += [time] * (value_count - len(self._noted_times))
+
+        if not MODELS_HAVE_TIME:  # newer versions of Mesa store the records of agents by time themselves
+            records_by_step, type_records_by_step = agent_records(collector)
+            _note_new_rows(self._agent_records_by_time, records_by_step, time)
+            _note_new_rows(self._type_records_by_time, type_records_by_step, time)
 
     def last(self) -> dict[str, Any]:
         """Return the last value of each model reporter."""
-        names = self._names
+        column_of_reporter = self._column_of_reporter
         return {
-            names[name]: make_storable(values[-1]) if values else None
-            for name, values in _values(self._collector).items()
+            column_of_reporter[reporter]: make_storable(values[-1]) if values else None
+            for reporter, values in _read_model_values(self._collector).items()
         }
 
     def means(self, without: Collection[int] = ()) -> dict[str, float]:
@@ -93,14 +105,16 @@ class Collected:
 
         The agents whose `unique_id` is in `without` do not count.
         """
-        last = max((time for _, records in self._agent_data() for time in records), default=0.0)
+        last_time = max(self._list_agent_report_times(), default=0.0)
         means = {}
-        for name, values in self._agents_at({0: last}).items():
+        # Only one time is read, so the step in the keys of the values is a placeholder.
+        for name, values in self._read_agent_values({0: last_time}).items():
             column = values_to_column([*values.values()])
-            if column.dtype.kind not in "biuf":
+            if column.dtype.kind not in _NUMERIC_KINDS:
                 continue
             if without:
-                column = column[np.array([agent not in without for _, agent in values], dtype=bool)]
+                is_counted = np.array([agent_id not in without for _, agent_id in values], dtype=bool)
+                column = column[is_counted]
             with np.errstate(all="ignore"):
                 means[name] = float(pd.Series(column).mean())
         return means
@@ -110,24 +124,25 @@ class Collected:
 
         A mean is NaN at a moment without data. Values that are not numbers count as missing.
         """
-        times, moment_of_time = self._moments()
-        columns = self._names
+        times, moment_of_time = self._number_moments()
+        column_of_reporter = self._column_of_reporter
         totals = {name: np.zeros(len(times)) for name in names}
         counts = {name: np.zeros(len(times)) for name in names}
-        for reporters, records in self._agent_data():
+        for reporters, records in self._list_agent_reporter_groups():
             rows_by_moment = {moment_of_time[time]: rows for time, rows in records.items()}
+            # Put the rows of all moments into one list. `moments` has the moment of each row.
             rows = [*chain.from_iterable(rows_by_moment.values())]
             sizes = np.array([*map(len, rows_by_moment.values())], dtype=np.intp)
             moments = np.repeat(np.array([*rows_by_moment], dtype=np.intp), sizes)
             is_counted = np.ones(len(rows), dtype=bool)
             if without:
-                is_counted = ~np.isin([*map(itemgetter(1), rows)], [*without])
+                is_counted = ~np.isin([*map(itemgetter(_ID_POSITION), rows)], [*without])
 
-            for place, reporter in enumerate(reporters, 2):
-                if columns[reporter] in names:
-                    values = _convert_to_numbers([*map(itemgetter(place), rows)])
+            for position, reporter in enumerate(reporters, _FIRST_VALUE_POSITION):
+                name = column_of_reporter[reporter]
+                if name in names:
+                    values = _convert_to_numbers([*map(itemgetter(position), rows)])
                     is_known = is_counted & ~np.isnan(values)
-                    name = columns[reporter]
                     with np.errstate(all="ignore"):
                         totals[name] += np.bincount(moments[is_known], values[is_known], len(times))
                     counts[name] += np.bincount(moments[is_known], minlength=len(times))
@@ -136,70 +151,85 @@ class Collected:
 
     def list_reporter_columns(self) -> list[str]:
         """Return the columns of all reporters, of the model and of its agents."""
-        return [*self._names.values()]
+        return [*self._column_of_reporter.values()]
 
     def by_step(self) -> Columns:
         """Return the model reporters with one value for each step: the latest one that was collected in it."""
-        size = len(self._ends)
-        return {"step": np.arange(size), **self._reported([*map(self._step_at, self._times)], size)}
+        step_count = len(self._step_end_times)
+        step_of_value = [self._find_step(time) for time in self._model_report_times]
+        return {"step": np.arange(step_count), **self._build_model_columns(step_of_value, step_count)}
 
     def agents_by_step(self, steps: Collection[int]) -> "dict[str, pd.Series[Any]]":
         """Return the latest values of each agent reporter in some steps, with the index (`step`, `party`).
 
         Collections are left out, because the model may have changed them since.
         """
-        times = sorted(time for _, records in self._agent_data() for time in records)
-        latest = {self._step_at(time): time for time in times}
-        reports = self._agents_at({step: latest[step] for step in steps if step in latest})
-        return {
-            name: pd.Series(
-                values_to_column([*values.values()]), pd.MultiIndex.from_tuples(values, names=_KEYS)
-            )
-            for name, values in reports.items()
-            if not any(issubclass(kind, _CHANGEABLE) for kind in {*map(type, values.values())})
+        latest_time_of_step = {
+            self._find_step(time): time for time in sorted(self._list_agent_report_times())
         }
+        time_of_step = {step: latest_time_of_step[step] for step in steps if step in latest_time_of_step}
+
+        series_by_name: dict[str, pd.Series[Any]] = {}
+        for name, values in self._read_agent_values(time_of_step).items():
+            value_types = {*map(type, values.values())}
+            if not any(issubclass(value_type, _MUTABLE_TYPES) for value_type in value_types):
+                column = values_to_column([*values.values()])
+                series_by_name[name] = pd.Series(
+                    column, pd.MultiIndex.from_tuples(values, names=_INDEX_NAMES)
+                )
+        return series_by_name
 
     def steps(self) -> Columns:
         """Return the columns of the frame `steps`, with one row for each moment."""
-        times, numbers = self._moments()
+        times, moment_of_time = self._number_moments()
+        moment_of_value = [moment_of_time[time] for time in self._model_report_times]
         return {
             "step": np.arange(len(times)),
-            **self._timed(times),
-            **self._reported([numbers[time] for time in self._times], len(times)),
+            **self._build_time_column(times),
+            **self._build_model_columns(moment_of_value, len(times)),
         }
 
     def parties(self, *, every: bool) -> Columns:
         """Return the columns of the frame `parties`, at the first and the last moment with data, or at every moment."""
-        times, numbers = self._moments()
-        parts = [
-            (reporters, {numbers[time]: agents_then(rows) for time, rows in records.items()})
-            for reporters, records in self._agent_data()
+        times, moment_of_time = self._number_moments()
+        # `agents_then` returns the rows with the values as they were collected, even if the model changed them later.
+        groups = [
+            (reporters, {moment_of_time[time]: agents_then(rows) for time, rows in records.items()})
+            for reporters, records in self._list_agent_reporter_groups()
         ]
-        if not parts:
+        if not groups:
             return {}
-        moments = sorted({moment for _, records in parts for moment in records})
-        columns: dict[str, list[Any]] = {name: [] for reporters, _ in parts for name in reporters}
-        steps: list[int] = []
-        agents: list[Any] = []
-        for moment in moments if every else sorted({*moments[:1], *moments[-1:]}):
-            collected = [(reporters, records[moment]) for reporters, records in parts if moment in records]
-            present = dict.fromkeys(record[1] for _, records in collected for record in records)
-            steps += [moment] * len(present)
-            agents += present
-            for name, column in columns.items():
-                at = {
-                    record[1]: record[2 + reporters.index(name)]
-                    for reporters, records in collected
-                    if name in reporters
-                    for record in records
-                }
-                column += map(at.get, present)
-        names = self._names
+        moments = sorted({moment for _, rows_by_moment in groups for moment in rows_by_moment})
+        if not every and len(moments) > 2:
+            moments = [moments[0], moments[-1]]
+
+        # These lists get one entry for each row of the frame.
+        row_moments: list[int] = []
+        agent_ids: list[Any] = []
+        values_by_reporter: dict[str, list[Any]] = {name: [] for reporters, _ in groups for name in reporters}
+        for moment in moments:
+            groups_now = [
+                (reporters, rows_by_moment[moment])
+                for reporters, rows_by_moment in groups
+                if moment in rows_by_moment
+            ]
+            present_ids = dict.fromkeys(row[_ID_POSITION] for _, rows in groups_now for row in rows)
+            row_moments += [moment] * len(present_ids)
+            agent_ids += present_ids
+            for reporter, values in values_by_reporter.items():
+                value_of_agent = _index_values_by_agent(reporter, groups_now)
+                values += map(value_of_agent.get, present_ids)
+
+        column_of_reporter = self._column_of_reporter
+        reporter_columns = {
+            column_of_reporter[reporter]: values_to_column(values)
+            for reporter, values in values_by_reporter.items()
+        }
         return {
-            "step": np.array(steps, dtype=np.int64),
-            **self._timed([times[step] for step in steps]),
-            "party": np.array(agents, dtype=None if agents else np.int64),
-            **{names[name]: values_to_column(column) for name, column in columns.items()},
+            "step": np.array(row_moments, dtype=np.int64),
+            **self._build_time_column([times[moment] for moment in row_moments]),
+            "party": np.array(agent_ids, dtype=None if agent_ids else np.int64),
+            **reporter_columns,
         }
 
     def tables(self) -> Columns:
@@ -209,122 +239,177 @@ class Collected:
         """
         collector = self._collector
         tables = getattr(collector, "tables", {})
-        texts = [
-            json.dumps({text: column_then(collector, table, name) for name, text in _texts(columns).items()})
-            for table, columns in tables.items()
-        ]
+        json_texts = []
+        for table, columns in tables.items():
+            # `column_then` returns the values as they were added, even if the model changed them later.
+            values_by_heading = {
+                heading: column_then(collector, table, column)
+                for column, heading in _make_distinct_texts(columns).items()
+            }
+            json_texts.append(json.dumps(values_by_heading))
         return {
-            "table": np.array([*_texts(tables).values()], dtype=object),
-            "columns": np.array(texts, dtype=object),
+            "table": np.array([*_make_distinct_texts(tables).values()], dtype=object),
+            "columns": np.array(json_texts, dtype=object),
         }
 
     @property
     def _collector(self) -> Any:
         """The DataCollector of the model: its attribute `datacollector`, or else the only one; None without one."""
-        named = getattr(self._model, "datacollector", None)
-        if named is not None:
-            return named
-        own = {
+        usual_collector = getattr(self._model, "datacollector", None)
+        if usual_collector is not None:
+            return usual_collector
+        collectors = {
             name: value for name, value in vars(self._model).items() if isinstance(value, mesa.DataCollector)
         }
-        if len({*map(id, own.values())}) > 1:
+        if len({*map(id, collectors.values())}) > 1:  # several attributes may refer to the same collector
             raise InputError(
-                f"{type(self._model).__name__} has several DataCollectors: {', '.join(own)}; assign the one that "
-                "accord reads to self.datacollector"
+                f"{type(self._model).__name__} has several DataCollectors: {', '.join(collectors)}; assign the one "
+                "that accord reads to self.datacollector"
             )
-        return next(iter(own.values()), None)
+        return next(iter(collectors.values()), None)
 
     @property
-    def _names(self) -> dict[Any, str]:
-        """The column of each reporter."""
-        texts = _texts(
-            [*_values(self._collector), *(name for names, _ in self._agent_data() for name in names)]
+    def _column_of_reporter(self) -> dict[Any, str]:
+        """The name of the column for each reporter, of the model and of its agents."""
+        reporters = [*_read_model_values(self._collector)]
+        for agent_reporters, _ in self._list_agent_reporter_groups():
+            reporters += agent_reporters
+        text_of_reporter = _make_distinct_texts(reporters)
+        column_of_text = choose_unused_column_names(
+            text_of_reporter.values(), self._taken, _NAME_CLASH_SUFFIX
         )
-        columns = choose_unused_column_names(texts.values(), self._taken, _REPORTED)
-        return {name: columns[text] for name, text in texts.items()}
+        return {reporter: column_of_text[text] for reporter, text in text_of_reporter.items()}
 
     @property
-    def _times(self) -> Sequence[float]:
-        """The time of each value of the model reporters."""
-        times = collection_times(self._collector)
-        return times if len(times) == len(self._noted) else self._noted
+    def _model_report_times(self) -> Sequence[float]:
+        """The time of each value of the model reporters: Mesa's times if it has one for each, and else accord's."""
+        mesa_times = collection_times(self._collector)
+        return mesa_times if len(mesa_times) == len(self._noted_times) else self._noted_times
 
-    def _moments(self) -> tuple[list[float], dict[float, int]]:
+    def _list_agent_report_times(self) -> list[float]:
+        """Return the times at which agent reporters have collected data. A time can occur once for each group."""
+        return [time for _, records in self._list_agent_reporter_groups() for time in records]
+
+    def _number_moments(self) -> tuple[list[float], dict[float, int]]:
         """Return the time of each moment, and the number of the moment that each time belongs to."""
-        collected = (time for _, records in self._agent_data() for time in records)
-        times: list[float] = []
-        numbers = {}
-        for time in sorted({*self._ends, *self._times, *collected}):
-            if times and time - times[-1] < _SAME:
-                times[-1] = time
+        moment_times: list[float] = []
+        moment_of_time = {}
+        for time in sorted(
+            {*self._step_end_times, *self._model_report_times, *self._list_agent_report_times()}
+        ):
+            if moment_times and time - moment_times[-1] < _TIME_TOLERANCE:
+                moment_times[-1] = time
             else:
-                times.append(time)
-            numbers[time] = len(times) - 1
-        return times, numbers
+                moment_times.append(time)
+            moment_of_time[time] = len(moment_times) - 1
+        return moment_times, moment_of_time
 
-    def _agent_data(self) -> Iterator[tuple[list[str], Mapping[float, Any]]]:
-        """Yield groups of agent reporters, and the records that they collected at each time."""
+    def _list_agent_reporter_groups(self) -> Iterator[tuple[list[str], Mapping[float, Any]]]:
+        """Yield the names and the records of the reporters for all agents, and then of those for each agent type."""
         collector = self._collector
-        agents, kinds = agent_records(collector) if MODELS_HAVE_TIME else (self._agents, self._kinds)
+        if MODELS_HAVE_TIME:
+            records, type_records = agent_records(collector)
+        else:
+            records, type_records = self._agent_records_by_time, self._type_records_by_time
+
         if getattr(collector, "agent_reporters", None):
-            yield [*collector.agent_reporters], agents
-        for kind, reporters in getattr(collector, "agenttype_reporters", {}).items():
-            yield [*reporters], {time: by_kind[kind] for time, by_kind in kinds.items() if kind in by_kind}
+            yield [*collector.agent_reporters], records
+        for agent_type, reporters in getattr(collector, "agenttype_reporters", {}).items():
+            records_of_type = {
+                time: rows_by_type[agent_type]
+                for time, rows_by_type in type_records.items()
+                if agent_type in rows_by_type
+            }
+            yield [*reporters], records_of_type
 
-    def _step_at(self, time: float) -> int:
-        """Return the step to which a time belongs."""
-        return min(bisect_left(self._ends, time - _SAME), len(self._ends) - 1)
+    def _find_step(self, time: float) -> int:
+        """Return the first step that ends at or after a time; the last step if there is none."""
+        step = bisect_left(self._step_end_times, time - _TIME_TOLERANCE)
+        return min(step, len(self._step_end_times) - 1)
 
-    def _agents_at(self, times: Mapping[int, float]) -> dict[str, dict[tuple[int, Any], Any]]:
-        """Return the values of each agent reporter at some times, by the key of the time and by `unique_id`."""
-        names = self._names
-        reports: dict[str, dict[tuple[int, Any], Any]] = {}
-        for reporters, records in self._agent_data():
-            rows = [((key, row[1]), row) for key, time in times.items() for row in records.get(time, ())]
-            for place, name in enumerate(reporters, 2):
-                reports.setdefault(names[name], {}).update({at: row[place] for at, row in rows})
-        return reports
+    def _read_agent_values(self, time_of_step: Mapping[int, float]) -> dict[str, dict[tuple[int, Any], Any]]:
+        """Return the values of each agent reporter at some times, by its column and then by (step, `unique_id`)."""
+        column_of_reporter = self._column_of_reporter
+        values_by_column: dict[str, dict[tuple[int, Any], Any]] = {}
+        for reporters, records in self._list_agent_reporter_groups():
+            row_by_key = {
+                (step, row[_ID_POSITION]): row
+                for step, time in time_of_step.items()
+                for row in records.get(time, ())
+            }
+            for position, reporter in enumerate(reporters, _FIRST_VALUE_POSITION):
+                values = values_by_column.setdefault(column_of_reporter[reporter], {})
+                values.update({key: row[position] for key, row in row_by_key.items()})
+        return values_by_column
 
-    def _timed(self, times: Sequence[float]) -> Columns:
+    def _build_time_column(self, times: Sequence[float]) -> Columns:
         """Return the column `time`. It is missing if neither the model nor a simulator has a time."""
         if not MODELS_HAVE_TIME and self._simulator is None:
             return {}
-        taken = {*self._taken, *self._names.values()}
-        name = (
-            choose_unused_column_names(["mesa_time"], taken, "_")["mesa_time"] if "time" in taken else "time"
-        )
+        taken = {*self._taken, *self._column_of_reporter.values()}
+        name = "time"
+        if name in taken:
+            name = choose_unused_column_names(["mesa_time"], taken, "_")["mesa_time"]
         return {name: np.array(times, dtype=np.float64)}
 
-    def _reported(self, places: Sequence[int], size: int) -> Columns:
-        """Return a column for each model reporter, with its values at the given places. Later values replace others."""
+    def _build_model_columns(self, row_of_value: Sequence[int], row_count: int) -> Columns:
+        """Return a column for each model reporter, in which its k-th value stands in the row `row_of_value[k]`.
+
+        If several values belong to the same row, the last one counts.
+        """
         columns = {}
-        names = self._names
-        for name, values in _values(self._collector).items():
+        column_of_reporter = self._column_of_reporter
+        for reporter, values in _read_model_values(self._collector).items():
             if values:
-                at = dict(zip(places, values, strict=False))
-                columns[names[name]] = values_to_column([at.get(place) for place in range(size)])
+                value_of_row = dict(zip(row_of_value, values, strict=False))
+                values_in_rows = [value_of_row.get(row) for row in range(row_count)]
+                columns[column_of_reporter[reporter]] = values_to_column(values_in_rows)
         return columns
+
+
+def _note_new_rows(rows_by_time: dict[float, Any], rows_by_step: dict[Any, Any], time: float) -> None:
+    """Add the last entry of Mesa's `rows_by_step` to `rows_by_time`, unless it is already the last entry there."""
+    latest_rows = next(reversed(rows_by_step.values()), None)
+    latest_noted_rows = next(reversed(rows_by_time.values()), None)
+    if latest_rows is not latest_noted_rows:
+        rows_by_time[time] = latest_rows
+
+
+def _index_values_by_agent(
+    reporter: str, groups: Sequence[tuple[list[str], Sequence[Any]]]
+) -> dict[Any, Any]:
+    """Return the values of a reporter by `unique_id`. Each group has its reporters, and its rows at one moment."""
+    value_of_agent = {}
+    for reporters, rows in groups:
+        if reporter in reporters:
+            position = _FIRST_VALUE_POSITION + reporters.index(reporter)
+            for row in rows:
+                value_of_agent[row[_ID_POSITION]] = row[position]
+    return value_of_agent
 
 
 def _convert_to_numbers(values: Sequence[Any]) -> NDArray[np.float64]:
     """Return reported values as floats, with NaN for those that are not numbers."""
     column = values_to_column(values)
-    if column.dtype.kind not in "biuf":
+    if column.dtype.kind not in _NUMERIC_KINDS:
         column = np.array([value if isinstance(value, int | float) else np.nan for value in column])
     return column.astype(np.float64)
 
 
-def _values(collector: Any) -> Mapping[str, list[Any]]:
+def _read_model_values(collector: Any) -> Mapping[str, list[Any]]:
     """Return the collected values of each model reporter."""
     values: Mapping[str, list[Any]] = getattr(collector, "model_vars", {})
     return values
 
 
-def _texts(names: Collection[Any]) -> dict[Any, str]:
+def _make_distinct_texts(names: Collection[Any]) -> dict[Any, str]:
     """Return a different text for each name. Names can be other objects, such as the number 1 next to the text "1"."""
     texts = {name: str(name) for name in names}
-    used = {name for name in names if isinstance(name, str)}
-    for name in [key for key in texts if not isinstance(key, str)]:
-        texts[name] = choose_unused_column_names([str(name)], used, _REPORTED)[str(name)]
-        used.add(texts[name])
+    # A name that is already a text stays as it is. Any other name gets a suffix if its text is taken.
+    taken = {name for name in names if isinstance(name, str)}
+    other_names = [name for name in texts if not isinstance(name, str)]
+    for name in other_names:
+        text = texts[name]
+        texts[name] = choose_unused_column_names([text], taken, _NAME_CLASH_SUFFIX)[text]
+        taken.add(texts[name])
     return texts

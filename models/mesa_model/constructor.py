@@ -27,6 +27,9 @@ from .simulator import new_simulator
 
 __all__ = ["ClassAddress", "Constructor", "inspect_constructor", "nodes", "passes_to_parent"]
 
+# Two kinds of scenarios occur here. accord's `Scenario` has the settings of a run. A "Mesa scenario" is an object of
+# Mesa's own class `Scenario`, in which the constructor of a user's model can receive its parameters.
+
 _SEEDS = "rng", "seed"
 _RESERVED = {*_SEEDS, "simulator", "scenario"}
 """The parameters that accord sets itself."""
@@ -50,11 +53,12 @@ class Constructor:
     own: Mapping[str, inspect.Parameter]  # the parameters that its constructor takes, also through `**kwargs`
     scenario: Any  # the class of the Mesa scenario that the constructor takes; None if it takes none
     is_open: bool  # whether the constructor accepts parameters with any name
-    infers_scenario: bool = False  # whether only the default of `scenario` shows its class
+    infers_scenario: bool = False  # whether only the type of a default value shows the scenario's class
 
     @cached_property
     def settings(self) -> dict[str, inspect.Parameter]:
         """The parameters that users set, including those of the Mesa scenario."""
+        # If the constructor takes no Mesa scenario, `scenario` is an ordinary parameter.
         reserved = _RESERVED - {"scenario"} if self.scenario is None else _RESERVED
         parameters = {**self.own, **self._scenario_parameters}
         return {name: parameter for name, parameter in parameters.items() if name not in reserved}
@@ -95,11 +99,17 @@ class Constructor:
 
         if self.scenario is not None and "scenario" not in given:
             arguments["scenario"] = self._create_scenario(scenario_values, seed)
-        elif scenario_values:  # the given scenario takes the place of the default
-            parameters = {**self.own, "scenario": _build_parameter("scenario", given["scenario"])}
-            arguments["scenario"] = replace(self, own=parameters)._create_scenario(scenario_values, seed)
+        elif scenario_values:
+            # The user gives a scenario and also some of its fields. Treat this scenario as if it were the default in
+            # the signature, so that the other fields keep its values.
+            parameters = {**self.own, "scenario": _build_parameter("scenario", default=given["scenario"])}
+            with_given_default = replace(self, own=parameters)
+            arguments["scenario"] = with_given_default._create_scenario(scenario_values, seed)
+
+        # If the constructor declares a class of Mesa scenarios, the seed reaches it only inside the scenario.
         seed_names = [name for name in _SEEDS if name in self.own]
-        if seed_names and (self.scenario is None or self.infers_scenario):
+        declares_scenario = self.scenario is not None and not self.infers_scenario
+        if seed_names and not declares_scenario:
             arguments[seed_names[0]] = seed
 
         seeding = Seeding(self.kind, seed)
@@ -109,15 +119,20 @@ class Constructor:
 
     def depends_on_default_scenario(self, given: Collection[str]) -> bool:
         """Return whether the default scenario in the signature changes a run with the `given` parameters."""
-        # Earlier versions ignored this default, unless it was the only sign of the scenario's class.
+        # The question is whether a run differs from that of earlier versions of accord. They ignored this default,
+        # unless it was the only sign of the scenario's class.
         if self._default_scenario is None or self.infers_scenario:
             return False
-        unset = self._changed_defaults.keys() - filter(self._belongs_to_scenario, given)
-        return bool(unset) or type(self._default_scenario) is not self.scenario
+        given_fields = {name for name in given if self._belongs_to_scenario(name)}
+        supplies_values = bool(self._changed_defaults.keys() - given_fields)
+        has_other_class = type(self._default_scenario) is not self.scenario
+        return supplies_values or has_other_class
 
     def list_ignored_fallbacks(self, given: Collection[str]) -> list[str]:
         """Return the fields that code such as ``scenario or Harvest(n=500)`` sets in vain, unless they are `given`."""
-        return sorted(self._fallback_fields - {name for name in given if self._belongs_to_scenario(name)})
+        # accord always passes a scenario, so the part after `or` never runs.
+        given_fields = {name for name in given if self._belongs_to_scenario(name)}
+        return sorted(self._fallback_fields - given_fields)
 
     def _create_scenario(self, values: Mapping[str, Any], seed: int) -> Any:
         """Return the Mesa scenario of a run. Fields that are not in `values` keep the default in the signature."""
@@ -125,7 +140,8 @@ class Constructor:
             return self.scenario(rng=seed, **values)
 
         if self.infers_scenario and self._default_scenario.rng is not None:
-            # Keep the seed of the default, as a direct call of the constructor would. A caution reports equal seeds.
+            # Keep the seed of the default, as a direct call of the constructor would. Another check warns the user
+            # if runs have equal seeds.
             seed = _copy_if_mutable(self._default_scenario.rng)
         default_values = {
             name: _copy_if_mutable(value)
@@ -174,16 +190,20 @@ class Constructor:
         defaults = self.scenario if self._default_scenario is None else self._default_scenario
         parameters = {}
         for owner in reversed(self.scenario.__mro__):
-            namespace = {**vars(owner), **getattr(sys.modules.get(owner.__module__), "__dict__", {})}
+            module_globals = getattr(sys.modules.get(owner.__module__), "__dict__", {})
+            namespace = {**vars(owner), **module_globals}  # the names that annotations can use
             for name, annotation in read_annotations(owner).items():
                 default = getattr(defaults, name, inspect.Parameter.empty)
                 parameters[name] = _build_parameter(name, default, _resolve_hint(annotation, namespace))
-        if self.infers_scenario:  # a field with one of accord's own names keeps its default
+        if self.infers_scenario:  # users cannot set a field whose name accord's `Scenario` also has
             parameters = {name: parameters[name] for name in parameters if not hasattr(Scenario, name)}
         return {name: parameter for name, parameter in parameters.items() if not name.startswith("_")}
 
     def _belongs_to_scenario(self, name: str) -> bool:
-        """Return whether a parameter goes to the Mesa scenario. An unknown one does, unless the constructor is open."""
+        """Return whether a parameter goes to the Mesa scenario.
+
+        An unknown name goes there too, unless the constructor itself accepts any name.
+        """
         if self.scenario is None or name in self.own:
             return False
         return name in self._scenario_parameters or not self.is_open
@@ -200,14 +220,16 @@ def inspect_constructor(kind: type[mesa.Model]) -> Constructor:
     # Go up the classes as long as each constructor passes its `**kwargs` on. `parent_call` describes the call in the
     # previous constructor. Users cannot set the arguments that this call already supplies.
     for owner in kind.__mro__:
-        if "__init__" not in vars(owner) or parent_call.parent not in ("", owner.__name__):
+        # A call of `super().__init__` reaches the next constructor, but `Parent.__init__` skips to the named class.
+        is_skipped = parent_call.parent not in ("", owner.__name__)
+        if "__init__" not in vars(owner) or is_skipped:
             continue
         init = vars(owner)["__init__"]
-        signature = [*read_signature(init).parameters.values()][1:]
+        signature = [*read_signature(init).parameters.values()][1:]  # without `self`
         if owner is mesa.Model:  # it passes all other parameters on to `object`, which refuses them
             signature = [parameter for parameter in signature if parameter.name in _SEEDS]
-        # Only `Society` defines `_run_class`. Its settings are its keyword-only parameters, because its other
-        # arguments are a class of agents and dotted names.
+        # `Society` is accord's ready-made Mesa model, and the only class that defines `_run_class`. Its settings are
+        # its keyword-only parameters, because its other arguments are a class of agents and dotted names.
         if "_run_class" in vars(owner):
             signature = [parameter for parameter in signature if parameter.kind is parameter.KEYWORD_ONLY]
             parent_call = parent_call._replace(positional_count=0)
@@ -225,7 +247,7 @@ def inspect_constructor(kind: type[mesa.Model]) -> Constructor:
             break
         use = _analyse_kwargs(init, kwargs_names[0])
         is_open |= use.is_open
-        for name, default in use.read.items():
+        for name, default in use.defaults.items():
             parameters.setdefault(name, _build_parameter(name, default))
         if use.parent_call is None:
             break
@@ -239,12 +261,13 @@ def inspect_constructor(kind: type[mesa.Model]) -> Constructor:
 
 def passes_to_parent(kind: type[mesa.Model], name: str) -> bool:
     """Return whether a parameter leaves the user's constructors by name, in a call of a parent's constructor."""
+    # Only the most basic class whose constructor has this parameter counts.
     for owner in reversed(kind.__mro__):
         init = vars(owner).get("__init__")
         if inspect.isfunction(init) and name in read_signature(init).parameters:
             calls = (node for node in nodes(init) if isinstance(node, ast.Call))
-            of_parents = (call for call in calls if _read_last_name(call.func) == "__init__")
-            return any(keyword.arg == name for call in of_parents for keyword in call.keywords)
+            parent_calls = (call for call in calls if _read_last_name(call.func) == "__init__")
+            return any(keyword.arg == name for call in parent_calls for keyword in call.keywords)
     return False
 
 
@@ -285,7 +308,7 @@ class _ParentCall(NamedTuple):
 class _KwargsUse(NamedTuple):
     """The use that a constructor makes of its ``**kwargs``."""
 
-    read: Mapping[str, Any]  # the parameters that it reads by their names, with their defaults
+    defaults: Mapping[str, Any]  # the parameters that it reads by their names, with their defaults
     parent_call: _ParentCall | None  # the call that passes them on to its parent class; None if there is none
     is_open: bool  # whether it also uses them in another way
 
@@ -294,26 +317,30 @@ def _analyse_kwargs(init: Any, kwargs_name: str) -> _KwargsUse:
     """Return how a constructor uses its ``**kwargs``, whose name is `kwargs_name`."""
     init = inspect.unwrap(init)
     syntax_nodes = nodes(init)
-    if syntax_nodes:  # the signature can show another name, as in a `Society`
+    if syntax_nodes:  # take the name from the code, because a custom `__signature__` can show another one
         kwargs_name = inspect.getargs(init.__code__).varkw or kwargs_name
 
-    read: dict[str, Any] = {}
+    defaults: dict[str, Any] = {}
     parent_call = None
-    # Count all uses of the variable, and subtract those of the forms kwargs.get("key", default), kwargs["key"],
-    # "key" in kwargs, and parent.__init__(**kwargs). Any other use could read a parameter with any name.
+    # Count all uses of the variable, and subtract those that have one of the four forms below. Any other use could read
+    # a parameter with any name.
     unexplained_uses = sum(_is_variable(node, kwargs_name) for node in syntax_nodes)
     for node in syntax_nodes:
         match node:
-            case ast.Call(ast.Attribute(variable, method), [ast.Constant(str(key)), *default]) if (
+            # kwargs.get("key", default)
+            case ast.Call(ast.Attribute(variable, method), [ast.Constant(str(key)), *arguments]) if (
                 method in _DICT_READERS and _is_variable(variable, kwargs_name)
             ):
-                read[key] = _read_literal_default(default)
+                defaults[key] = _read_literal_default(arguments)
+            # kwargs["key"]
             case ast.Subscript(variable, ast.Constant(str(key))) if _is_variable(variable, kwargs_name):
-                read.setdefault(key, None)
+                defaults.setdefault(key, None)
+            # "key" in kwargs
             case ast.Compare(ast.Constant(str(key)), [ast.In() | ast.NotIn()], [variable]) if _is_variable(
                 variable, kwargs_name
             ):
-                read.setdefault(key, None)
+                defaults.setdefault(key, None)
+            # parent.__init__(**kwargs)
             case ast.Call(ast.Attribute(parent, "__init__"), values, keywords) if (
                 parent_call is None and _are_unpacked(kwargs_name, keywords)
             ):
@@ -323,9 +350,9 @@ def _analyse_kwargs(init: Any, kwargs_name: str) -> _KwargsUse:
         unexplained_uses -= 1
 
     if not syntax_nodes or unexplained_uses > 0:
-        return _KwargsUse(read, parent_call, is_open=True)
+        return _KwargsUse(defaults, parent_call, is_open=True)
     may_read_all_variables = not {"locals", "vars"}.isdisjoint(init.__code__.co_names)
-    return _KwargsUse(read, parent_call, is_open=may_read_all_variables)
+    return _KwargsUse(defaults, parent_call, is_open=may_read_all_variables)
 
 
 def _are_unpacked(kwargs_name: str, keywords: list[ast.keyword]) -> bool:
@@ -365,10 +392,10 @@ def _read_last_name(expression: ast.expr) -> str:
     return ast.unparse(expression).rpartition(".")[2]
 
 
-def _read_literal_default(default: list[Any]) -> Any:
+def _read_literal_default(arguments_after_key: list[Any]) -> Any:
     """Return the default in a call such as ``kwargs.get("width", 20)``; None if it is not a literal."""
     try:
-        return ast.literal_eval(default[0]) if default else None
+        return ast.literal_eval(arguments_after_key[0]) if arguments_after_key else None
     except ValueError:
         return None
 

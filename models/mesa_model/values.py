@@ -39,9 +39,12 @@ _MAX_DEPTH = 32  # readers of Parquet refuse lists that are nested much deeper
 _ADDRESS = re.compile(r" at 0x[0-9a-fA-F]+")
 # `pd.option_context` takes the names and the values of options in turn.
 _UNABRIDGED_PANDAS_OPTIONS = (
-    *("display.max_rows", None, "display.max_columns", None, "display.max_colwidth", None),
-    *("display.max_seq_items", None, "display.precision", 17),
-)
+    "display.max_rows", None,
+    "display.max_columns", None,
+    "display.max_colwidth", None,
+    "display.max_seq_items", None,
+    "display.precision", 17,
+)  # fmt: skip
 
 
 class Listed(list[Any]):
@@ -72,7 +75,7 @@ def make_storable(value: Any) -> Any:
         plain = _copy_as_builtins(value)
     except RecursionError:  # a collection that contains itself
         return complete_text(value)
-    if isinstance(plain, _ObjectText):
+    if isinstance(plain, _ObjectText):  # the whole value has no plain form, so store its `str`
         return complete_text(value)
     if type(plain) in SCALARS:
         return plain
@@ -96,15 +99,16 @@ def add_reporter_columns(
 
     `reports` has one entry for each step in the frame, with the values of all parties by reporter.
     """
-    names = choose_unused_column_names(reports[0], {"run", *columns}, "_reported")
+    column_of_reporter = choose_unused_column_names(reports[0], {"run", *columns}, "_reported")
     reported = {}
-    for name, column in names.items():
-        reported[column] = values_to_column([value for report in reports for value in report[name]])
+    for reporter, column in column_of_reporter.items():
+        reported[column] = values_to_column([value for report in reports for value in report[reporter]])
     return columns | reported
 
 
 def complete_text(value: Any, written: Any = str) -> str:
     """Return the text of an object with all numbers and digits of its arrays, and without addresses in memory."""
+    # `written` is the function that makes the text, `str` or `repr`.
     with np.printoptions(threshold=sys.maxsize, floatmode="unique"):
         text = written(value)
         if "\n" in text:  # the object may contain a Series or a DataFrame
@@ -123,8 +127,10 @@ def is_same(one: Any, other: Any) -> bool:
         return one == other or (len(one) == len(other) and all(map(is_same, one, other)))
     if isinstance(one, list) or isinstance(other, list):
         return str(one) == str(other)
-    missing = pd.isna(one), pd.isna(other)
-    return all(missing) if any(missing) else bool(one == other)
+    are_missing = pd.isna(one), pd.isna(other)
+    if any(are_missing):
+        return all(are_missing)
+    return bool(one == other)
 
 
 def _copy_as_builtins(value: Any) -> Any:
@@ -156,8 +162,10 @@ def _copy_array(values: NDArray[Any]) -> Any:
         return values.tolist()
     # Durations and dates become texts, because `tolist` would turn some of them into numbers without a unit.
     if kind in "mM":
-        return [*map(_copy_array, map(np.asarray, values))] if values.ndim else str(values[()])
-    # Python has no longer floats, and Parquet has no complex numbers. `values[()]` is the only entry of the array.
+        if values.ndim == 0:
+            return str(values[()])  # the only entry of an array without axes
+        return [_copy_array(np.asarray(entry)) for entry in values]
+    # Python has no floats with more than 64 bits, and Parquet has no complex numbers, so both become texts.
     if values.ndim == 0 and kind in "fc":
         return _ObjectText(values[()])
     return _copy_as_builtins(values.tolist())
@@ -183,7 +191,7 @@ def _copy_foreign_object(value: Any) -> Any:
 
 
 def _label_items(labels: Sequence[Any], items: Sequence[Any]) -> Any:
-    """Return a dict, or pairs if some labels have equal texts or cannot be keys."""
+    """Return the items by their labels: as a dict, or as a list of pairs if some labels are equal or unhashable."""
     pairs = [*zip(map(_copy_as_builtins, labels), items, strict=True)]
     try:
         by_label = dict(pairs)
@@ -209,12 +217,13 @@ def _fits_parquet_list(plain: Any) -> bool:
     for _ in range(_MAX_DEPTH):
         kinds = {*map(type, items)} - {NoneType}
         if kinds and kinds <= {list, tuple}:
-            items = [*chain.from_iterable(filter(None, items))]
+            items = [*chain.from_iterable(filter(None, items))]  # `filter` skips None and empty lists
         elif int in kinds:
-            limit = 2**53 if float in kinds else 2**63 - 1  # floats cannot express all greater integers
+            # Integers must fit into 64 bits. Among floats they become floats, which are exact only up to 2**53.
+            limit = 2**53 if float in kinds else 2**63 - 1
             integers = (item for item in items if type(item) is int)
             return kinds <= {int, float} and all(abs(integer) <= limit for integer in integers)
-        else:
+        else:  # all values must be of one scalar type
             return len(kinds) <= 1 and kinds <= SCALARS
     return False
 
@@ -228,4 +237,5 @@ def _replace_tuples_by_lists(plain: Sequence[Any]) -> list[Any]:
 
 def is_finite(value: Any) -> bool:
     """Return whether a value of the user's model is a finite number."""
-    return isinstance(value, (float, int, Real, np.bool_)) and isfinite(value)  # the test for `Real` is slow
+    # `Real` includes `float` and `int`. They come first, because the test for `Real` is slow.
+    return isinstance(value, (float, int, Real, np.bool_)) and isfinite(value)

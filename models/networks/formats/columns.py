@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 __all__ = ["FRAME", "Asked", "Columns", "Nobody", "Source", "Target", "Weight", "advice", "texts"]
 
-FRAME: Final = Path("given")
+FRAME: Final = Path("given")  # a table from a data frame has this object in place of its file
 """The name of a data frame in messages."""
 
 _SHOWN_ROWS: Final = 3  # an error message shows so many rows of the table
@@ -31,13 +31,16 @@ def _integer_to_text(value: Any) -> Any:
 def _to_tuple_of_texts(value: Any) -> Any:
     if value is None:
         return None
-    return tuple(map(_integer_to_text, value if isinstance(value, list | tuple) else [value]))
+    entries = value if isinstance(value, list | tuple) else [value]
+    return tuple(map(_integer_to_text, entries))
 
 
 def _to_weight_column(value: Any) -> Any:
     return None if isinstance(value, str) and value == "none" else _integer_to_text(value)
 
 
+# These are the types of the parameters with which users describe a table. The number of a column is stored as a text.
+# In a survey, each row has a respondent (the source), and one or more columns with the friends that they name.
 Weight = Annotated[
     str | None,
     BeforeValidator(_to_weight_column),
@@ -75,11 +78,11 @@ Nobody = Annotated[
 class Asked:
     """What the user says about a table. The topology `file` explains the parameters."""
 
-    sheet: str | None = None
+    sheet: str | None = None  # the sheet of a workbook
     source: str | None = None
     target: tuple[str, ...] | None = None
     nobody: tuple[str, ...] | None = None
-    where: str | None = None
+    where: str | None = None  # a condition that selects rows
 
     @property
     def ends(self) -> tuple[str, ...]:
@@ -134,13 +137,15 @@ class Columns:
             if normalise(name) in normalised_names:
                 return normalised_names.index(normalise(name))
 
+        # A column can also be given as "3" or "column 3".
         number_match = re.fullmatch(r"(?:column )?([0-9]{1,9})", name)
         if number_match:
             column = int(number_match[1]) - self.first
             if 0 <= column < self.width:
                 return column
-        elif names:
-            raise InputError(f"{self.file}: {UnknownNameError('column', name, [*filter(None, names)])}")
+        elif names:  # the user has given an unknown name, so list the names in the header
+            error = UnknownNameError("column", name, [*filter(None, names)])
+            raise InputError(f"{self.file}: {error}")
         raise InputError(
             f"{self.file}: there is no column {name!r:.80}; use a number from {self.first} to "
             f"{self.first + self.width - 1}. {self._describe_first_rows()}"
@@ -150,10 +155,9 @@ class Columns:
         """Return the error for a table with several readings, each of which has a source and its targets."""
         suggestions = []
         for source, targets in readings:
-            typed_targets = [*map(self._choose_name_or_number, targets)]
-            suggestions.append(
-                advice(self.file, self.asked, self._choose_name_or_number(source), typed_targets)
-            )
+            source_argument = self._choose_name_or_number(source)
+            target_arguments = [self._choose_name_or_number(target) for target in targets]
+            suggestions.append(advice(self.file, self.asked, source_argument, target_arguments))
         return InputError(
             f"{self.file}: {reason}; name the columns source and target, or use {' or '.join(suggestions)}. "
             f"{self._describe_first_rows()}"
@@ -162,15 +166,20 @@ class Columns:
     def _choose_name_or_number(self, column: int) -> str | int:
         """Return the name of a column if it is easy to type, and otherwise its number."""
         name = self.name(column)
+        # A name is easy if it is short, has no special characters, and no earlier column has the same name.
         is_easy = re.fullmatch(r"[A-Za-z_][\w .-]{0,30}", name) and self.find(name) == column
         return name if is_easy or name.isdecimal() else column + self.first
 
     def _describe_first_rows(self) -> str:
         rows = self.table.iloc[:_SHOWN_ROWS, :_SHOWN_COLUMNS].astype(object).to_numpy().tolist()
-        # `split` and `join` replace line breaks and repeated blanks by single blanks.
-        shown = [shorten_text(" | ".join(" ".join(str(entry).split()) for entry in row)) for row in rows]
-        header = shorten_text(" ".join(" | ".join(self.header).split())) if self.header else "none"
-        return f"Header: {header}. First rows: {' / '.join(shown)}"
+        row_texts = [shorten_text(" | ".join(_collapse_blanks(str(entry)) for entry in row)) for row in rows]
+        header = shorten_text(_collapse_blanks(" | ".join(self.header))) if self.header else "none"
+        return f"Header: {header}. First rows: {' / '.join(row_texts)}"
+
+
+def _collapse_blanks(text: str) -> str:
+    """Replace line breaks and repeated blanks by single blanks."""
+    return " ".join(text.split())
 
 
 def advice(file: Path, asked: Asked, source: str | int, targets: Sequence[str | int]) -> str:
@@ -183,15 +192,20 @@ def advice(file: Path, asked: Asked, source: str | int, targets: Sequence[str | 
     if file is FRAME:
         return ", ".join(f"{key}={value!r}" for key, value in ends.items())
     parameters = {"path": file.as_posix(), **vars(asked), **ends}
-    words = ", ".join(f"{key}={written(value)}" for key, value in parameters.items() if value is not None)
-    return f'network="file({words})"'
+    arguments = ", ".join(f"{key}={written(value)}" for key, value in parameters.items() if value is not None)
+    return f'network="file({arguments})"'
 
 
 def texts(column: "pd.Series[Any]") -> "pd.Series[Any]":
     """Return the entries of a column as names. Programs write the number 5 as 5.0 if another entry is missing."""
-    if column.dtype.kind in "iu" and not column.hasnans:
+    has_only_integers = column.dtype.kind in "iu" and not column.hasnans
+    if has_only_integers:
         return column.astype(str)
-    names = column.astype(str).where(column.notna(), "").astype(str).str.strip()
+    filled = column.astype(str).where(column.notna(), "")  # a missing entry becomes an empty text
+    names = filled.astype(str).str.strip()
+
     # Look for numbers only among the first entries, and in the last entry in alphabetical order.
     has_numbers = any(map(is_amount, names.iloc[:100])) or is_amount(str(names.max()))
-    return names.str.replace(r"^(-?\d+)\.0+$", r"\1", regex=True) if has_numbers else names
+    if not has_numbers:
+        return names
+    return names.str.replace(r"^(-?\d+)\.0+$", r"\1", regex=True)  # 5.0 becomes 5

@@ -38,10 +38,20 @@ __all__ = ["read"]
 _FORMATS: Final = ("fullmatrix", "edgelist1", "edgelist2", "nodelist1", "nodelist2")
 # A setting is N=5, NR=5, NC=5, NM=2, FORMAT=EDGELIST1 or DIAGONAL ABSENT. NR, NC and NM count the rows, the columns
 # and the matrices, and N stands for both NR and NC.
-_SETTING: Final = re.compile(r"\b(?:(n|nr|nc|nm|format)\s*=|(diagonal)\b)\s*(\w+)", re.IGNORECASE)
+_SETTING: Final = re.compile(
+    r"\b(?:(n|nr|nc|nm|format)\s*="  # group 1: a key before an equals sign
+    r"|(diagonal)\b)"  # group 2: the only key without an equals sign
+    r"\s*(\w+)",  # group 3: the value
+    re.IGNORECASE,
+)
 # The heading of a list of labels, such as ROW LABELS: or LABELS EMBEDDED.
-_LABELS: Final = re.compile(r"\b(?:(row|col|level|matrix)\w*\s+)?labels\b\s*(embedded)?\s*:?", re.IGNORECASE)
-_ENTRY: Final = re.compile(r'"([^"]*)"|([^\s,"]+)')  # with or without quotes
+_LABELS: Final = re.compile(
+    r"\b(?:(row|col|level|matrix)\w*\s+)?"  # group 1: the axis, if there is one
+    r"labels\b\s*"
+    r"(embedded)?\s*:?",  # group 2: this word, if the labels stand among the data
+    re.IGNORECASE,
+)
+_ENTRY: Final = re.compile(r'"([^"]*)"|([^\s,"]+)')  # group 1 is an entry in quotes, group 2 one without
 
 
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
@@ -80,24 +90,25 @@ class _Header:
     @property
     def has_two_modes(self) -> bool:
         """Whether the rows and the columns of the matrix are different nodes."""
-        rows, columns = (self.labels.get(axis) for axis in ("row", "col"))
-        have_different_labels = bool(rows and columns) and rows != columns
+        row_labels, column_labels = self.labels.get("row"), self.labels.get("col")
+        have_different_labels = bool(row_labels and column_labels) and row_labels != column_labels
         return self.format.endswith("2") or self.rows != self.columns or have_different_labels
 
 
 def _parse_header(file: Path, text: str) -> _Header:
-    settings = {(key or flag).lower(): value.lower() for key, flag, value in _SETTING.findall(text)}
+    settings = {(key or diagonal).lower(): value.lower() for key, diagonal, value in _SETTING.findall(text)}
     data_format = settings.get("format", "fullmatrix")
     if data_format not in _FORMATS:
         raise InputError(
             f"{file}: accord does not read the DL format {data_format:.40}; save the data as a fullmatrix"
         )
 
-    sizes = [settings.get(key, settings.get("n", "")) for key in ("nr", "nc")] + [settings.get("nm", "1")]
+    n = settings.get("n", "")
+    sizes = [settings.get("nr", n), settings.get("nc", n), settings.get("nm", "1")]
     if not all(size.isdecimal() and int(size) > 0 for size in sizes):
         raise InputError(f"{file}: this DL file has no number of nodes; write N=5 in the first line")
     rows, columns, levels = map(int, sizes)
-    require_room(str(file), rows + columns, 0)
+    require_room(str(file), rows + columns, 0)  # refuses a network with too many nodes
 
     labels: dict[str, list[str]] = {}
     embedded: set[str] = set()
@@ -105,9 +116,11 @@ def _parse_header(file: Path, text: str) -> _Header:
     # "embedded", and the text below it. A heading without an axis applies to rows and columns.
     sections = _LABELS.split(_SETTING.sub("", text))[1:]
     for axis_word, is_embedded, content in zip(sections[::3], sections[1::3], sections[2::3], strict=True):
-        word = (axis_word or "").lower()
-        named_axis = "level" if word == "matrix" else word
-        for axis in [named_axis] if named_axis else ["row", "col"]:
+        named_axis = (axis_word or "").lower()
+        if named_axis == "matrix":  # another word for a level
+            named_axis = "level"
+        axes = [named_axis] if named_axis else ["row", "col"]
+        for axis in axes:
             if is_embedded:
                 embedded.add(axis)
             else:
@@ -137,6 +150,7 @@ def _split_entries(text: str) -> list[str]:
 def _read_matrix(
     file: Path, header: _Header, data: str, weight: str | None, directed: bool | None
 ) -> Network:
+    # Unless the file has labels, rows and columns are named by their numbers from 1.
     labels = {
         "row": [str(row + 1) for row in range(header.rows)],
         "col": [str(column + 1) for column in range(header.columns)],
@@ -162,8 +176,10 @@ def _read_matrix(
 
     level, notes = _choose_matrix(file, header, weight)
     matrix = matrices[level]
-    weight = weight and "weight"  # a name has only chosen the matrix, whose entries are the weights
-    if not header.has_diagonal:
+    # The user's name has only chosen the matrix. Now ask for the default, which takes the entries as weights.
+    if weight:
+        weight = "weight"
+    if not header.has_diagonal:  # fill the entries into the places outside the diagonal
         matrix = np.zeros((header.rows, header.columns))
         matrix[~np.eye(header.rows, dtype=np.bool_)] = matrices[level].ravel()
 
@@ -180,10 +196,10 @@ def _read_matrix(
 def _choose_matrix(file: Path, header: _Header, weight: str | None) -> tuple[int, tuple[str, ...]]:
     """Return the number of the matrix that the user chose, and a note about the others."""
     names = header.labels.get("level", [str(level + 1) for level in range(header.levels)])
-    if weight in (None, "weight") or header.levels == 1:
-        if header.levels > 1:
-            return 0, (f"read the first of {header.levels} matrices: {', '.join(names):.80}",)
+    if header.levels == 1:
         return 0, ()
+    if weight is None or weight == "weight":  # the user has named no matrix, because "weight" is the default
+        return 0, (f"read the first of {header.levels} matrices: {', '.join(names):.80}",)
     if weight not in names:
         raise InputError(f"{file}: there is no matrix {weight!r:.80}; use one of {', '.join(names):.200}")
     return names.index(weight), ()
@@ -193,20 +209,24 @@ def _read_links(file: Path, header: _Header, data: str, first_line: int) -> Edge
     """Return the edges of a list of edges or neighbours."""
     links: list[tuple[str, str, str, int]] = []  # the source, the target, the weight and the line
     for line, text in enumerate(data.split("\n"), first_line):
-        first, *others = _split_entries(text) or [""]
-        if header.format.startswith("edge") and others:
-            weight = others[1] if len(others) > 1 else "1"
-            links.append((first, others[0], weight, line))
-        else:
-            links += [(first, other, "1", line) for other in others]
+        entries = _split_entries(text)
+        if len(entries) < 2:  # an empty line, or a node without links
+            continue
+        source = entries[0]
+        if header.format.startswith("edge"):  # the source, the target, and perhaps a weight
+            weight = entries[2] if len(entries) > 2 else "1"
+            links.append((source, entries[1], weight, line))
+        else:  # a node and all its neighbours
+            links += [(source, target, "1", line) for target in entries[1:]]
 
-    sources, targets, weights, lines = zip(*links, strict=True) if links else ((),) * 4
+    sources, targets, weights, lines = zip(*links, strict=True) if links else ((), (), (), ())
     if header.has_two_modes:
         source_nodes, names = _number_ends(file, header, "row", sources, lines)
         target_nodes, column_names = _number_ends(file, header, "col", targets, lines)
-        target_nodes = target_nodes + header.rows
+        target_nodes = target_nodes + header.rows  # the nodes of the columns follow those of the rows
         names = [*names, *column_names]
     else:
+        # Number the sources and the targets together, in the order in which they stand in the file.
         ends = [end for pair in zip(sources, targets, strict=True) for end in pair]
         lines_of_ends = [line for line in lines for _ in range(2)]
         nodes, names = _number_ends(file, header, "row", ends, lines_of_ends)
@@ -231,7 +251,10 @@ def _number_ends(
     labels = header.labels.get(axis, [])
     if axis in header.embedded:
         node_of_label = {label: index for index, label in enumerate(labels)}
-        nodes = [node_of_label.setdefault(end, len(node_of_label)) for end in ends]
+        for end in ends:
+            if end not in node_of_label:  # a new label gets the next number
+                node_of_label[end] = len(node_of_label)
+        nodes = [node_of_label[end] for end in ends]
         labels = [*node_of_label]
     else:
         nodes = [_to_node(end) for end in ends]
@@ -248,4 +271,4 @@ def _number_ends(
 
 def _to_node(end: str) -> int:
     """Return the node that a file means by a number from 1; -1 if the text is no such number."""
-    return int(end) - 1 if end.isdecimal() and len(end) < 18 else -1
+    return int(end) - 1 if end.isdecimal() and len(end) < 18 else -1  # such a number fits into 64 bits

@@ -32,11 +32,14 @@ __all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "of_matrix"]
 
 WEIGHTS: Final = ("weight", "weights", "w", "value")
 _NON_FINITE: Final = ("nan", "inf", "-inf")
-# CAIDA's maps of the Internet use these codes for providers, peers, customers and siblings.
+# A column with only these numbers may have kinds of links, and not weights. For example, CAIDA's maps of the Internet
+# use them for providers, peers, customers and siblings.
 _LINK_KIND_CODES: Final = frozenset({-1, 0, 1, 2})
-_SHOWN: Final = 5  # largest number of unused columns that the notes name
-_ONE_WAY: Final = "the named person listens to the respondent, unless reverse=true turns this around"
-_BOTH_WAYS: Final = (
+_MAX_SHOWN_COLUMNS: Final = 5  # largest number of unused columns that the notes name
+_DIRECTED_SURVEY_NOTE: Final = (
+    "the named person listens to the respondent, unless reverse=true turns this around"
+)
+_UNDIRECTED_SURVEY_NOTE: Final = (
     "the respondent and the named person listen to each other; with directed=true and reverse=true only the respondent "
     "listens"
 )
@@ -129,13 +132,14 @@ class Edges:
         elif not directed and is_arc.any():
             notes.append(arcs_as_edges(int(is_arc.sum())))
 
+        # In an undirected network, the weights of repeated edges add up.
         is_undirected_file = follows_file and not directed
         if is_undirected_file and weights is not None and _lists_both_ways(sources, targets, weights):
             notes.append(
                 "weights doubled, because each link is listed both ways (directed=true and link-delay keep them)"
             )
         if self.are_nominations and (directed or follows_file):
-            notes.append(_ONE_WAY if directed else _BOTH_WAYS)
+            notes.append(_DIRECTED_SURVEY_NOTE if directed else _UNDIRECTED_SURVEY_NOTE)
         notes.extend(notes_on_spelling(() if self.labels is None else self.labels))
         return Network.from_edges(
             self.n,
@@ -157,8 +161,12 @@ class Edges:
         descriptions = [
             f"{name:.40} (times)" if name in self.times else f"{name:.40}" for name in unused_names
         ]
-        more = f" and {len(descriptions) - _SHOWN} more" if len(descriptions) > _SHOWN else ""
-        return (f"columns not used: {', '.join(descriptions[:_SHOWN])}{more}",) if descriptions else ()
+        if not descriptions:
+            return ()
+        note = f"columns not used: {', '.join(descriptions[:_MAX_SHOWN_COLUMNS])}"
+        if len(descriptions) > _MAX_SHOWN_COLUMNS:
+            note += f" and {len(descriptions) - _MAX_SHOWN_COLUMNS} more"
+        return (note,)
 
     def weight_column(self, weight: str) -> str | None:
         """Return the name of the column with the weights; None if the edges have no weights."""
@@ -166,8 +174,9 @@ class Edges:
         by_simple_name = {
             re.sub(r"[\W_]|^edge", "", name.lower()): name for name in reversed([*self.columns])
         }
-        # `weight` can be the name or the number of a column.
-        for candidate in (weight, self.numbers.get(weight, f"column {weight}")):
+        # `weight` can be the name or the number of a column. A column without a name is called "column 3", for example.
+        name_for_number = self.numbers.get(weight, f"column {weight}")
+        for candidate in (weight, name_for_number):
             if candidate in self.columns:
                 return candidate
             if candidate.lower() in by_simple_name:
@@ -194,9 +203,9 @@ class Edges:
         if is_invalid.any():
             edge = int(np.argmax(is_invalid))
             entry = _read_entry(self.columns[column], edge)
-            reason = _explain_kinds(self.file, column, numbers) or _explain_wrong_weight(
-                column, entry, numbers[edge]
-            )
+            reason = _explain_link_kind_codes(self.file, column, numbers)
+            if reason is None:
+                reason = _explain_wrong_weight(column, entry, numbers[edge])
             raise InputError(f"{self.file}, {self.place(edge)}: {reason}")
         return numbers
 
@@ -223,21 +232,11 @@ def of_matrix(
             "weight=none"
         )
     asked = asked or Asked()
-    Asked(nobody=asked.nobody).refuse(file, "a matrix")
+    Asked(nobody=asked.nobody).refuse(file, "a matrix")  # raises an error if the user has given `nobody`
 
     if asked.where is not None:
-        # Write the entries as a table of links, apply the condition to it, and set all other entries to 0.
-        links = coo_array(matrix)
-        names = labels or range(max(matrix.shape))
-        rows = [
-            [str(names[u]), str(names[v]), f"{w:.16e}"]
-            for u, v, w in zip(*links.coords, links.data, strict=True)
-        ]
-        selected_rows, _, note = choose(file, ("source", "target", "weight"), rows, asked.where)
-        links.data = np.where(np.isin(np.arange(len(rows)), [*selected_rows]), links.data, 0)
-        matrix = links.tocsr()
-        notes = (*notes, note.replace(" rows ", " entries ", 1))
-        matrix.eliminate_zeros()
+        matrix, note = _select_entries(file, matrix, labels, asked.where)
+        notes = (*notes, note)
 
     if directed is None:
         directed = not _is_symmetric(matrix)
@@ -248,6 +247,24 @@ def of_matrix(
         notes = (*notes, "weights from the matrix")
     notes = (*notes, *notes_on_spelling(() if labels is None else labels))
     return replace(network, labels=_drop_labels_if_ids(labels), notes=(*notes, *network.notes))
+
+
+def _select_entries(file: Path, matrix: Any, labels: Sequence[str] | None, where: str) -> tuple[Any, str]:
+    """Return a sparse matrix with only the entries that meet the condition `where`, and a note about this."""
+    # Conditions apply to tables, so write the entries as a table of links.
+    links = coo_array(matrix)
+    names = labels or range(max(matrix.shape))
+    rows = [
+        [str(names[source]), str(names[target]), f"{weight:.16e}"]
+        for source, target, weight in zip(*links.coords, links.data, strict=True)
+    ]
+    selected_rows, _, note = choose(file, ("source", "target", "weight"), rows, where)
+
+    is_selected = np.isin(np.arange(len(rows)), [*selected_rows])
+    links.data = np.where(is_selected, links.data, 0)
+    selected = links.tocsr()
+    selected.eliminate_zeros()
+    return selected, note.replace(" rows ", " entries ", 1)
 
 
 def _lists_both_ways(
@@ -287,7 +304,8 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
     """
     import pandas as pd
 
-    if isinstance(values, list) and set(map(type, values)) - {type(None)} == {str}:
+    is_list_of_texts = isinstance(values, list) and set(map(type, values)) in ({str}, {str, type(None)})
+    if is_list_of_texts:
         # Most lists have only plain numbers. Converting them all is faster than finding the distinct ones first.
         entries = np.array(values, dtype=object)
         numbers = np.ones(len(values))
@@ -328,19 +346,20 @@ def _read_entry(values: Any, edge: int) -> str:
     return str(values.iloc[edge] if hasattr(values, "iloc") else values[edge]).strip()
 
 
-def _explain_kinds(file: Path, column: str, numbers: NDArray[np.float64]) -> str | None:
+def _explain_link_kind_codes(file: Path, column: str, numbers: NDArray[np.float64]) -> str | None:
     """Return the advice for a column that may have codes for kinds of links; None for other columns."""
     codes = set(np.unique(numbers).tolist())
     has_positive = max(codes) > 0
-    are_signs = has_positive and 0 not in codes  # such as 1 for trust and -1 for distrust
-    if column.lower() in WEIGHTS and has_positive:
+    if column.lower() in WEIGHTS and has_positive:  # the name says that these numbers are meant as weights
         return None
-    if -1 not in codes or not codes <= _LINK_KIND_CODES or are_signs:
+    are_signs = has_positive and 0 not in codes  # such as 1 for trust and -1 for distrust
+    could_be_kinds = -1 in codes and codes <= _LINK_KIND_CODES and not are_signs
+    if not could_be_kinds:
         return None
 
     first_invalid = numbers[numbers <= 0][0]
     advice = f"the weight is {first_invalid:g}; use positive numbers, or weight=none if `{column}` has kinds of links"
-    if file is not FRAME:
+    if file is not FRAME:  # a data frame has no path
         advice += f', as in network="file(path={written(file.as_posix())}, weight=none)"'
     if has_positive:
         advice += f"; if it has ratings, where='{in_condition(column)} > 0' keeps only the positive ones"

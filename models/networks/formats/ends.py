@@ -35,9 +35,13 @@ TRADERS_AS_ENDS: Final = "links join the trading partners"
 _YES_OR_NO: Final = frozenset(("", "0", "1", "true", "false", "yes", "no"))
 _SAMPLE_ROWS: Final = 2000  # number of rows that give the evidence
 _MAX_COLUMNS: Final = 12  # the ends are looked for only in so many first columns
-_MIN_SHARED: Final = 0.25  # share of common names that makes two columns a rival of the first guess
-_MAX_LOOPS: Final = 0.1  # largest share of rows in which two rival columns are equal
-_DATE: Final = re.compile(r"\d{4}[-/]\d\d?[-/]\d\d?\b.*|\d\d?[./]\d\d?[./]\d{2,4}\b.*|\d\d?:\d\d\b.*")
+_MIN_OVERLAP: Final = 0.25  # share of common names that makes two columns a rival of the first guess
+_MAX_LOOP_SHARE: Final = 0.1  # largest share of rows in which two rival columns are equal
+_DATE: Final = re.compile(
+    r"\d{4}[-/]\d\d?[-/]\d\d?\b.*"  # 2024-03-31
+    r"|\d\d?[./]\d\d?[./]\d{2,4}\b.*"  # 31.3.2024
+    r"|\d\d?:\d\d\b.*"  # 12:30
+)
 
 
 def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, ...]]:
@@ -48,36 +52,42 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, 
     if columns.asked.ends:
         return _find_named_ends(columns, guess), ()
 
+    guessed_source, guessed_target = guess
+    guessed_ends = guessed_source, (guessed_target,)
     has_usual_names = columns.header is not None and known_ends(columns.header) is not None
     # A comment such as "# edges from to" looks like a header with usual names, but its words are not above the ends.
     could_be_sentence = columns.is_in_comment and max(guess) > 1
     if columns.width == 2 or (has_usual_names and not could_be_sentence):
-        return (guess[0], guess[1:]), ()
+        return guessed_ends, ()
 
     evidence = _Evidence(columns)
     if has_usual_names:
         if _is_sentence(columns, evidence, guess):
-            return (0, (1,)), ()
-        return (guess[0], guess[1:]), ()
+            first_two_columns = 0, (1,)
+            return first_two_columns, ()
+        return guessed_ends, ()
 
     traders = find_traders(columns)
     if traders is None:
         return _infer_ends(columns, evidence, guess)
-    # The entries decide only if they lead to the same links as the traders. If they are ambiguous, the traders count.
+    # The header names the two sides of a trade, such as `buyer` and `seller`. The columns that the entries suggest are
+    # used only if they give the same links. If the entries are ambiguous, `_infer_ends` raises an InputError.
     with suppress(InputError):
         (source, targets), notes = _infer_ends(columns, evidence, guess)
         if _have_same_links(columns, (source, *targets), traders):
             return (source, targets), notes
-    return (traders[0], traders[1:]), (f"{TRADERS_AS_ENDS} in {columns.called(traders)}",)
+    left_trader, right_trader = traders
+    return (left_trader, (right_trader,)), (f"{TRADERS_AS_ENDS} in {columns.called(traders)}",)
 
 
 def _is_sentence(columns: Columns, evidence: "_Evidence", guess: tuple[int, int]) -> bool:
     """Return whether the header is a comment such as "edges from to", whose words do not name the columns."""
     if columns.name(0).lower() in ("edges", "links", "arcs"):
         return True
-    return not evidence.suggests_other_data(0) and evidence.shared(0, 1) > max(
-        evidence.shared(*guess), _MIN_SHARED
-    )
+    if evidence.suggests_other_data(0):
+        return False
+    # It is also a comment if the first two columns look more like the ends of links than the guessed ones.
+    return evidence.measure_overlap(0, 1) > max(evidence.measure_overlap(*guess), _MIN_OVERLAP)
 
 
 def find_traders(columns: Columns) -> tuple[int, int] | None:
@@ -93,7 +103,8 @@ def find_traders(columns: Columns) -> tuple[int, int] | None:
 
 def _have_same_links(columns: Columns, ends: tuple[int, ...], traders: tuple[int, int]) -> bool:
     """Return whether `ends` are the columns of the traders, or two others with their codes, such as PER for Peru."""
-    if len(ends) != 2 or {*ends} & {*traders}:
+    are_two_other_columns = len(ends) == 2 and set(ends).isdisjoint(traders)
+    if not are_two_other_columns:
         return ends == traders
     rows = columns.table.iloc[:_SAMPLE_ROWS]
     codes = [code for column in ends for code in texts(rows[column])]
@@ -108,7 +119,9 @@ def _infer_ends(
     columns: Columns, evidence: "_Evidence", guess: tuple[int, int]
 ) -> tuple[Ends, tuple[str, ...]]:
     """Return the columns with the ends of links as the entries suggest them, and notes."""
-    ends_of_neighbour_lists = neighbours.columns_of(columns, has_index=guess == (1, 2))
+    # First check whether each row has a node and a list of its neighbours.
+    skips_first_column = guess == (1, 2)  # then this column may have the numbers of the rows
+    ends_of_neighbour_lists = neighbours.columns_of(columns, has_index=skips_first_column)
     if ends_of_neighbour_lists is not None:
         return ends_of_neighbour_lists, ()
     (source, target), notes = _weigh_evidence(columns, evidence, guess)
@@ -135,7 +148,8 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
     if not candidates:
         raise InputError(f"{columns.file}: target names all columns; leave out the column with the sources")
 
-    guessed_end = guess[0] if source is None else guess[1]
+    guessed_source, guessed_target = guess
+    guessed_end = guessed_source if source is None else guessed_target
     header_names_other_end = (
         columns.header is not None and known_ends(columns.header) is not None and guessed_end in candidates
     )
@@ -154,7 +168,8 @@ class _Evidence:
 
     def __init__(self, columns: Columns) -> None:
         self._columns = columns
-        rows = columns.table.iloc[:: ceil(len(columns.table) / _SAMPLE_ROWS)]
+        stride = ceil(len(columns.table) / _SAMPLE_ROWS)
+        rows = columns.table.iloc[::stride]
         self.width = min(columns.width, _MAX_COLUMNS)
         self._entries = {column: texts(rows[column]).tolist() for column in range(self.width)}
         self._names = {column: {*entries} - CODES for column, entries in self._entries.items()}
@@ -163,27 +178,32 @@ class _Evidence:
         """Return the different entries of a column."""
         return self._names.get(column, set())
 
-    def shared(self, one: int, other: int) -> float:
-        """Return the share of the names in two columns that both columns have."""
-        return len(self.names(one) & self.names(other)) / max(len(self.names(one) | self.names(other)), 1)
+    def measure_overlap(self, one: int, other: int) -> float:
+        """Return the number of names that two columns have in common, as a share of all their names."""
+        common_names = self.names(one) & self.names(other)
+        all_names = self.names(one) | self.names(other)
+        return len(common_names) / max(len(all_names), 1)
 
-    def loops(self, one: int, other: int) -> float:
-        """Return the share of rows with the same entry in two columns."""
+    def measure_loop_share(self, one: int, other: int) -> float:
+        """Return the share of rows with the same name in two columns. As links, they would join a node to itself."""
         pairs = zip(self._entries[one], self._entries[other], strict=True)
         return float(np.mean([first == second and first not in CODES for first, second in pairs]))
 
     def are_never_equal(self, one: int, other: int) -> bool:
         """Return whether two columns are never equal, although chance would make them equal in five rows."""
-        first, second = Counter(self._entries[one]), Counter(self._entries[other])
-        expected_equal_rows = sum(first[name] * second[name] for name in self.names(one)) / first.total()
-        return expected_equal_rows >= 5 and not self.loops(one, other)
+        counts, other_counts = Counter(self._entries[one]), Counter(self._entries[other])
+        # This is the expected number of rows with equal names if one of the columns were shuffled.
+        expected_equal_rows = (
+            sum(counts[name] * other_counts[name] for name in self.names(one)) / counts.total()
+        )
+        return expected_equal_rows >= 5 and self.measure_loop_share(one, other) == 0
 
     def has_numbers(self, column: int) -> bool:
         """Return whether the first entries of a column are numbers."""
         return all(is_amount(entry) or entry in CODES for entry in self._entries.get(column, ())[:50])
 
     def looks_unlike_ids(self, column: int) -> bool:
-        """Return whether a column has no numbers, or numbers with large gaps. The ids of nodes have few gaps."""
+        """Return whether a column has no numbers, or uses at most a third of their range. Ids have few gaps."""
         numbers = [number for number in map(number_in, self.names(column)) if number is not None]
         return not numbers or max(numbers) - min(numbers) >= 3 * len(numbers)
 
@@ -208,11 +228,12 @@ class _Evidence:
             values = [number_in(entry) for entry in entries[:50]]
             if None in values:
                 return False
-            return any(value % 1 for value in values if value)
+            return any(value % 1 != 0 for value in values if value)
 
         numbers = np.array(entries, dtype=np.int64)
         steps = np.diff(numbers)
-        # The readings of a clock never fall, and advance by multiples of a tick. Here, the tick must be at least 5.
+        # The readings of a clock never fall, and advance by multiples of a tick. The tick is the greatest common
+        # divisor of the steps, and must be at least 5.
         is_clock = (steps >= 0).all() and np.gcd.reduce(steps, initial=0) >= 5
         are_years = numbers.min() >= 1800 and numbers.max() <= 2100
         return bool(is_clock or are_years)
@@ -222,16 +243,16 @@ def _weigh_evidence(
     columns: Columns, evidence: _Evidence, guess: tuple[int, int]
 ) -> tuple[tuple[int, int], tuple[str, ...]]:
     """Return the two columns that the evidence supports, and notes."""
-    if max(guess) >= evidence.width:
+    if max(guess) >= evidence.width:  # there is no evidence about columns so far to the right
         return guess, ()
-    shared_by_guess = evidence.shared(*guess)
-    if guess == (1, 2) and plain(columns.name(0)) == "id" and not evidence.loops(0, 1):
+    guess_overlap = evidence.measure_overlap(*guess)
+    if guess == (1, 2) and plain(columns.name(0)) == "id" and evidence.measure_loop_share(0, 1) == 0:
         # The guess skips the column `id` as the number of a row, but it can also have the respondents of a survey.
-        if names_friends(columns.name(1)) and evidence.shared(0, 1) > shared_by_guess:
+        if names_friends(columns.name(1)) and evidence.measure_overlap(0, 1) > guess_overlap:
             return (0, 1), ()
         # The table is ambiguous if the first two columns share at least half of their names, and far more than the
         # guessed columns.
-        if evidence.shared(0, 1) >= max(0.5, 3 * shared_by_guess):
+        if evidence.measure_overlap(0, 1) >= max(0.5, 3 * guess_overlap):
             raise _build_ambiguity_error(columns, (0, 1), guess)
 
     # Look for a pair of columns that shares more names than the guess. Suspects are the guessed columns that seem to
@@ -250,21 +271,32 @@ def _weigh_evidence(
 
     # Without such a pair, the guess is still wrong if one of its columns has times or measured values.
     candidates = [column for column in candidates if column not in suspects]
-    if not suspects or shared_by_guess >= _MIN_SHARED or len(candidates) < 2:
+    if not suspects or guess_overlap >= _MIN_OVERLAP or len(candidates) < 2:
         return guess, ()
+    return _replace_suspect_guess(columns, evidence, guess, suspects, candidates), ()
+
+
+def _replace_suspect_guess(
+    columns: Columns, evidence: _Evidence, guess: tuple[int, int], suspects: list[int], candidates: list[int]
+) -> tuple[int, int]:
+    """Return the first two `candidates` in place of the guess if they are clearly the ends of the links.
+
+    `suspects` are the guessed columns that seem to have times or measured values. If the evidence against the guess is
+    weak, it stays. In the cases between, the table is ambiguous, and an InputError is raised.
+    """
     pair = candidates[0], candidates[1]
     has_suspect_name = any(map(evidence.name_suggests_other_data, suspects))
-    are_numeric = [evidence.has_numbers(column) for column in pair]
-    are_of_same_kind = are_numeric[0] == are_numeric[1]
-    if (
-        has_suspect_name
-        and len(candidates) == 2
-        and (are_of_same_kind or is_measure(columns.name(suspects[0])))
-    ):
-        return pair, ()
-    if has_suspect_name or (not any(are_numeric) and not shared_by_guess):
+    first_has_numbers, second_has_numbers = map(evidence.has_numbers, pair)
+
+    is_only_alternative = len(candidates) == 2
+    is_plausible = first_has_numbers == second_has_numbers or is_measure(columns.name(suspects[0]))
+    if has_suspect_name and is_only_alternative and is_plausible:
+        return pair
+
+    has_words = not first_has_numbers and not second_has_numbers
+    if has_suspect_name or (has_words and evidence.measure_overlap(*guess) == 0):
         raise _build_ambiguity_error(columns, pair, guess)
-    return guess, ()
+    return guess
 
 
 def _could_have_ends(evidence: _Evidence, column: int, guess: tuple[int, int]) -> bool:
@@ -283,47 +315,52 @@ def _rate_rival(
     "possible" one only gets a note. None means that the pair is no rival. `suspects` are the guessed columns that seem
     to have times or measured values.
     """
-    shared_by_guess = evidence.shared(*guess)
-    shared = evidence.shared(*pair)
+    guess_overlap = evidence.measure_overlap(*guess)
+    overlap = evidence.measure_overlap(*pair)
     # A rival must share clearly more names than the guess.
-    if shared <= 1.5 * shared_by_guess:
+    if overlap <= 1.5 * guess_overlap:
         return None
 
     # First look at the guessed columns that the pair would replace. Their header or their kind can settle the question.
     dropped = [column for column in guess if column not in pair]
-    unsuspected = [column for column in dropped if column not in suspects]
+    dropped_without_suspicion = [column for column in dropped if column not in suspects]
     has_words = not any(map(evidence.has_numbers, pair))
-    is_adjacent = pair[1] == pair[0] + 1
+    left, right = pair
+    is_adjacent = right == left + 1
     if all(map(evidence.name_suggests_other_data, dropped)):
         return "better"
-    if has_words and all(map(evidence.has_numbers, unsuspected)):
+    if has_words and all(map(evidence.has_numbers, dropped_without_suspicion)):
         # Words beat numbers, except in a row such as "1 2 red blue", where they may only describe the two ends.
-        is_clear = len(dropped) == 1 or (not shared_by_guess and bool(suspects))
+        is_clear = len(dropped) == 1 or (guess_overlap == 0 and bool(suspects))
         return "better" if is_clear else None
 
     # Otherwise the pair itself must look like links: many shared names, and few rows that link a node to itself.
     avoids_loops = evidence.are_never_equal(*pair)
-    is_convincing = avoids_loops or shared >= 3 * shared_by_guess
-    if shared < _MIN_SHARED or evidence.loops(*pair) > _MAX_LOOPS or not is_convincing:
+    is_convincing = avoids_loops or overlap >= 3 * guess_overlap
+    if overlap < _MIN_OVERLAP or evidence.measure_loop_share(*pair) > _MAX_LOOP_SHARE or not is_convincing:
         return None
-    drops_only_indices = avoids_loops and all(map(evidence.counts_rows, unsuspected))
-    if is_adjacent and (not unsuspected or drops_only_indices):
+    # Two adjacent columns win if each guessed column that they replace seems to have other data or row numbers.
+    drops_only_indices = avoids_loops and all(map(evidence.counts_rows, dropped_without_suspicion))
+    if is_adjacent and (not dropped_without_suspicion or drops_only_indices):
         return "better"
-    if len(dropped) > 1 or not (is_adjacent or has_words or avoids_loops):
+
+    # From here on, the pair can only cast doubt on the guess. For this, it must keep one of the guessed columns.
+    has_sign_of_links = is_adjacent or has_words or avoids_loops
+    if len(dropped) > 1 or not has_sign_of_links:
         return None
     if avoids_loops:
         return "doubtful"
 
     # The remaining evidence is weak. It counts only if the guess shares no names, and the pair has no loops.
-    if shared_by_guess or evidence.loops(*pair):
+    if guess_overlap > 0 or evidence.measure_loop_share(*pair) > 0:
         return None
-    share_several = len(evidence.names(pair[0]) & evidence.names(pair[1])) > 1
-    if has_words or (share_several and evidence.looks_unlike_ids(dropped[0])):
+    have_several_common_names = len(evidence.names(left) & evidence.names(right)) > 1
+    if has_words or (have_several_common_names and evidence.looks_unlike_ids(dropped[0])):
         return "doubtful"
-    return "possible" if is_adjacent and share_several else None
+    return "possible" if is_adjacent and have_several_common_names else None
 
 
-def _build_ambiguity_error(columns: Columns, *pairs: tuple[int, int]) -> InputError:
-    one, other = map(columns.called, pairs[:2])
-    reason = f"the ends of the links could be in ({one}) or in ({other})"
-    return columns.doubt(reason, *((source, [target]) for source, target in pairs))
+def _build_ambiguity_error(columns: Columns, rival: tuple[int, int], guess: tuple[int, int]) -> InputError:
+    reason = f"the ends of the links could be in ({columns.called(rival)}) or in ({columns.called(guess)})"
+    readings = [(source, [target]) for source, target in (rival, guess)]
+    return columns.doubt(reason, *readings)

@@ -28,11 +28,12 @@ if TYPE_CHECKING:
 
 __all__ = ["further", "only_ties"]
 
+# These patterns match the names of columns with ids, such as "edgeid", and with ties, such as "isconnected".
 _ID_NAMES: Final = re.compile(r"(?:edge|link|e)?(?:id|index|idx|key|label|no|nr)|edge|link")
 _TIE_NAMES: Final = re.compile(
     r"(?:is|has)?(?:tied?|link(?:ed)?|edge|connected|connection|adjacent|nominated|knows)"
 )
-_TRUTHS: Final = {"true": "1", "yes": "1", "false": "0", "no": "0"}
+_DIGIT_OF_WORD: Final = {"true": "1", "yes": "1", "false": "0", "no": "0"}
 _ZEROS: Final = frozenset({"0", "0.0", "0,0", "false", "no"})
 _MIN_SHARE_OF_PAIRS: Final = 0.75  # a survey of all pairs can lack some, because some people give no answers
 _MIN_ROWS_FOR_IDS: Final = 20  # from this number of rows on, the numbers 1, 2, 3, ... are no weights
@@ -47,18 +48,19 @@ def further(columns: Columns, ends: Collection[int]) -> dict[str, Any]:
     for name in [name for name in by_name if plain(name) == "type"]:
         kinds = by_name[name].astype(str).str.lower()
         if kinds.isin(["directed", "undirected"]).any():
-            is_known = kinds.isin(["directed", "undirected", ""])
-            if not is_known.all():
-                unknown_kind = by_name[name][int(np.argmin(is_known))]
+            is_valid = kinds.isin(["directed", "undirected", ""])
+            if not is_valid.all():
+                unknown_kind = by_name[name][int(np.argmin(is_valid))]  # the first invalid entry
                 raise InputError(
                     f"{columns.file}: {name} is {quote_value(unknown_kind)}; write directed or undirected"
                 )
             arguments["arcs"] = (kinds == "directed").to_numpy()
             del by_name[name]
 
-    names_weights = any(plain(name) in WEIGHTS for name in by_name)
-    if columns.header is None or (columns.is_in_comment and not names_weights):
-        times = frozenset(filter(lambda name: is_time(name) or _are_times(by_name[name]), by_name))
+    # If no header says where the weights are, the entries must show which columns have times and weights.
+    header_names_weights = any(plain(name) in WEIGHTS for name in by_name)
+    if columns.header is None or (columns.is_in_comment and not header_names_weights):
+        times = frozenset(name for name, column in by_name.items() if is_time(name) or _are_times(column))
         # A column before the ends has times or the numbers of the rows, so it cannot have the weights.
         after_first_end = [name for number, name in name_by_number.items() if int(number) > min(ends)]
         arguments["times"] = times
@@ -72,8 +74,11 @@ def _collect_columns(columns: Columns, ends: Collection[int]) -> tuple[dict[str,
     name_by_number: dict[str, str] = {}
     for position, (_, column) in enumerate(columns.table.items()):
         name = columns.name(position)
+        # pandas writes the numbers of the rows into a first column without a name.
         is_index = position == 0 and columns.header and column.dtype == np.int64 and not name
-        if position in ends or is_index or (name.lower() not in WEIGHTS and _is_empty(column)):
+        if position in ends or is_index:
+            continue
+        if name.lower() not in WEIGHTS and _is_empty(column):
             continue
 
         number = str(position + columns.first)
@@ -99,8 +104,9 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     The second result is the `weight` that remains: a column of 0 and 1 has no weights. Raises InputError if several
     columns could say this, or if an unused column seems to say it.
     """
-    # A column of ties says for each pair whether it is linked. Only a column with some zeros can do so.
+    # `weight` is None for no weights, "weight" for the default rule, or else the column that the user has chosen.
     weight_column = edges.weight_column(weight or "weight")
+    # A column of ties says for each pair whether it is linked. Only a column with some zeros can do so.
     candidates = edges.columns if weight_column is None else {weight_column: edges.columns[weight_column]}
     columns_with_zeros = {}
     for name, column in candidates.items():
@@ -117,14 +123,19 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     could_have_ties = bool(columns_with_zeros) if weight_column else bool(weight and edges.columns)
     if not tie_columns and could_have_ties and _has_all_pairs(edges):
         friend_columns = [name for name in binary_columns if names_friends(name)]
-        tie_columns = [weight_column] if weight_column else friend_columns or binary_columns
-        link_columns = list(filter(_could_describe_links, edges.columns))
-        has_strengths = any(
-            name not in binary_columns and has_numbers(edges.columns[name]) for name in link_columns
-        )
-        has_no_sure_ties = not weight_column and not friend_columns
-        if link_columns and has_no_sure_ties and (has_strengths or not binary_columns):
-            return _warn_of_all_pairs(edges, link_columns), weight
+        if weight_column:
+            tie_columns = [weight_column]
+        elif friend_columns:
+            tie_columns = friend_columns
+        else:
+            # No name points to a column. The columns of 0 and 1 count only if no other column has strengths of links.
+            tie_columns = binary_columns
+            link_columns = list(filter(_could_describe_links, edges.columns))
+            has_strengths = any(
+                name not in binary_columns and has_numbers(edges.columns[name]) for name in link_columns
+            )
+            if link_columns and (has_strengths or not binary_columns):
+                return _warn_of_all_pairs(edges, link_columns), weight
 
     if len(tie_columns) > 1 and weight:
         example = _choose_name_or_number(tie_columns[0], edges.numbers)
@@ -132,10 +143,12 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
             f"{edges.file}: the columns {', '.join(tie_columns):.80} have 0 or 1 for each pair; choose the column that "
             f"says which pairs are linked, such as weight={example}, or use weight=none to link all pairs"
         )
-    if len(tie_columns) != 1 or columns_with_zeros[tie_columns[0]].min() < 0:
+    if len(tie_columns) != 1:
+        return edges, weight
+    (name,) = tie_columns
+    if columns_with_zeros[name].min() < 0:  # a column with negative numbers has no ties
         return edges, weight
 
-    (name,) = tie_columns
     is_binary = name in binary_columns
     # Without a remaining weight, `Edges.network` does not name the unused columns, so this note is added here.
     notes_on_unused = edges.unused(name) if weight and is_binary else ()
@@ -173,19 +186,23 @@ def _could_describe_links(name: str) -> bool:
 
 
 def _warn_of_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
-    """Return edges that link all pairs, with a note if a column denies some links. Refuse them if it denies many."""
-    is_pair = edges.sources != edges.targets
-    strengths_by_name = {name: _read_strengths(edges.columns[name])[is_pair] for name in unused}
-    # Examine the column that denies the most links, by a 0, a negative number or an empty cell.
-    name = max(strengths_by_name, key=lambda name: (~(strengths_by_name[name] > 0)).sum())
+    """Return edges that link all pairs, with a note if one of the `unused` columns denies some of these links.
+
+    A column denies a link by a 0, a negative number or an empty cell. Raises InputError if many cells are 0 or empty.
+    """
+    joins_two_nodes = edges.sources != edges.targets
+    strengths_by_name = {name: _read_strengths(edges.columns[name])[joins_two_nodes] for name in unused}
+    # Examine the column that denies the most links, which is the one with the fewest positive entries.
+    name = min(strengths_by_name, key=lambda name: (strengths_by_name[name] > 0).sum())
     column = edges.columns[name]
     strengths = strengths_by_name[name]
     zeros = (strengths == 0).sum()
     gaps = np.isnan(strengths).sum()
-    if (strengths > 0).all() or gaps == is_pair.sum():
+    pair_count = joins_two_nodes.sum()
+    if (strengths > 0).all() or gaps == pair_count:
         return edges
 
-    if (strengths >= 0).all():
+    if (strengths >= 0).all():  # there are neither negative numbers nor empty cells
         condition = "with 1" if strengths.max() == 1 else "without 0"
         fix = f"weight={_choose_name_or_number(name, edges.numbers)} links only those {condition}"
     else:
@@ -193,11 +210,13 @@ def _warn_of_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
         test = "> 0" if has_numbers(column) or link_mark.lower() == "true" else f"== {link_mark!r}"
         fix = f'where="{in_condition(name)} {test}" keeps only the links'
 
+    # Refuse the table if a fifth of the cells are 0 or empty. One or two such cells are not enough, unless there is
+    # a 0, and the table has no other column with data.
     only_column_has_zeros = zeros and len(edges.columns) == 1
-    denies_a_fifth = 5 * (zeros + gaps) >= is_pair.sum()
+    denies_a_fifth = 5 * (zeros + gaps) >= pair_count
     if denies_a_fifth and (zeros + gaps > 2 or only_column_has_zeros):
         raise InputError(
-            f"{edges.file}: read as {count(edges.n, 'node')} with links in all {is_pair.sum()} rows, but the unused "
+            f"{edges.file}: read as {count(edges.n, 'node')} with links in all {pair_count} rows, but the unused "
             f"column {quote_value(name)} has {'0 or nothing' if gaps else 0} in {zeros + gaps} of them; {fix}, and "
             "weight=none links all pairs"
         )
@@ -209,9 +228,9 @@ def _read_strengths(column: "pd.Series[Any]") -> NDArray[np.float64]:
 
     The marks x, yes and true are 1, and no and false are 0. If the column has any other word, all its cells are 1.
     """
-    if column.dtype.kind in "biuf":
+    if _is_numeric(column):
         return column.to_numpy(dtype=np.float64, na_value=np.nan)
-    words = texts(column).str.lower().replace(_TRUTHS | {"x": "1"})
+    words = texts(column).str.lower().replace(_DIGIT_OF_WORD | {"x": "1"})
     numbers = as_numbers(words)
     is_empty = words.map(is_missing).to_numpy()
     return np.ones(len(column)) if np.isnan(numbers[~is_empty]).any() else numbers
@@ -226,8 +245,10 @@ def _choose_name_or_number(name: str, numbers: Mapping[str, str]) -> str:
 
 def _read_possible_ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
     """Return the numbers of a column if some are 0, but not all. A missing answer is 0."""
-    if column.dtype.kind not in "biuf" and _ZEROS.isdisjoint(column.iloc[:1000].astype(str).str.lower()):
-        return None
+    if not _is_numeric(column):  # a column of texts is converted only if its first entries have a word for 0
+        first_entries = column.iloc[:1000].astype(str).str.lower()
+        if _ZEROS.isdisjoint(first_entries):
+            return None
     numbers = _read_strengths(column)
     filled = np.nan_to_num(numbers, nan=0, posinf=np.inf)
     return filled if (numbers == 0).any() and filled.any() else None
@@ -237,6 +258,7 @@ def _has_all_pairs(edges: Edges) -> bool:
     """Return whether a table lists nearly all pairs of nodes, or of nodes from two modes."""
     sources, targets = edges.sources, edges.targets
     source_nodes, target_nodes = np.flatnonzero(np.bincount(sources)), np.flatnonzero(np.bincount(targets))
+    # With two modes, such as persons and clubs, no node is both a source and a target.
     has_two_modes = (
         min(len(source_nodes), len(target_nodes)) > 1 and not np.isin(source_nodes, target_nodes).any()
     )
@@ -244,22 +266,32 @@ def _has_all_pairs(edges: Edges) -> bool:
     if edges.n < 3 or len(sources) < _MIN_SHARE_OF_PAIRS * possible_pairs:
         return False
     # Both directions of a pair get the same key, and loops are left out.
-    pair_keys = (np.minimum(sources, targets) * edges.n + np.maximum(sources, targets))[sources != targets]
+    pair_keys = np.minimum(sources, targets) * edges.n + np.maximum(sources, targets)
+    listed_pairs = len(np.unique(pair_keys[sources != targets]))
     # In a small network, most pairs can also be linked by chance, so the table must list all of them.
-    return len(np.unique(pair_keys)) >= possible_pairs * (_MIN_SHARE_OF_PAIRS if possible_pairs > 20 else 1)
+    required_share = _MIN_SHARE_OF_PAIRS if possible_pairs > 20 else 1
+    return listed_pairs >= possible_pairs * required_share
+
+
+def _is_numeric(column: "pd.Series[Any]") -> bool:
+    return column.dtype.kind in "biuf"  # booleans, integers, unsigned integers and floats
 
 
 def _is_empty(column: "pd.Series[Any]") -> bool:
-    return column.dtype.kind not in "biuf" and str(column.iloc[0]) == "" and bool((column == "").all())
+    return not _is_numeric(column) and str(column.iloc[0]) == "" and bool((column == "").all())
 
 
 def _are_ids(name: str, column: "pd.Series[Any]") -> bool:
-    """Return whether a column has the ids of the edges. A few weights can also be 1, 2, 3."""
+    """Return whether a column has the ids of the edges, by its name or because its numbers count the rows."""
     if _ID_NAMES.fullmatch(re.sub(r"[\W_]", "", name.lower())):
         return True
-    if column.dtype != np.int64 or len(column) < 3 or column.iloc[-1] - column.iloc[0] != len(column) - 1:
+    if column.dtype != np.int64 or len(column) < 3:
         return False
-    is_unlike_weights = column.iloc[0] == 0 or column.iloc[0] >= 1000 or len(column) >= _MIN_ROWS_FOR_IDS
+    first, last = column.iloc[0], column.iloc[-1]
+    if last - first != len(column) - 1:
+        return False
+    # In a short table, the numbers 1, 2, 3 could also be weights.
+    is_unlike_weights = first == 0 or first >= 1000 or len(column) >= _MIN_ROWS_FOR_IDS
     return is_unlike_weights and bool((np.diff(column) == 1).all())
 
 

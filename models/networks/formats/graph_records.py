@@ -17,8 +17,13 @@ from .mentions import Mentions
 __all__ = ["GraphRecords", "typed"]
 
 _NO_ATTRIBUTES: Final[Mapping[str, str]] = {}
-_WHOLE: Final = re.compile(r"-?(?:0|[1-9]\d{0,17})")
-_NUMBER: Final = re.compile(r"-?(?:0|[1-9]\d*)\.\d+(?:[eE][-+]?\d{1,2})?")
+# Numbers with leading zeros, such as 007, stay texts. An integer has at most 18 digits, so that it fits into 64 bits.
+_INTEGER: Final = re.compile(r"-?(?:0|[1-9]\d{0,17})")
+_DECIMAL: Final = re.compile(
+    r"-?(?:0|[1-9]\d*)"  # the part before the point
+    r"\.\d+"
+    r"(?:[eE][-+]?\d{1,2})?"  # an optional exponent
+)
 
 
 class GraphRecords:
@@ -32,13 +37,15 @@ class GraphRecords:
         self.file = file
         self._unit = unit
         self.notes: list[str] = []
-        # All ids in the order of the file: one for each node, and two for each edge, its source and its target.
+        # A mention is one occurrence of a node's id. These are all mentions in the order of the file: one for the
+        # declaration of each node, and two for each edge, its source and its target.
         self._mentions = Mentions()
         self._nodes: dict[str, Mapping[str, str]] = {}  # the attributes of each node, by its id
         self._node_positions = array("q")  # the indices of the mentions that declare a node
         self._group_positions: list[int] = []  # the indices of the mentions that declare a group of nodes
-        # These have one entry for each edge. A column lacks the entries after its last value.
-        self._arcs = array("b")
+        # These have one entry for each edge. A column of attributes is filled up with None only when it gets its next
+        # value, so it can be shorter.
+        self._arcs = array("b")  # whether the edge has a direction
         self._lines = array("q")
         self._columns: dict[str, list[str | None]] = {}
 
@@ -55,12 +62,13 @@ class GraphRecords:
 
     def edge(self, source: str, target: str, line: int, data: Mapping[str, str], *, arc: bool) -> None:
         """Add an edge with its attributes. An arc has a direction."""
+        earlier_edge_count = len(self._arcs)
         self._mentions.extend((source, target))
         self._arcs.append(arc)
         self._lines.append(line)
         for name, text in data.items():
             column = self._columns.setdefault(name, [])
-            column.extend([None] * (len(self._arcs) - 1 - len(column)))
+            column.extend([None] * (earlier_edge_count - len(column)))
             column.append(text)
 
     def many_nodes(
@@ -112,7 +120,8 @@ class GraphRecords:
             raise InputError(f"{self.file}: the file has no nodes; add at least one")
 
         declarations, ends = self._number_nodes()
-        m = ends.shape[1]
+        sources, targets = ends
+        m = len(sources)
         columns = {name: column + [None] * (m - len(column)) for name, column in self._columns.items()}
         for name, default in (defaults or {}).items():
             columns[name] = [default if text is None else text for text in columns.get(name, [None] * m)]
@@ -120,8 +129,8 @@ class GraphRecords:
         return Edges(
             file=self.file,
             n=len(labels),
-            sources=ends[0],
-            targets=ends[1],
+            sources=sources,
+            targets=targets,
             labels=labels,
             arcs=np.array(self._arcs, dtype=np.bool_),
             columns=columns,
@@ -136,12 +145,14 @@ class GraphRecords:
         Nodes are numbered in the order of their first mentions. A group at which no edge ends is left out.
         """
         node_of_mention = self._mentions.numbered()
-        positions = np.array(self._node_positions, dtype=np.int64)
-        ends = np.delete(node_of_mention, positions).reshape(-1, 2).T
+        declaring_mentions = np.array(self._node_positions, dtype=np.int64)
+        # All other mentions belong to edges, and are a source and a target in turn.
+        ends = np.delete(node_of_mention, declaring_mentions).reshape(-1, 2).T
+
         declarations = np.full(node_of_mention.max() + 1, -1)  # -1 remains if only edges mention a node
-        declarations[node_of_mention[positions]] = np.arange(len(positions))
-        if len(positions) < len(declarations):
-            undeclared = np.argmin(declarations)
+        declarations[node_of_mention[declaring_mentions]] = np.arange(len(declaring_mentions))
+        if len(declaring_mentions) < len(declarations):
+            undeclared = np.argmin(declarations)  # the first node with -1
             key = self._mentions[int(np.argmax(node_of_mention == undeclared))]
             first_edge = int(np.argmax((ends == undeclared).any(axis=0)))
             raise self.error(
@@ -149,6 +160,7 @@ class GraphRecords:
                 f"the edge has the node {key!r:.80}, which the file does not list; add this node",
             )
 
+        # Drop the groups without edges, and number the remaining nodes without gaps.
         if self._group_positions:
             is_node = np.ones(len(declarations), dtype=np.bool_)
             is_node[node_of_mention[self._group_positions]] = False
@@ -162,21 +174,25 @@ class GraphRecords:
         self, declarations: list[int]
     ) -> tuple[tuple[str, ...], dict[str, tuple[Any, ...]]]:
         """Return the names and the other attributes of the nodes with these indices in `_nodes`."""
-        labels = list(map(list(self._nodes).__getitem__, declarations))
-        records = list(map(list(self._nodes.values()).__getitem__, declarations))
-        attributes = dict.fromkeys(chain.from_iterable(records))
+        ids, all_records = list(self._nodes), list(self._nodes.values())
+        labels = [ids[index] for index in declarations]
+        records = [all_records[index] for index in declarations]  # the attributes of each node
+        attribute_names = dict.fromkeys(chain.from_iterable(records))
 
-        # A node's `label` takes precedence over its `name`, and this over its id.
-        by_lower_case = {name.lower(): name for name in reversed(attributes)}
+        # A node's `label` takes precedence over its `name`, and this over its id. Capitals do not matter. Of several
+        # spellings, the first one counts.
+        by_lower_case = {name.lower(): name for name in reversed(attribute_names)}
         label_attributes = [by_lower_case[name] for name in ("label", "name") if name in by_lower_case]
         for name in reversed(label_attributes):
-            labels = [data.get(name) or label for data, label in zip(records, labels, strict=True)]
+            labels = [record.get(name) or label for record, label in zip(records, labels, strict=True)]
 
+        # If the file has both `label` and `name`, the latter also remains an ordinary attribute.
+        main_label_attribute = label_attributes[0] if label_attributes else None
         other_attributes = {}
-        for name in attributes:
-            if name not in label_attributes[:1]:
+        for name in attribute_names:
+            if name != main_label_attribute:
                 other_attributes[name] = tuple(
-                    typed(data[name]) if name in data else None for data in records
+                    typed(record[name]) if name in record else None for record in records
                 )
         return tuple(labels), other_attributes
 
@@ -189,6 +205,6 @@ def typed(text: str) -> Any:
     """
     if text.lower() in ("true", "false"):
         return text.lower() == "true"
-    if _WHOLE.fullmatch(text):
+    if _INTEGER.fullmatch(text):
         return int(text)
-    return float(text) if _NUMBER.fullmatch(text) else text
+    return float(text) if _DECIMAL.fullmatch(text) else text

@@ -56,6 +56,7 @@ _ENDS: Final = (
 """Usual names of the columns with the ends of edges, as `plain` writes them."""
 
 _TRADERS: Final = (("buyer", "seller"), ("exporter", "importer"), ("lender", "borrower"))
+# These are names of a column that numbers the rows. "unnamed0" is the plain form of "Unnamed: 0" from pandas.
 _INDEX_NAMES: Final = ("", "index", "unnamed0", "id", "edge", "edgeid", "link", "rowid")
 _TIME: Final = re.compile(
     r"time(?:stamp|step)?|date(?:time)?|year|month|week|day|wave|period|round|season|jahr|datum|zeit(?:stempel)?"
@@ -63,20 +64,28 @@ _TIME: Final = re.compile(
 _MEASURE: Final = re.compile(
     r"rating|stars|score|count|strength|amount|volume|duration|distance|frequency|age|price|cost|weights?|w|value"
 )
+# In a survey, these words mark the columns with the persons whom a respondent names.
 _FRIENDS: Final = re.compile(
-    r"friend|neighbou?r|nomin|choice|peer|advis[eo]r|colleague|freund|amig[oa]|^ami(?![a-z])|^alters?(?![a-z])"
-    r"|^contacts?(?![a-z])|^targets?\W*_?\d"
+    r"friend|neighbou?r|nomin|choice|peer|advis[eo]r|colleague|freund|amig[oa]"  # anywhere in the name
+    r"|^ami(?![a-z])|^alters?(?![a-z])|^contacts?(?![a-z])"  # only as the whole first word
+    r"|^targets?\W*_?\d"  # only with a number, such as target_2
 )
-_QUESTION: Final = re.compile(r"advice|^whom?\b|\?$")
-# A name with a number, such as "friend 2" or "friend2_id". The group is the part before the number.
-_NUMBERED: Final = re.compile(r"(.*[^\W\d_])[\W_]*\d+\W*(?:_?(?:id|name))?")
+_QUESTION: Final = re.compile(r"advice|^whom?\b|\?$")  # a question of a survey, such as "Whom do you trust?"
+# A name with a number, such as "friend 2" or "friend2_id".
+_NUMBERED: Final = re.compile(
+    r"(.*[^\W\d_])"  # group 1: the part before the number, which ends with a letter
+    r"[\W_]*\d+\W*"  # the number, with any punctuation around it
+    r"(?:_?(?:id|name))?"  # an optional ending
+)
 
 
 def known_ends(names: Sequence[str]) -> tuple[int, int] | None:
     """Return the places of the columns with the ends of edges, if these columns have usual names."""
-    forms = [plain(name) for name in names]
-    pair = next((pair for pair in _ENDS if {*pair} <= {*forms}), None)
-    return None if pair is None else (forms.index(pair[0]), forms.index(pair[1]))
+    plain_names = [plain(name) for name in names]
+    for source, target in _ENDS:
+        if source in plain_names and target in plain_names:
+            return plain_names.index(source), plain_names.index(target)
+    return None
 
 
 def find_trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
@@ -88,10 +97,10 @@ def find_trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
     >>> find_trade_columns(["Seller", "volume", "Buyer ID"])
     (0, 2)
     """
-    forms = [plain(name) for name in names]
+    plain_names = [plain(name) for name in names]
     for pair in _TRADERS:
-        if {*pair} <= {*forms}:
-            left, right = sorted(map(forms.index, pair))
+        if all(trader in plain_names for trader in pair):
+            left, right = sorted(map(plain_names.index, pair))
             return left, right
     return None
 
@@ -109,10 +118,12 @@ def names_two_ends(names: Sequence[str]) -> bool:
 def usual_names(row: Sequence[str]) -> int:
     """Return how many entries of a row are usual names of the columns with ends, friends and weights."""
     row = row[:1000]  # a matrix can have far more columns
+    # If all entries differ only in their numbers, they may be the names of nodes, so they do not count.
     groups = [group for group in numbered_columns(row) if len(group) < len(row)]
     has_friends = any(names_friends(row[group[0]]) for group in groups)
     has_weights = any(name.lower() in WEIGHTS and len(name) > 1 for name in row)  # w alone does not count
 
+    # Usual names of the ends, or of friends, count as two entries. A name of weights counts as a third one.
     count = 2 if known_ends(row) is not None or has_friends else 0
     if has_weights and len(row) > 2:
         count += 1
@@ -179,6 +190,7 @@ def plain(name: str) -> str:
     ('source', 'from', 'node1', 'to')
     """
     compact = re.sub(r"[\W_]", "", name).lower()
+    # Remove endings such as "id", "name", "node" and "nodeid", unless they are the whole name.
     return re.sub(r"(?<=\w)(?:node)?(?:id|name|label)?$", "", compact) or compact
 
 
@@ -194,7 +206,9 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
     has_asked_name = not asked_names.isdisjoint(map(str.lower, header))
     if usual_ends is not None:
         is_link = not (has_asked_name or sheet.had_comment_sign) and could_be_link(header, later_rows)
-        return (None, (0, 1)) if is_link else (header, usual_ends)
+        if is_link:  # the names are those of two nodes, such as id1 and id2
+            return None, (0, 1)
+        return header, usual_ends
     if sheet.had_comment_sign:
         ends = first_guess(header, later_rows) if plain(header[0]) in _INDEX_NAMES else (0, 1)
         return header, ends
@@ -203,13 +217,15 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
 
     _refuse_later_header(sheet, later_rows)
 
-    # The columns that may have the ends are the first two of those with names, which are counted from the right.
+    # Columns without a name are assumed to be on the left. The first two of the other columns may have the ends.
     names = [name for name in first_row if name]
-    entries_at_ends = chain(*(row[-len(names) :][:2] for row in later_rows))
+    entries_below_names = [row[-len(names) :] for row in later_rows]
+    entries_at_ends = chain.from_iterable(entries[:2] for entries in entries_below_names)
     has_numbers_below = all(map(is_number, entries_at_ends))
 
     # pandas writes the header 0, 1, 2, ... for columns without names, after an empty cell for the index.
-    if names == list(map(str, range(len(names)))) and not has_numbers_below:
+    are_column_numbers = names == [str(number) for number in range(len(names))]
+    if are_column_numbers and not has_numbers_below:
         index_width = len(first_row) - len(names)
         return header, (index_width, index_width + 1)
 
@@ -235,8 +251,11 @@ def _refuse_later_header(sheet: Sheet, later_rows: Sequence[Sequence[str]]) -> N
     """Raise an InputError if one of the rows below the first one seems to name the columns."""
     for index, names in enumerate(later_rows):
         if _are_names(names, later_rows[index + 1 :]):
+            line_of_names = next(
+                line for line, row in sheet.numbered_rows() if [*map(str.strip, row)] == names
+            )
             raise sheet.error(
-                next(line for line, row in sheet.numbered_rows() if [*map(str.strip, row)] == names),
+                line_of_names,
                 "this line seems to name the columns; delete the lines above it, or name the columns source and target "
                 "in the first line",
             )
@@ -247,15 +266,16 @@ def _refuse_node_list_or_title(
 ) -> None:
     """Raise an InputError if the header belongs to a table of nodes, or is only a title above the table."""
     source, target = ends
-    if {"id", "label"} <= {name.lower() for name in header} and usual_names(header) <= 1:
+    has_id_and_label = {"id", "label"} <= {name.lower() for name in header}
+    if has_id_and_label and usual_names(header) <= 1:
         # Users count columns from 1, including the empty ones on the left of a workbook.
         first_number = sheet.left + 1
         fix = advice(sheet.file, asked, first_number + source, [first_number + target])
         raise InputError(f"{sheet.file}: {LIST_OF_NODES}; name the columns source and target, or use {fix}")
 
-    # A title leaves the cell above the targets empty. The slice allows for rows that are too short.
+    # A title leaves the cell above the targets empty.
     lacks_target_name = len(header) > 1 and not header[target]
-    if lacks_target_name and any(any(row[target : target + 1]) for row in sheet.rows[1:]):
+    if lacks_target_name and any(_read_cell(row, target) for row in sheet.rows[1:]):
         first_line, _ = next(sheet.numbered_rows())
         raise sheet.error(
             first_line, "this line seems to be a title; delete all lines above the names of the columns"
@@ -271,7 +291,8 @@ def _has_unnamed_index(sheet: Sheet) -> bool:
         return True
 
     # After a selection of rows, the numbers have gaps. They are then recognised by the quotes that R puts around them.
-    is_quoted = f'\n"{later_rows[0][0]}"' in sheet.text[:10_000]
+    first_row_number = later_rows[0][0]
+    is_quoted = f'\n"{first_row_number}"' in sheet.text[:10_000]
     are_longer = all(len(row) == len(first_row) + 1 for row in later_rows)
     are_unique = len({row[0] for row in later_rows}) == len(later_rows)
     return is_quoted and are_longer and are_unique
@@ -289,18 +310,20 @@ def first_guess(header: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[i
 def could_be_link(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     """Return whether a row such as id1,id2 has two of the nodes below it, and is not repeated there as a header."""
     below = {*chain(*others)}
-    if row in others or not all(name[-1:].isdigit() for name in row[:2]):
+    both_end_with_digit = all(name[-1:].isdigit() for name in row[:2])
+    if row in others or not both_end_with_digit:
         return False
     # Each further entry must be a number, be empty, or occur again below.
     new_entries = {*row[2:]} - below - {""}
     has_data = all(map(is_amount, new_entries))
-    return has_data and (_has_form_of_data(row, others) or not below.isdisjoint(row[:2]))
+    has_node_from_below = any(name in below for name in row[:2])
+    return has_data and (_has_form_of_data(row, others) or has_node_from_below)
 
 
 def _has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     """Return whether a row has the same special form as the rows below it, such as u17, a date, or a country's code."""
 
-    def form(entry: str) -> str:
+    def find_form(entry: str) -> str:
         """Return "AAA" for a code such as PER. In other entries, replace each number by 0, so that u17 becomes u0."""
         return "A" * len(entry) if re.fullmatch(r"[A-Z]{2,3}", entry) else re.sub(r"\d+", "0", entry)
 
@@ -310,12 +333,12 @@ def _has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> 
     matches_below = []
     for column, entry in enumerate(first[:3]):
         if entry:
-            forms_below = {form(row[column]) for row in others if column < len(row)}
-            matches_below.append(forms_below == {form(entry)})
+            forms_below = {find_form(row[column]) for row in others if column < len(row)}
+            matches_below.append(forms_below == {find_form(entry)})
     if not matches_below:
         return False
     # The first two entries must match their columns. The first one alone is enough if it contains a number.
-    return all(matches_below[:2]) or (matches_below[0] and "0" in form(first[0]))
+    return all(matches_below[:2]) or (matches_below[0] and "0" in find_form(first[0]))
 
 
 def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
@@ -326,10 +349,14 @@ def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
         return False
     for column, entry in enumerate(row):
         names_weights = entry.lower() in ("weight", "weights", "value")
-        # The slice gives an empty text for a row that is too short.
-        if names_weights and all(is_number("".join(other[column : column + 1])) for other in others):
+        if names_weights and all(is_number(_read_cell(other, column)) for other in others):
             return True
     return False
+
+
+def _read_cell(row: Sequence[str], column: int) -> str:
+    """Return an entry of a row; empty if the row is too short."""
+    return row[column] if column < len(row) else ""
 
 
 def _is_unix_time(text: str) -> bool:
