@@ -144,8 +144,8 @@ class Network:
         if n < 1:
             raise InputError(f"{name}: n={n}, but a network needs at least one node; use n >= 1")
         require_room(name, n, len(source_ids))
-        least, greatest, loops = extremes(source_ids, target_ids)
-        if least < 0 or greatest >= n:
+        least_id, greatest_id, loop_indices = extremes(source_ids, target_ids)
+        if least_id < 0 or greatest_id >= n:
             raise InputError(f"{name}: an edge has a node outside 0..{n - 1}; use ids in this range")
 
         try:
@@ -153,25 +153,18 @@ class Network:
         except (TypeError, ValueError, OverflowError):
             raise InputError(f"{name}: weights must be one number for each edge") from None
         if link_weights is not None:
-            is_valid = np.isfinite(link_weights) & (link_weights > 0)
-            if not is_valid.all():
-                invalid_edge = int(np.argmin(is_valid))
-                weight = link_weights[invalid_edge]
-                source = _get_label(labels, source_ids[invalid_edge])
-                target = _get_label(labels, target_ids[invalid_edge])
-                link = f"arc {source}→{target}" if directed else f"edge {source} - {target}"
-                raise InputError(
-                    f"{name}: the {link} has the weight {weight}; use positive numbers, and omit edges of weight "
-                    f"0{reason_against(weight)}"
-                )
+            _require_positive_weights(link_weights, source_ids, target_ids, labels, name, directed=directed)
 
-        if len(loops):
-            notes = (*notes, f"{count(len(loops), 'self-loop')} dropped")
+        if len(loop_indices):
+            notes = (*notes, f"{count(len(loop_indices), 'self-loop')} dropped")
             if link_weights is not None:
-                self_weights = np.bincount(source_ids[loops], link_weights[loops], minlength=n)
+                self_weights = np.bincount(source_ids[loop_indices], link_weights[loop_indices], minlength=n)
                 attributes = {**(attributes or {}), SELF_WEIGHT: tuple(self_weights.tolist())}
-            source_ids, target_ids = in_threads(lambda ends: np.delete(ends, loops), (source_ids, target_ids))
-            link_weights = None if link_weights is None else np.delete(link_weights, loops)
+                link_weights = np.delete(link_weights, loop_indices)
+            # `in_threads` is a parallel `map`.
+            source_ids, target_ids = in_threads(
+                lambda ends: np.delete(ends, loop_indices), (source_ids, target_ids)
+            )
 
         indptr, indices, link_weights = merged_links(
             n, source_ids, target_ids, link_weights, directed=directed
@@ -182,14 +175,17 @@ class Network:
         if n_merged:
             notes = (*notes, f"{count(n_merged, 'parallel edge')} merged")
             if link_weights is not None:
+                # Adding a weight of 1 for each edge counts how often each link was listed.
                 _, _, times_listed = merged_links(
                     n, source_ids, target_ids, np.ones(len(source_ids)), directed=directed
                 )
                 mean_weights = link_weights / np.asarray(times_listed)
+
+        has_weights = link_weights is not None and not (link_weights == 1).all()
         return cls(
             indptr=indptr,
             indices=indices,
-            edge_weights=None if link_weights is None or (link_weights == 1).all() else link_weights,
+            edge_weights=link_weights if has_weights else None,
             labels=labels,
             name=name,
             notes=notes,
@@ -290,36 +286,44 @@ class Network:
         """
         import networkx as nx
 
-        graph: nx.Graph[Any] = (nx.DiGraph if self.directed else nx.Graph)()
+        graph: nx.Graph[Any] = nx.DiGraph() if self.directed else nx.Graph()
         graph_data = self.graph_data
         names: Sequence[Any] = range(self.n) if graph_data is None or ids else graph_data.names
-
-        node_attributes = [{"label": label} for label in self.node_labels]
-        if graph_data is not None:
-            for node_id, attributes in enumerate(graph_data.nodes):
-                node_attributes[node_id] |= attributes
-        columns: dict[str, Sequence[Any]] = {} if graph_data else dict(self.attributes or {})
-        if self.positions is not None:
-            columns["pos"] = list(map(tuple, self.positions.tolist()))
-        for name, values in columns.items():
-            for attributes_of_node, value in zip(node_attributes, values, strict=True):
-                if value is not None:  # networkx cannot write a subclass of `str` to a file
-                    attributes_of_node[name] = str(value) if isinstance(value, Flag) else value
-        graph.add_nodes_from(zip(names, node_attributes, strict=True))
+        graph.add_nodes_from(zip(names, self._collect_node_attributes(), strict=True))
 
         sources, targets, weights = (column.tolist() for column in self.edge_list)
         is_weighted = self.edge_weights is not None
         if graph_data is not None:
             graph.graph.update(graph_data.graph)
             for source, target, weight in zip(sources, targets, weights, strict=True):
-                link = graph_data.of_link(source, target, directed=self.directed)
-                graph.add_edges_from([(names[source], names[target], _add_weight(link, weight, is_weighted))])
+                link_attributes = graph_data.of_link(source, target, directed=self.directed)
+                link_attributes = _update_weight(link_attributes, weight, is_weighted)
+                graph.add_edges_from([(names[source], names[target], link_attributes)])
         elif is_weighted:
             graph.add_weighted_edges_from(zip(sources, targets, weights, strict=True))
         else:
             graph.add_edges_from(zip(sources, targets, strict=True))
         graph.name = self.name
         return graph
+
+    def _collect_node_attributes(self) -> list[dict[str, Any]]:
+        """Return the attributes that each node gets in networkx. Those of an original graph replace `attributes`."""
+        node_attributes: list[dict[str, Any]] = [{"label": label} for label in self.node_labels]
+        columns: dict[str, Sequence[Any]] = {}
+        if self.graph_data is None:
+            columns.update(self.attributes or {})
+        else:
+            for node_id, original_attributes in enumerate(self.graph_data.nodes):
+                node_attributes[node_id] |= original_attributes
+        if self.positions is not None:
+            columns["pos"] = list(map(tuple, self.positions.tolist()))
+
+        for name, values in columns.items():
+            for attributes_of_node, value in zip(node_attributes, values, strict=True):
+                if value is not None:
+                    # `Flag` is a subclass of `str`, which networkx cannot write to a file.
+                    attributes_of_node[name] = str(value) if isinstance(value, Flag) else value
+        return node_attributes
 
     @property
     def n(self) -> int:
@@ -372,9 +376,9 @@ class Network:
         if self.directed:
             return self.arcs
         rows = self.rows
-        upper = rows < self.indices
-        weights = np.ones(self.m) if self.edge_weights is None else self.edge_weights[upper]
-        return rows[upper], self.indices[upper], weights
+        is_upper = rows < self.indices  # the entries above the diagonal of the adjacency matrix
+        weights = np.ones(self.m) if self.edge_weights is None else self.edge_weights[is_upper]
+        return rows[is_upper], self.indices[is_upper], weights
 
     @property
     def arcs(self) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.float64]]:
@@ -411,9 +415,13 @@ class Network:
         return self.indices[self.indptr[node] : self.indptr[node + 1]]
 
     def _note_read(self) -> None:
-        """Report that the first links of a changing network are read, to warn a model that never advances it."""
-        # Only the function `network`, which users call, returns a network that has `initial` at the clock 0.
-        if self.initial is not None and not self.clock:
+        """Report a use of the links of a changing network that has not advanced yet.
+
+        `standstill` warns if a Mesa model still reads these links after its first step, because the model then seems
+        to have forgotten `advanced`.
+        """
+        # Only `accord.models.networks.network`, which users call, returns a network that has `initial` at the clock 0.
+        if self.initial is not None and self.clock == 0:
             standstill.note_read(self.name)
 
     def advanced(self, rng: np.random.Generator, opinions: ArrayLike | None = None) -> "Network":
@@ -443,7 +451,7 @@ class Network:
         if self.changes is None:
             return self
         initial = self.initial or self
-        current = self if self.clock else initial
+        current = initial if self.clock == 0 else self
         clock = self.clock + 1
         checked_opinions = self.changes.checked(opinions, self.n)
         next_network = self.changes.step(current, initial, clock, checked_opinions, rng)
@@ -467,8 +475,14 @@ class Network:
             return self
         transposed = self.heard.T.tocsr()
         weights = None if self.edge_weights is None else transposed.data
-        means = None if self.mean_weights is None else self.with_lengths_as_weights().reversed.lengths
-        delays = None if self.delays is None else self.delays[np.lexsort((self.rows, self.indices))]
+        means = None
+        # The means move like weights, so reverse a network that has them as its weights.
+        if self.mean_weights is not None:
+            means = self.with_lengths_as_weights().reversed.lengths
+        delays = None
+        if self.delays is not None:
+            order_by_source = np.lexsort((self.rows, self.indices))  # the last key sorts first
+            delays = self.delays[order_by_source]
         return replace(
             self,
             indptr=transposed.indptr.astype(np.int32, copy=False),
@@ -476,8 +490,8 @@ class Network:
             edge_weights=weights,
             mean_weights=means,
             delays=delays,
-            graph_data=self.graph_data and self.graph_data.reversed,
-            initial=self.initial and self.initial.reversed,
+            graph_data=None if self.graph_data is None else self.graph_data.reversed,
+            initial=None if self.initial is None else self.initial.reversed,
         )
 
     @cached_property
@@ -506,10 +520,10 @@ class Network:
         sources, targets, weights = self.arcs
         note = arcs_as_edges(self.m)
         if rule == "both":
-            # Each arc gets a number. An arc is mutual if its number is also the number of a reversed arc.
-            forth = sources.astype(np.int64) * self.n + targets
-            back = targets.astype(np.int64) * self.n + sources
-            is_mutual = np.isin(forth, back)
+            # Encode each arc as one integer. An arc is mutual if its code is also the code of a reversed arc.
+            codes = sources.astype(np.int64) * self.n + targets
+            reversed_codes = targets.astype(np.int64) * self.n + sources
+            is_mutual = np.isin(codes, reversed_codes)
             sources, targets, weights = sources[is_mutual], targets[is_mutual], weights[is_mutual]
             note = f"kept only the {count(len(sources) // 2, 'edge')} between nodes that hear each other"
 
@@ -525,7 +539,9 @@ class Network:
             attributes=self.attributes,
         )
         if self.mean_weights is not None:
-            network = replace(network, mean_weights=self.with_lengths_as_weights().undirected(rule).lengths)
+            # The means are added like weights, so drop the directions of a network that has them as weights.
+            means = self.with_lengths_as_weights().undirected(rule).lengths
+            network = replace(network, mean_weights=means)
         return replace(network, graph_data=self.graph_data, has_zero_entries=self.has_zero_entries)
 
     @cached_property
@@ -540,7 +556,8 @@ class Network:
         # Both directions of an edge get the same code. The codes of the entries with row < column are ascending, and in
         # the order of `edge_list`.
         codes = np.minimum(rows, self.indices) * self.n + np.maximum(rows, self.indices)
-        return np.searchsorted(codes[rows < self.indices], codes)
+        codes_of_edge_list = codes[rows < self.indices]
+        return np.searchsorted(codes_of_edge_list, codes)
 
     def with_links(self, kept: NDArray[np.bool_]) -> "Network":
         """Return the network with some of its links. `kept` has one entry for each link, by its number."""
@@ -564,8 +581,9 @@ class Network:
     @cached_property
     def components(self) -> NDArray[np.int32]:
         """The number of each node's component, (n,). Components are numbered from 0, and ignore directions."""
-        labels: NDArray[np.int32] = connected_components(self._unweighted_matrix, directed=False)[1]
-        return labels
+        numbers: NDArray[np.int32]
+        _, numbers = connected_components(self._unweighted_matrix, directed=False)
+        return numbers
 
     @cached_property
     def strong_components(self) -> NDArray[np.int32]:
@@ -576,8 +594,9 @@ class Network:
         """
         if not self.directed:
             return self.components
-        labels: NDArray[np.int32] = connected_components(self._unweighted_matrix, connection="strong")[1]
-        return labels
+        numbers: NDArray[np.int32]
+        _, numbers = connected_components(self._unweighted_matrix, connection="strong")
+        return numbers
 
     @cached_property
     def is_connected(self) -> bool:
@@ -586,8 +605,9 @@ class Network:
             return True
         if self.directed:
             return bool(self.components.max() == 0)
-        if self.m < self.n - 1 or not self.degrees.all():
+        if self.m < self.n - 1 or not self.degrees.all():  # there are too few edges, or a node has none
             return False
+        # The matrix has each edge in both directions, so a directed search follows all of them.
         reached = breadth_first_order(self._unweighted_matrix, 0, directed=True, return_predecessors=False)
         return len(reached) == self.n
 
@@ -606,7 +626,8 @@ class Network:
         InputError
             If it is not connected. The message gives the number of components, the size of the largest one, and a fix.
         """
-        if self.is_strongly_connected if strong else self.is_connected:
+        is_connected = self.is_strongly_connected if strong else self.is_connected
+        if is_connected:
             return self
         sizes = np.bincount(self.strong_components if strong else self.components)
         kind, giant = ("strong components", "giant-strong") if strong else ("components", "giant")
@@ -623,13 +644,15 @@ class Network:
         labels if they have any. The notes of the new network report the size of the component. With ``strong=True``,
         the result is the largest strong component.
         """
-        if self.is_strongly_connected if strong else self.is_connected:
+        is_connected = self.is_strongly_connected if strong else self.is_connected
+        if is_connected:
             return self
 
         components = self.strong_components if strong else self.components
         sizes = np.bincount(components)
         is_inside = components == sizes.argmax()
-        new_id = np.cumsum(is_inside, dtype=np.int32) - np.int32(1)
+        # The new id of each node, by its old id. Only the entries of the nodes inside are used.
+        new_ids = np.cumsum(is_inside, dtype=np.int32) - np.int32(1)
         rows = self.rows
         is_entry_kept = is_inside[rows] & is_inside[self.indices]
         degrees = np.bincount(rows[is_entry_kept], minlength=self.n)[is_inside]
@@ -645,7 +668,7 @@ class Network:
         return replace(
             self,
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
-            indices=new_id[self.indices[is_entry_kept]],
+            indices=new_ids[self.indices[is_entry_kept]],
             edge_weights=_select_entries(self.edge_weights, is_entry_kept),
             mean_weights=_select_entries(self.mean_weights, is_entry_kept),
             delays=_select_entries(self.delays, is_entry_kept),
@@ -653,8 +676,10 @@ class Network:
             notes=(*self.notes, f"used only the giant {kind}component: {size_text}"),
             positions=_select_entries(self.positions, is_inside),
             attributes=attributes,
-            graph_data=self.graph_data and self.graph_data.at(np.flatnonzero(is_inside).tolist()),
-            initial=None,  # it has other nodes
+            graph_data=None
+            if self.graph_data is None
+            else self.graph_data.at(np.flatnonzero(is_inside).tolist()),
+            initial=None,  # the initial network still has all nodes
         )
 
     @cached_property
@@ -675,7 +700,8 @@ class Network:
         other_fields = [getattr(self, entry.name) for entry in fields(self) if entry.name not in in_digest]
         try:
             return hashlib.sha256(self.digest.encode() + pickle.dumps(other_fields)).hexdigest()
-        except Exception:  # attributes can be any objects; such a network shares nothing with another one
+        except Exception:  # attributes can be objects that pickle refuses
+            # With a random key, this network shares no entry of a cache with another one.
             return uuid4().hex
 
     @property
@@ -686,11 +712,11 @@ class Network:
         'path.gml: 3 nodes, 2 edges, 1 parallel edge merged'
         """
         links = f"directed, {count(self.m, 'arc')}" if self.directed else count(self.m, "edge")
-        notes_name_weights = any(note.startswith("weights from") for note in self.notes)
-        weighted = () if self.edge_weights is None or notes_name_weights else ("weighted",)
-        return ", ".join(
-            [f"{PurePath(self.name).name}: {count(self.n, 'node')}", links, *weighted, *self.notes]
-        )
+        phrases = [f"{PurePath(self.name).name}: {count(self.n, 'node')}", links]
+        has_note_on_weights = any(note.startswith("weights from") for note in self.notes)
+        if self.edge_weights is not None and not has_note_on_weights:
+            phrases.append("weighted")
+        return ", ".join([*phrases, *self.notes])
 
     def __repr__(self) -> str:
         weighted = "" if self.edge_weights is None else ", weighted"
@@ -720,14 +746,41 @@ def _select_entries(values: NDArray[Any] | None, is_selected: NDArray[np.bool_])
     return None if values is None else values[is_selected]
 
 
+def _require_positive_weights(
+    weights: NDArray[np.float64],
+    sources: NDArray[np.int64],
+    targets: NDArray[np.int64],
+    labels: Sequence[str] | None,
+    name: str,
+    *,
+    directed: bool,
+) -> None:
+    """Raise an InputError that names the first edge whose weight is not a positive finite number."""
+    is_valid = np.isfinite(weights) & (weights > 0)
+    if is_valid.all():
+        return
+    invalid_edge = int(np.argmin(is_valid))
+    weight = weights[invalid_edge]
+    source = _get_label(labels, sources[invalid_edge])
+    target = _get_label(labels, targets[invalid_edge])
+    link = f"arc {source}→{target}" if directed else f"edge {source} - {target}"
+    raise InputError(
+        f"{name}: the {link} has the weight {weight}; use positive numbers, and omit edges of weight "
+        f"0{reason_against(weight)}"
+    )
+
+
 def _get_label(labels: Sequence[str] | None, node: int) -> str:
     return str(node) if labels is None else labels[int(node)]
 
 
-def _add_weight(link: dict[Any, Any], weight: float, is_weighted: bool) -> dict[Any, Any]:
-    """Return the attributes of a link with its weight in the network, which can come from another attribute."""
-    if is_weighted and link.get("weight") != weight:
-        link["weight"] = weight
-    elif not is_weighted and link.get("weight") not in (None, 1):
-        del link["weight"]
-    return link
+def _update_weight(attributes: dict[Any, Any], weight: float, is_weighted: bool) -> dict[Any, Any]:
+    """Make the attribute "weight" of an original link agree with the network, and return the attributes.
+
+    They can disagree if the network took its weights from another attribute, or from none.
+    """
+    if is_weighted and attributes.get("weight") != weight:
+        attributes["weight"] = weight
+    elif not is_weighted and attributes.get("weight") not in (None, 1):
+        del attributes["weight"]
+    return attributes

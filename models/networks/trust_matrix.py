@@ -38,7 +38,8 @@ from .phrases import count
 __all__ = ["SUFFIXES", "TrustMatrix", "digest", "of_frame", "read"]
 
 SUFFIXES: Final = frozenset({*TABLES, ".mtx", ".npy", ".npz"})
-# The largest size of a file in bytes, and what to use instead. The key "" stands for all formats here.
+# For `files.checked_path`: the largest size of a file in bytes, and what to use instead of a larger one. There is only
+# one limit for all formats, under the key "".
 _LIMITS: Final = {"": (2**30, "a sparse matrix (.npz)")}
 _LOG: Final = getLogger(__name__)
 _MAX_ROUNDING_ERROR: Final = 0.1  # largest difference between one and the sum of a rounded row
@@ -67,8 +68,8 @@ class TrustMatrix:
         self.labels = None if labels is None else tuple(labels)
         try:
             array: Any = entries if issparse(entries) else np.asarray(entries, dtype=np.float64)
-            is_square = array.ndim == 2 and array.shape[0] == array.shape[1] > 0
-            entries = csr_array(array, dtype=np.float64) if is_square else None
+            is_square = array.ndim == 2 and array.shape[0] == array.shape[1] and array.shape[0] > 0
+            sparse = csr_array(array, dtype=np.float64) if is_square else None
         except (TypeError, ValueError, OverflowError):
             raise InputError(f"{name}: a trust matrix needs one number for each pair of parties") from None
         if not is_square:
@@ -76,18 +77,21 @@ class TrustMatrix:
                 f"{name}: a trust matrix must be square, but this one has the shape {array.shape}"
             )
 
-        self.entries: Any = entries
+        self.entries: Any = sparse
         self.entries.sum_duplicates()
         self.entries.eliminate_zeros()
 
         sums: NDArray[np.float64] = self.entries.sum(axis=1)
-        inexact_rows = np.flatnonzero(~(abs(sums - 1) <= 1e-9))  # the negation also finds sums that are NaN
+        is_exact = abs(sums - 1) <= 1e-9  # false for NaN
+        inexact_rows = np.flatnonzero(~is_exact)
         if len(inexact_rows):
             self.entries = self.entries.copy()  # the user's matrix stays as it is
             notes = (*notes, f"{count(len(inexact_rows), 'rounded row')} scaled to the sum one")
         for row in inexact_rows:
-            values = self.entries.data[self.entries.indptr[row] : self.entries.indptr[row + 1]]
-            if not abs(sums[row] - 1) <= _bound_rounding_error(values):
+            start, end = self.entries.indptr[row : row + 2]
+            values = self.entries.data[start:end]  # a view, so the division below changes the matrix
+            is_rounded = abs(sums[row] - 1) <= _bound_rounding_error(values)
+            if not is_rounded:
                 raise InputError(
                     f"{name}: row {row} sums to {sums[row]:.10g}, but each row must sum to one; divide each row by its "
                     "sum"
@@ -95,7 +99,8 @@ class TrustMatrix:
             values /= sums[row]
 
         self.notes = notes
-        if notes:  # a model with a network of its own does not show the notes of the matrix
+        # The notes are also logged, because a model shows them only if it takes its network from the matrix.
+        if notes:
             _LOG.info("%s: %s", name, ", ".join(notes))
 
     @classmethod
@@ -134,7 +139,7 @@ class TrustMatrix:
         """Return the matrix without names, with its rows and columns in the order of a network's nodes."""
         if self.labels is None:
             return self
-        order = places(self.labels, network, f"weights={self.name}")
+        order = places(self.labels, network, f"weights={self.name}")  # the row of each node
         return TrustMatrix(self.entries[order][:, order], self.name)
 
     def on(self, network: Network) -> NDArray[np.float64]:
@@ -150,9 +155,12 @@ class TrustMatrix:
                 f"{self.name} has {self.n} rows, but {network.name} has {network.n} nodes; use one row for each node, "
                 "or omit the network to use the links of the matrix"
             )
+
+        # Row i of `Network.heard` has the parties that party i hears. Find the trusted parties that are not heard.
         trusted = self.network.heard
         is_heard = network.heard.astype(bool)
-        unheard = (trusted - trusted.multiply(is_heard)).tocoo()
+        trusted_and_heard = trusted.multiply(is_heard)
+        unheard = (trusted - trusted_and_heard).tocoo()
         unheard.eliminate_zeros()
         if unheard.nnz:
             hearer, heard = int(unheard.row[0]), int(unheard.col[0])
@@ -193,10 +201,11 @@ class TrustMatrix:
 
 def _bound_rounding_error(row: NDArray[np.float64]) -> float:
     """Return by how much the sum of a row can change if its entries are rounded to two or more digits."""
+    # Find the smallest number of decimals, from 2 to 10, to which the row could have been rounded.
     sufficient_digits = (digits for digits in range(2, 10) if (abs(row - row.round(digits)) < 1e-12).all())
-    digits = next(sufficient_digits, 10)
-    # Each entry can be wrong by half a unit of its last digit.
-    return min(len(row) * 0.5 * 0.1**digits, _MAX_ROUNDING_ERROR) + 1e-12
+    n_digits = next(sufficient_digits, 10)
+    # Each entry can be wrong by half a unit of its last digit. 1e-12 allows for the errors of floating-point numbers.
+    return min(len(row) * 0.5 * 0.1**n_digits, _MAX_ROUNDING_ERROR) + 1e-12
 
 
 def digest(path: str) -> str:
@@ -219,8 +228,9 @@ def _read_cached_matrix(path: str, sheet: str | None, where: str | None, _checks
     """Return the matrix in a file. The checksum is only in the key of the cache, so a changed file is read again."""
     file = files.checked_path(path, _LIMITS, "")
     try:
+        # If the sheet of a workbook is refused, this block adds the names of the other sheets to the error.
         with with_other_sheets(file, sheet, "weights."):
-            return TrustMatrix(*_read_arguments(file, path, sheet, where))
+            return _read_matrix(file, path, sheet, where)
     except InputError:
         raise
     except Exception as error:  # the libraries raise many types of errors for malformed files
@@ -235,28 +245,34 @@ def of_frame(frame: Any, where: str | None = None) -> tuple[Any, Sequence[str] |
     Raises InputError if the rows and the columns have different names.
     """
     frame = frame if where is None else chosen_matrix(frame, where)
+    # `index_names` returns None for an index that only counts from 0.
     row_names, column_names = index_names(frame), index_names(frame.T)
-    is_plain = frame.shape[0] == frame.shape[1] and all(dtype.kind in "biuf" for dtype in frame.dtypes)
-    reading = None if is_plain else matrix_in_frame(frame)
+    is_square = frame.shape[0] == frame.shape[1]
+    is_numeric = all(dtype.kind in "biuf" for dtype in frame.dtypes)
+
+    # Any other frame is read like a table in a file, which can have names or totals in its cells.
+    reading = None if is_square and is_numeric else matrix_in_frame(frame)
     if reading is not None:
         entries, names, notes = reading
-        if not issparse(entries):  # a sparse result has two modes, and is no trust matrix
+        # The result is sparse only if its rows and columns are different nodes, and then it is no trust matrix.
+        if not issparse(entries):
             if notes:
                 _LOG.info("trust matrix: %s", ", ".join(notes))
             return entries, names
 
     if row_names is None or column_names is None:
         return frame.to_numpy(), row_names or column_names
-    if sorted(row_names) != sorted(column_names) or len({*row_names}) < len(row_names):
+    if sorted(row_names) != sorted(column_names) or len(set(row_names)) < len(row_names):
         raise InputError(
             "the rows and the columns of the trust matrix have different names, or a name occurs twice; use the same "
             "names for both"
         )
-    return frame.to_numpy()[:, [column_names.index(name) for name in row_names]], row_names
+    column_order = [column_names.index(name) for name in row_names]
+    return frame.to_numpy()[:, column_order], row_names
 
 
-def _read_arguments(file: Path, name: str, sheet: str | None, where: str | None) -> tuple[Any, ...]:
-    """Return the arguments of `TrustMatrix` for the matrix in a file."""
+def _read_matrix(file: Path, name: str, sheet: str | None, where: str | None) -> TrustMatrix:
+    """Return the matrix in a file of any format. `name` stands for it in messages."""
     suffix = suffix_by_content(file) or file.suffix.lower()
     if suffix in (".npy", ".npz", ".mtx"):
         from scipy.io import mmread
@@ -264,42 +280,47 @@ def _read_arguments(file: Path, name: str, sheet: str | None, where: str | None)
         refuse_sheet(file, sheet)
         Asked(where=where).refuse(file, "no table")  # raises an error if the user gave a condition
         if suffix == ".mtx":
-            return mmread(BytesIO(files.text(file).encode()), spmatrix=False), name
+            return TrustMatrix(mmread(BytesIO(files.text(file).encode()), spmatrix=False), name)
+        # An .npz file is a zip archive, and an .npy file is not.
         matrix = matrix_in(file) if is_zipfile(file) else array_in(file)
-        return matrix, name
+        return TrustMatrix(matrix, name)
 
     table = rows_of(file, sheet)
     if where is not None:
-        header = None if all(map(is_amount, table.rows[0])) else table.rows[0]
-        table = table.chosen(where, header, drop=True)
+        has_header = not all(map(is_amount, table.rows[0]))  # `is_amount` accepts numbers in all usual forms
+        table = table.chosen(where, table.rows[0] if has_header else None, drop=True)
 
     # First try to read only numbers, and then a matrix with the names of the parties.
-    not_square: NDArray[np.float64] | None = None
+    first_rectangle: NDArray[np.float64] | None = None
     for reading in _vary_separators(table):
         numbers = _parse_numbers(reading)
         if numbers is None:
             continue
         if numbers.shape[0] == numbers.shape[1]:
-            return numbers, name, None, table.notes
-        if not_square is None:
-            not_square = numbers
+            return TrustMatrix(numbers, name, notes=table.notes)
+        if first_rectangle is None:
+            first_rectangle = numbers
 
     with_names = matrix_in_text(table, is_square=True)
     if with_names is not None:
         entries, labels, notes = with_names
-        return entries, name, labels, notes
-    if not_square is None:
+        return TrustMatrix(entries, name, labels, notes)
+    if first_rectangle is None:
         raise InputError(
             f"{file}: not a valid matrix of numbers; write one row on each line, such as 0.5 0.5"
         )
-    return not_square, name  # `TrustMatrix` explains the mistake
+    return TrustMatrix(first_rectangle, name)  # raises the error that the matrix must be square
 
 
 def _vary_separators(table: Sheet) -> Iterator[Sheet]:
-    """Yield a table, and then its forms with other separators. Only a square result shows what a comma means."""
+    """Yield a table, and then its forms with other separators.
+
+    A comma can separate columns or decimals. The caller takes the first form that gives a square matrix.
+    """
     yield table
-    for signs in ("[;,]", ";"):
-        yield replace(table, text=re.sub(f"{signs}|#.*", " ", table.text), separator=None)
+    # Replace the separators and the comments with blanks. In the second form, commas stay as decimal signs.
+    for separators in ("[;,]", ";"):
+        yield replace(table, text=re.sub(f"{separators}|#.*", " ", table.text), separator=None)
 
 
 def _parse_numbers(table: Sheet) -> NDArray[np.float64] | None:
@@ -309,7 +330,10 @@ def _parse_numbers(table: Sheet) -> NDArray[np.float64] | None:
     rows = [row for _, row in table.numbered_rows()]
     with suppress(ValueError):
         return np.array(rows, dtype=np.float64, ndmin=2)
-    if len({*map(len, rows)}) == 1:
+
+    # Python could not read some numbers. `with_points` rewrites forms such as 0,5 as 0.5.
+    row_lengths = {len(row) for row in rows}
+    if len(row_lengths) == 1:
         with suppress(ValueError):
             return np.array(with_points(chain(*rows)), dtype=np.float64).reshape(len(rows), -1)
     return None

@@ -44,6 +44,9 @@ def network_of(
     Raises InputError if the table has several readings, has nodes instead of edges, or has an invalid entry.
     """
     refuse_scores(columns)
+    # `source` and `targets` are indices of columns. A survey can have several target columns, such as friend1 and
+    # friend2. `columns.asked` has the user's settings: `ends` are the columns that the user has named, and `nobody`
+    # are the entries that stand for no node.
     (source, targets), notes_on_ends = ends_of(columns, guess)
     may_lack_targets = len(targets) > 1 or columns.asked.nobody or names_friends(columns.name(targets[0]))
     _require_names(columns, [source] if may_lack_targets else [source, *targets])
@@ -51,36 +54,56 @@ def network_of(
     # In most tables, each row is one link, and `nominees` is None. In a survey, a row can name several persons or
     # nobody. `nominees` then has the target of each link, with its row as the index.
     numbered_ends = _number_plain_ends(columns, source, targets)
-    nominees, notes_on_names = (None, ()) if numbered_ends else nominations(columns, source, targets)
+    nominees: pd.Series[Any] | None = None
+    notes_on_names: tuple[str, ...] = ()
+    if numbered_ends is None:
+        nominees, notes_on_names = nominations(columns, source, targets)
 
     header = columns.header
-    are_traders = (source, *targets) == find_traders(columns)
+    are_traders = (source, *targets) == find_traders(columns)  # columns such as buyer and seller
+    are_ends_named = columns.asked.ends or (header and known_ends(header))
     if len(targets) > 1:
         notes_on_names = (neighbours.NOTE, *notes_on_names)
-    elif not columns.asked.ends and not (header and known_ends(header)):
+    elif not are_ends_named:
         if not are_traders:
-            notes_on_names = (*_require_links(columns, source, targets[0], nominees), *notes_on_names)
-        if header and columns.file is not FRAME and not columns.is_in_comment:
+            notes_on_links = _require_links(columns, source, targets[0], nominees)
+            notes_on_names = (*notes_on_links, *notes_on_names)
+        # `FRAME` stands in place of the file if the table is a data frame.
+        is_first_line_header = columns.file is not FRAME and not columns.is_in_comment
+        if header and is_first_line_header:
             end_names = ", ".join(header[end] or "no name" for end in (source, *targets))
             notes = (*notes, f"first line read as column names ({end_names:.80})")
 
     edges = _build_edges(columns, source, targets, numbered_ends, nominees)
     if not columns.asked.ends:
-        is_guess = columns.width > 2 and not are_traders and not names_two_ends(header or ())
-        reason = explain_unfit_ends(columns, source, targets[0]) if is_guess else None
-        reason = reason or doubled_names(edges)
-        if reason:
-            reading = f"read as {count(edges.n, 'node')} from ({columns.called((source, *targets))})"
-            raise columns.doubt(f"{reading}, but {reason}", (source, targets))
+        _refuse_doubtful_ends(columns, source, targets, edges, are_traders=are_traders)
 
     # A table with only the columns friend1 and friend2 is no survey, because neither person is the respondent.
     targets_are_answers = any(asks_for_names(columns.name(target)) for target in targets)
     is_survey = targets_are_answers and not names_friends(columns.name(source))
     edges = replace(edges, are_nominations=is_survey, notes=(*notes, *notes_on_ends, *notes_on_names))
-    if len(targets) > 1 and weight == "weight":  # the other columns describe the person, and not the links
-        return replace(edges, notes=(*edges.notes, *edges.unused(None))).network(None, directed)
+    if len(targets) > 1 and weight == "weight":
+        # "weight" is the default. The other columns describe the person and not the links, so none gives weights.
+        notes_on_unused_columns = edges.unused(chosen=None)
+        edges = replace(edges, notes=(*edges.notes, *notes_on_unused_columns))
+        return edges.network(None, directed)
+
+    # If a column says with 0 or 1 whether each pair is linked, `only_ties` drops the pairs with 0.
     edges, weight = only_ties(edges, weight)
     return edges.network(weight, directed)
+
+
+def _refuse_doubtful_ends(
+    columns: Columns, source: int, targets: Sequence[int], edges: Edges, *, are_traders: bool
+) -> None:
+    """Raise an InputError if the entries suggest that the wrong columns were read as the ends of the edges."""
+    is_guess = columns.width > 2 and not are_traders and not names_two_ends(columns.header or ())
+    reason = explain_unfit_ends(columns, source, targets[0]) if is_guess else None
+    if not reason:
+        reason = doubled_names(edges)  # persons have one spelling as a source, and another as a target
+    if reason:
+        reading = f"read as {count(edges.n, 'node')} from ({columns.called((source, *targets))})"
+        raise columns.doubt(f"{reading}, but {reason}", (source, targets))
 
 
 def _number_plain_ends(columns: Columns, source: int, targets: Sequence[int]) -> _NumberedEnds | None:
@@ -103,6 +126,7 @@ def _build_edges(
     nominees: "pd.Series[Any] | None",
 ) -> Edges:
     """Return the edges of a table with the data of its other columns: one for each nominee, or else for each row."""
+    # `further` reads weights, times and directions from the other columns, as keyword arguments of `Edges`.
     edge_data = further(columns, (source, *targets))
     if has_arcs(columns.comments):
         edge_data["arcs"] = True
@@ -119,10 +143,11 @@ def _build_edges(
             **edge_data,
         )
 
-    # Each link gets the data of its row. The entry "arcs" can be missing, one value for all rows, or an array.
+    # Each link gets the data of its row. The entry "arcs" says which links are directed. It can be missing, one
+    # value for all rows, or an array with one value for each row.
     rows = nominees.index.to_numpy()
     edge_data["columns"] = {name: column.iloc[rows] for name, column in edge_data["columns"].items()}
-    if not isinstance(edge_data.get("arcs", True), bool):
+    if "arcs" in edge_data and not isinstance(edge_data["arcs"], bool):
         edge_data["arcs"] = edge_data["arcs"][rows]
     edges = neighbours.edges_to(columns.file, texts(columns.table[source]), nominees, columns.place)
     return replace(edges, **edge_data)
@@ -130,6 +155,7 @@ def _build_edges(
 
 def has_arcs(comments: Sequence[str]) -> bool:
     """Return whether the comments of KONECT or SNAP say that the edges have a direction."""
+    # These collections of networks write "% asym" and "# Directed".
     return any(re.match(r"%+\s*asym\b|#\s*directed\b", line.lower()) for line in comments)
 
 
@@ -141,17 +167,16 @@ def _require_names(columns: Columns, ends: Sequence[int]) -> None:
             continue
         is_empty = column.isna() | (column == "")
         if is_empty.any():
-            row = columns.place(int(np.argmax(is_empty)))
-            other_advice = (
-                "" if end == ends[0] else ", or use nobody='NA' if the row has a node without links"
-            )
+            row_label = columns.place(int(np.argmax(is_empty)))  # such as "line 5"
+            is_source = end == ends[0]
+            other_advice = "" if is_source else ", or use nobody='NA' if the row has a node without links"
             if columns.file is FRAME:
                 raise InputError(
-                    f"given: {row} has a node without a name (None or NaN); remove the row{other_advice}; pandas "
+                    f"given: {row_label} has a node without a name (None or NaN); remove the row{other_advice}; pandas "
                     "keeps the name NA with keep_default_na=False"
                 )
             raise InputError(
-                f"{columns.file}, {row}: {columns.name(end) or 'a node'} is empty; add it, or delete the "
+                f"{columns.file}, {row_label}: {columns.name(end) or 'a node'} is empty; add it, or delete the "
                 f"line{other_advice}"
             )
 
@@ -159,25 +184,28 @@ def _require_names(columns: Columns, ends: Sequence[int]) -> None:
 def _require_links(
     columns: Columns, source: int, target: int, nominees: "pd.Series[Any] | None"
 ) -> tuple[str, ...]:
-    """Raise an InputError if two columns without the usual names cannot have the ends of edges. Return notes."""
+    """Raise an InputError if two columns seem to describe nodes instead of edges. Return notes on weaker doubts."""
     sources = columns.table[source]
     targets = columns.table[target] if nominees is None else nominees
     reading = (source, [target])
     if columns.header is None or columns.is_in_comment:
         are_whole = [columns.table[end].dtype == np.int64 for end in (source, target)]
-        if nominees is None and any(are_whole) and not all(are_whole) and sources.is_unique:
+        has_one_whole_column = any(are_whole) and not all(are_whole)
+        if nominees is None and has_one_whole_column and sources.is_unique:
             raise columns.doubt(LIST_OF_NODES, reading)  # numbers and words, such as 1,Anna
         return ()
 
     # A table of nodes has one row for each node, and no name of its first column occurs in the second one.
-    has_index = source == 1 and neighbours.counts_rows(columns.table[0])
-    if (sources.is_unique or has_index) and not _have_common_name(sources, targets):
+    follows_row_numbers = source == 1 and neighbours.counts_rows(columns.table[0])
+    if (sources.is_unique or follows_row_numbers) and not _have_common_name(sources, targets):
         # A data frame gets only a note, unless one column has numbers and the other has words.
         have_different_kinds = (sources.dtype.kind in "iuf") != (targets.dtype.kind in "iuf")
         if columns.file is not FRAME or have_different_kinds:
             raise columns.doubt(LIST_OF_NODES, reading)
         return (f"the columns {columns.called((source, target))} have no name in common",)
-    if any(columns.name(end).lower() in WEIGHTS for end in (source, target)) and columns.file is not FRAME:
+
+    is_weight_column = any(columns.name(end).lower() in WEIGHTS for end in (source, target))
+    if is_weight_column and columns.file is not FRAME:
         raise columns.doubt(
             f"the columns {', '.join(columns.header):.80} have only one end of each edge", reading
         )
@@ -200,10 +228,12 @@ def _number_ends(columns: Columns, source: int, target: int) -> _NumberedEnds:
         if re.match(r"%+\s*bip\b", "".join(columns.comments[:1]).lower()):
             # KONECT marks a network with two modes by "% bip", and counts the nodes of each mode from 1. The targets
             # are therefore shifted past the largest source.
-            node_numbers = node_numbers + np.array([[0], [node_numbers[0].max()]])
+            largest_source = node_numbers[0].max()
+            node_numbers = node_numbers + np.array([[0], [largest_source]])
         return renumbered(node_numbers)
 
-    ids, labels = numbered(pd.concat([end.astype(str) for end in ends], ignore_index=True), strip=True)
+    sources_then_targets = pd.concat([end.astype(str) for end in ends], ignore_index=True)
+    ids, labels = numbered(sources_then_targets, strip=True)
     begin_with_numbers = all(is_number(str(end.iloc[0])) for end in ends)
     if not begin_with_numbers or not labels or not all(map(is_number, labels)):
         return ids, labels
@@ -223,4 +253,7 @@ def _number_ends(columns: Columns, source: int, target: int) -> _NumberedEnds:
             (source, [target]),
         )
     is_exact = numbers.min() >= 0 and numbers.max() < 2**53  # floats cannot express all greater integers
-    return renumbered(numbers.astype(np.int64)[ids]) if is_exact else (ids, labels)
+    if not is_exact:
+        return ids, labels
+    node_numbers = numbers.astype(np.int64)[ids]
+    return renumbered(node_numbers)

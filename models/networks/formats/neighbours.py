@@ -47,10 +47,10 @@ NOTE: Final = "each line read as a node and its neighbours"
 # At least this share of the entries after the second column must also be in the first column.
 _MIN_NODE_SHARE: Final = 0.5
 _MAX_REPEAT_SHARE: Final = 0.1  # at most this share of the rows may have an entry twice
+# Two columns with such a name and a number, as in node1 and node2, can have the two ends of an edge.
 _END_NAMES: Final = re.compile(
     r"person|node|vertex|user|player|team|actor|author|agent|member|name|id|end|[nuvp]"
 )
-"""Names of two numbered columns that have the two ends of an edge."""
 
 
 def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | None = None) -> Network:
@@ -58,6 +58,7 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
 
     Raises InputError if the edges have data. Only other formats of networkx can store them.
     """
+    # `asked` has the user's settings, such as a sheet, a condition on the rows, and the codes for nobody.
     asked = asked or Asked()
     sheet = rows_of(file, asked.sheet)
     if "{" in (sheet.text if is_workbook(file) else files.text(file)):
@@ -65,13 +66,17 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
             f"{file}: this is a multiline adjacency list of networkx, whose edges have data; write the graph with "
             "networkx.write_graphml, or with networkx.write_adjlist without the data"
         )
+    has_header = sheet.had_comment_sign  # in this format, a header can only stand behind a #
     if asked.where is not None:
-        sheet = sheet.chosen(asked.where, sheet.rows[0] if sheet.had_comment_sign else None)
+        header = sheet.rows[0] if has_header else None
+        sheet = sheet.chosen(asked.where, header)
     lines, rows = _read_lines_and_rows(sheet)
     if is_from_networkx(sheet) and asked.nobody is None:
-        asked = replace(asked, nobody=())  # all entries are nodes
-    header_rows = 1 if sheet.had_comment_sign else 0
-    return _of_rows(sheet, lines[header_rows:], rows[header_rows:], asked).network(weight, directed)
+        # In such a file, no entry stands for nobody. None would mean the usual codes, such as NA.
+        asked = replace(asked, nobody=())
+    header_rows = 1 if has_header else 0
+    edges = _of_rows(sheet, lines[header_rows:], rows[header_rows:], asked)
+    return edges.network(weight, directed)
 
 
 def is_from_networkx(sheet: Sheet) -> bool:
@@ -101,8 +106,9 @@ def of_uneven_rows(sheet: Sheet, asked: Asked) -> Edges | None:
         return None
 
     # The first row is data if one of its entries occurs again below. Otherwise, it is a header.
-    first_has_nodes = {*rows[0]} & ({*chain(*rows[1:])} - {""})
-    if first_has_nodes and not sheet.had_comment_sign:
+    later_entries = set(chain(*rows[1:])) - {""}
+    first_row_recurs = not later_entries.isdisjoint(rows[0])
+    if first_row_recurs and not sheet.had_comment_sign:
         return _of_rows(sheet, lines, rows, asked)
     edges = _of_rows(sheet, lines[1:], rows[1:], asked)
     edges = replace(edges, are_nominations=any(map(asks_for_names, first_row[1:])))
@@ -128,35 +134,43 @@ def columns_of(columns: Columns, *, has_index: bool) -> tuple[int, tuple[int, ..
         if ends := _find_respondents(columns, group, are_friends=group in friend_groups):
             return ends
 
-    # Otherwise, the nodes must be in the first column, and all columns must have the same kind: numbers or words.
-    table = columns.table
+    # Otherwise, the nodes must be in the first column. `plain` simplifies the spelling of a column's name.
     if header and has_index and plain(header[0]) != "id":
         return None
-    has_numbers = _has_numbers(table[0])
-    if has_numbers and (header or columns.width < 4 or not table[0].is_unique):
-        return None
-    for position in table:
-        beginning = table[position].iloc[:50]
-        if _has_numbers(beginning) != has_numbers and _mark_names(beginning).any():
-            return None
+    return _find_neighbours_of_first_column(columns)
 
+
+def _find_neighbours_of_first_column(columns: Columns) -> tuple[int, tuple[int, ...]] | None:
+    """Return the result of `columns_of` for a table in which only the entries can show a list of neighbours."""
+    table = columns.table
+    has_numbers = _has_numbers(table[0])
+    if has_numbers and (columns.header or columns.width < 4 or not table[0].is_unique):
+        return None  # such a table of numbers is read as edges with further data
+
+    # All columns must have the same kind as the first one: numbers or words. Look at the first rows first.
+    for column in table:
+        first_entries = table[column].iloc[:50]
+        if _has_numbers(first_entries) != has_numbers and _mark_names(first_entries).any():
+            return None
     target_columns = [column for column in range(1, columns.width) if _mark_names(table[column]).any()]
-    if len(target_columns) < 2 or any(
-        _has_numbers(table[column]) != has_numbers for column in target_columns
-    ):
+    if len(target_columns) < 2:
         return None
+    if any(_has_numbers(table[column]) != has_numbers for column in target_columns):
+        return None
+
+    # The first target column has nodes in a list of edges too, so only the later ones tell the two forms apart.
     later_entries = [entry for column in target_columns[1:] for entry in table[column].iloc[:1000].unique()]
     if not has_numbers and not table[0].isin(later_entries).any():
-        return None  # this test is much faster than `_measure_shares`
+        return None  # no node occurs in the later columns; this test is much faster than `_measure_shares`
 
     node_shares, repeat_share = _measure_shares(columns, 0, target_columns)
-    # The first target column has nodes in a list of edges too, so only the later ones tell the two forms apart.
-    are_nodes = [share >= (1 if has_numbers else _MIN_NODE_SHARE) for share in node_shares[1:]]
-    if not any(are_nodes) or repeat_share > _MAX_REPEAT_SHARE:
+    min_share = 1 if has_numbers else _MIN_NODE_SHARE
+    columns_have_nodes = [share >= min_share for share in node_shares[1:]]
+    if not any(columns_have_nodes) or repeat_share > _MAX_REPEAT_SHARE:
         return None
-    if all(are_nodes) and not header and not has_numbers:
-        return 0, (*target_columns,)
-    raise _build_ambiguity_error(columns, 0, target_columns, (0, target_columns[0]))
+    if all(columns_have_nodes) and not columns.header and not has_numbers:
+        return 0, tuple(target_columns)
+    raise _build_ambiguity_error(columns, 0, target_columns, edge_columns=(0, target_columns[0]))
 
 
 def counts_rows(column: "pd.Series[Any]") -> bool:
@@ -177,7 +191,8 @@ def edges_to(
     rows = named.index.to_numpy()
     # `numbered` takes all sources and then all targets. A loop is added for each node, so that nodes without links
     # also get numbers. The slices below leave these loops out again.
-    ids, labels = numbered(pd.concat([nodes.iloc[rows], nodes, named, nodes], ignore_index=True).astype(str))
+    sources_then_targets = pd.concat([nodes.iloc[rows], nodes, named, nodes], ignore_index=True)
+    ids, labels = numbered(sources_then_targets.astype(str))
     return Edges(
         file=file,
         n=int(ids.max()) + 1,
@@ -202,69 +217,110 @@ def _find_respondents(
         return None
     source, targets, node_shares = reading
     mean_share = float(np.mean(node_shares))
-    is_numbered = any({*targets} <= {*numbered} for numbered in numbered_columns(columns.header or ()))
-    if not is_numbered and min(node_shares) < _MIN_NODE_SHARE:
+    numbered_groups = numbered_columns(columns.header or ())  # such as friend1 and friend2
+    are_targets_numbered = any(set(targets).issubset(numbered_group) for numbered_group in numbered_groups)
+    if not are_targets_numbered and min(node_shares) < _MIN_NODE_SHARE:
         return None
 
-    # Two full columns could also be the two ends of an edge. A column `id` then numbers the edges, and most of its
-    # entries are not nodes.
+    # Two columns without gaps could also be the two ends of an edge. A column `id` then numbers the edges, and most
+    # of its entries are not nodes.
     nodes = table[source]
     has_gaps = not all(_mark_names(table[column]).all() for column in targets)
     could_be_pairs = len(targets) == 2 and not has_gaps
-    if could_be_pairs and plain(columns.name(source)) == "id" and _has_numbers(nodes):
-        named_share = texts(nodes).isin([*texts(table[targets[0]]), *texts(table[targets[1]])]).mean()
-        stem = re.sub(r"[\W_\d]", "", columns.name(targets[0]).lower())
-        names_pairs = not are_friends and _END_NAMES.fullmatch(stem)
-        if counts_rows(nodes) and (named_share < _MIN_NODE_SHARE or names_pairs):
+    if could_be_pairs and plain(columns.name(source)) == "id" and counts_rows(nodes):
+        first_end, second_end = targets
+        share_of_ids_in_ends = texts(nodes).isin([*texts(table[first_end]), *texts(table[second_end])]).mean()
+        letters_of_name = re.sub(r"[\W_\d]", "", columns.name(first_end).lower())
+        have_names_of_ends = not are_friends and _END_NAMES.fullmatch(letters_of_name)
+        if share_of_ids_in_ends < _MIN_NODE_SHARE or have_names_of_ends:
             return None
-        if counts_rows(nodes) and not are_friends and mean_share >= _MIN_NODE_SHARE:
-            raise _build_ambiguity_error(columns, source, targets, (targets[0], targets[1]))
+        if not are_friends and mean_share >= _MIN_NODE_SHARE:
+            raise _build_ambiguity_error(columns, source, targets, edge_columns=(first_end, second_end))
+
+    if are_friends:
+        has_neighbours = _are_friends_neighbours(columns, source, targets, mean_share, could_be_pairs)
+    else:
+        has_neighbours = _are_numbered_columns_neighbours(columns, source, targets, node_shares)
+    return (source, tuple(targets)) if has_neighbours else None
+
+
+def _are_friends_neighbours(
+    columns: Columns, source: int, targets: list[int], mean_share: float, could_be_pairs: bool
+) -> bool:
+    """Return whether columns such as friend1 and friend2 list neighbours. Raise InputError if this is unclear.
+
+    `mean_share` is the mean share of their names that occur in the column `source`. `could_be_pairs` says whether they
+    are two columns without gaps.
+    """
+    if mean_share >= _MIN_NODE_SHARE:
+        return True
 
     # Friends need not be respondents themselves if each respondent has only one row.
-    if are_friends:
-        could_be_answers = mean_share > 0 or not could_be_pairs
-        is_survey = mean_share >= _MIN_NODE_SHARE or (nodes.is_unique and could_be_answers)
-        if not is_survey and nodes.is_unique and source < targets[0] and not counts_rows(nodes):
-            raise _build_ambiguity_error(columns, source, targets, (targets[0], targets[1]))
-        return (source, (*targets,)) if is_survey else None
+    nodes = columns.table[source]
+    if not nodes.is_unique:
+        return False
+    if mean_share > 0 or not could_be_pairs:
+        return True
+    if source < targets[0] and not counts_rows(nodes):
+        raise _build_ambiguity_error(columns, source, targets, edge_columns=(targets[0], targets[1]))
+    return False
 
-    # Other numbered columns must follow the source, and all of them after the first must mostly have nodes.
+
+def _are_numbered_columns_neighbours(
+    columns: Columns, source: int, targets: list[int], node_shares: list[float]
+) -> bool:
+    """Return whether numbered columns without a word for friends list neighbours. Raise InputError if this is unclear.
+
+    `node_shares` has, for each of these columns, the share of its names that occur in the column `source`.
+    """
+    # The source must come before the targets. Unless it is the first column, it must have each node only once.
+    nodes = columns.table[source]
+    if source > targets[0] or (source > 0 and not nodes.is_unique):
+        return False
+
+    # All targets after the first must mostly have nodes.
     later_shares = node_shares[1:]
-    if source > targets[0] or (source > 0 and not nodes.is_unique) or max(later_shares) < _MIN_NODE_SHARE:
-        return None
+    if max(later_shares) < _MIN_NODE_SHARE:
+        return False
     if min(later_shares) < _MIN_NODE_SHARE:
-        raise _build_ambiguity_error(columns, source, targets, (source, targets[0]))
+        raise _build_ambiguity_error(columns, source, targets, edge_columns=(source, targets[0]))
 
     # Numbers count as neighbours only if the table has no other data.
     if source == 0:
-        filled_columns = sum(_mark_names(table[column]).any() for column in range(1, columns.width))
-        if len(targets) == filled_columns:
-            return source, (*targets,)
-    return None if _has_numbers(nodes) else (source, (*targets,))
+        n_filled_columns = sum(_mark_names(columns.table[column]).any() for column in range(1, columns.width))
+        if len(targets) == n_filled_columns:
+            return True
+    return not _has_numbers(nodes)
 
 
 def _choose_source_column(
     columns: Columns, group: list[int], *, are_friends: bool
 ) -> tuple[int, list[int], list[float]] | None:
-    """Return the column outside a group that has the largest share of the group's entries; None if none is suitable.
+    """Choose the column outside a group in which the most names of the group occur; None if no column is suitable.
 
-    The other results are the columns of the group that are its targets, and the share of each that the column has.
+    Return this source column, the columns of the group that are its targets, and for each target the share of its
+    names that occur in the source.
     """
     table = columns.table
-    filled = [column for column in group if _mark_names(table[column]).any()]
-    outside = [column for column in range(min(columns.width, 50)) if column not in group]
-    possible_sources = [column for column in outside if not _names_time_or_measure(columns.name(column))]
-    if not filled:
+    filled_columns = [column for column in group if _mark_names(table[column]).any()]
+    if not filled_columns:
         return None
+    # Only the first 50 columns are tried.
+    outside_columns = [column for column in range(min(columns.width, 50)) if column not in group]
+    possible_sources = [
+        column for column in outside_columns if not _names_time_or_measure(columns.name(column))
+    ]
 
     readings: list[tuple[int, list[int], list[float]]] = []
     for source in possible_sources:
         # Targets have the same kind as the source, numbers or words. This can exclude a column such as friend_since.
-        targets = [column for column in filled if _has_numbers(table[column]) == _has_numbers(table[source])]
-        if len(targets) > 1 or (targets == filled and are_friends):
+        has_numbers = _has_numbers(table[source])
+        targets = [column for column in filled_columns if _has_numbers(table[column]) == has_numbers]
+        if len(targets) > 1 or (targets == filled_columns and are_friends):
             node_shares, repeat_share = _measure_shares(columns, source, targets)
-            is_index = plain(columns.name(source)) in ("", "index", "unnamed0", "edge", "link")
-            if repeat_share <= _MAX_REPEAT_SHARE and not (is_index and counts_rows(table[source])):
+            has_index_name = plain(columns.name(source)) in ("", "index", "unnamed0", "edge", "link")
+            is_index = has_index_name and counts_rows(table[source])
+            if repeat_share <= _MAX_REPEAT_SHARE and not is_index:
                 readings.append((source, targets, node_shares))
 
     def average_shares(reading: tuple[int, list[int], list[float]]) -> float:
@@ -293,16 +349,17 @@ def _measure_shares(columns: Columns, source: int, others: Sequence[int]) -> tup
     codes = (possible_codes - nodes) | {""}
 
     # `entries` has a number for each name and -1 for nobody, (columns, rows). The sources come first.
-    numbers, distinct_names = pd.factorize(names.where(~names.isin([*codes])))
+    is_code = names.isin([*codes])
+    numbers, distinct_names = pd.factorize(names.mask(is_code))
     entries = numbers.reshape(-1, len(columns.table))
     is_node = np.zeros(len(distinct_names), dtype=np.bool_)
     sources = entries[0]
     is_node[sources[sources >= 0]] = True
 
     shares = []
-    for of_column in entries[1:]:
-        named = of_column[of_column >= 0]
-        shares.append(float(is_node[named].mean()) if len(named) else 1.0)
+    for column_entries in entries[1:]:
+        nominees = column_entries[column_entries >= 0]
+        shares.append(float(is_node[nominees].mean()) if len(nominees) else 1.0)
 
     # After sorting the entries of each row of the table, equal names are next to each other.
     entries = np.sort(entries, axis=0)
@@ -311,10 +368,12 @@ def _measure_shares(columns: Columns, source: int, others: Sequence[int]) -> tup
 
 
 def _build_ambiguity_error(
-    columns: Columns, source: int, others: Sequence[int], edge: tuple[int, int]
+    columns: Columns, source: int, targets: Sequence[int], *, edge_columns: tuple[int, int]
 ) -> InputError:
+    """Return an error that offers two readings: `source` with its neighbours in `targets`, or one edge in each row."""
     reason = "each row could have an edge, or a node and all its neighbours"
-    return columns.doubt(reason, (source, others), (edge[0], edge[1:]))
+    edge_source, edge_target = edge_columns
+    return columns.doubt(reason, (source, targets), (edge_source, (edge_target,)))
 
 
 def _of_rows(sheet: Sheet, lines: Sequence[int], rows: Sequence[Sequence[str]], asked: Asked) -> Edges:
@@ -333,13 +392,16 @@ def _of_rows(sheet: Sheet, lines: Sequence[int], rows: Sequence[Sequence[str]], 
 
 
 def _read_lines_and_rows(sheet: Sheet) -> tuple[Sequence[int], Sequence[Sequence[str]]]:
+    """Return the line number of each row, and the rows without blanks around their entries."""
     lines, rows = zip(*sheet.numbered_rows(), strict=True)
     return lines, [[entry.strip() for entry in row] for row in rows]
 
 
 def _mark_names(column: "pd.Series[Any]") -> "pd.Series[bool]":
     """Return which entries of a column are neither empty nor a usual code for nobody."""
-    return column.notna() if column.dtype.kind in "biuf" else column.notna() & ~column.isin([*CODES])
+    if column.dtype.kind in "biuf":  # booleans or numbers
+        return column.notna()
+    return column.notna() & ~column.isin([*CODES])
 
 
 def _has_numbers(column: "pd.Series[Any]") -> bool:

@@ -40,9 +40,11 @@ __all__ = ["MAX_VERTICES", "read"]
 MAX_VERTICES: Final = 10_000_000
 """Largest number of vertices. Without a limit, a file of one line could use all memory."""
 
-_SECTION: Final = re.compile(r"\*\s*(\w+)\s*(.*)")
+_SECTION: Final = re.compile(r"\*\s*(\w+)\s*(.*)")  # a star, the keyword, and the rest of the line
+# a number, and perhaps a label with or without quotation marks
 _VERTEX: Final = re.compile(r'(\d+)(?:\s+(?:"([^"]*)"|(\S+)))?')
-_RELATION: Final = re.compile(r':\s*(\d+)\s*"?([^"]*)')
+_RELATION: Final = re.compile(r':\s*(\d+)\s*"?([^"]*)')  # the number and the name, as in :2 "trust"
+# the times at which a vertex or a link exists, such as [1-5,7]
 _INTERVAL: Final = re.compile(r"\s\[\d+[-,]?[\d*,-]*\]")
 _LINK_SECTIONS: Final = ("arcs", "edges", "arcslist", "edgeslist", "matrix")
 _DATA_SECTIONS: Final = ("partition", "vector", "permutation", "cluster", "hierarchy")
@@ -64,8 +66,10 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         if links is not None and begins_network:
             links.notes.append("read the first of several networks")
             break
-        if keyword == "network" or keyword in _DATA_SECTIONS:
-            in_network = keyword == "network"
+        if keyword == "network":
+            in_network = True
+        elif keyword in _DATA_SECTIONS:
+            in_network = False
         elif not in_network:
             continue
         elif keyword == "vertices":
@@ -94,9 +98,11 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
 def _find_sections(lines: list[str]) -> Iterator[tuple[str, str, int, int]]:
     """Yield the keyword of each section, the rest of its first line, and its start and end as indices of `lines`."""
     starts = [number for number, line in enumerate(lines) if line.lstrip()[:1] == "*"]
-    for start, end in zip(starts, [*starts, len(lines)][1:], strict=True):
+    ends = [*starts[1:], len(lines)] if starts else []
+    for start, end in zip(starts, ends, strict=True):
         match = _SECTION.match(lines[start].strip())
-        yield (match[1].lower(), match[2], start, end) if match else ("", "", start, end)
+        keyword, arguments = match.groups() if match else ("", "")
+        yield keyword.lower(), arguments, start, end
 
 
 def _read_body(lines: list[str], start: int, end: int) -> Iterator[tuple[int, str]]:
@@ -117,11 +123,12 @@ class _Links:
     def __init__(self, file: Path, line_number: int, sizes: str, body: Iterator[tuple[int, str]]) -> None:
         self.file = file
         self.notes: list[str] = []
+        # `sizes` has the number of all vertices. In a two-mode network, that of the first mode follows.
         match = re.match(r"(\d{1,18})(?:\s+(\d{1,18}))?", sizes)
         if match is None:
             raise self._create_error(line_number, "the number of vertices is missing; write *Vertices 5")
         self.n = int(match[1])
-        self.first = int(match[2] or 0)  # 0 if the network has only one mode
+        self._n_first_mode = int(match[2] or 0)  # 0 if the network has only one mode
         if not 0 < self.n <= MAX_VERTICES:
             raise self._create_error(
                 line_number, f"there are {self.n} vertices; use 1 to {MAX_VERTICES}, or an edge list"
@@ -140,6 +147,7 @@ class _Links:
                 self.labels[self._parse_vertex(line_number, vertex_number)] = unescape(label)
 
         self._relations: dict[str, str] = {}  # the name of each relation, by its number
+        # These arrays have 64-bit integers ("q"), floats ("d") or bytes ("b").
         self._ends = array("q")  # the source and the target of each link, in turn
         self._weights = array("d")
         self._are_arcs = array("b")
@@ -156,24 +164,27 @@ class _Links:
             return
 
         is_arc = keyword.startswith("arcs")
+        lists_neighbours = keyword.endswith("list")
         for line_number, line in body:
             fields = line.split()
-            if fields[0][-1] == ":":  # the number of the relation, as in "2: 1 3"
-                self._relations.setdefault(fields[0][:-1], fields[0][:-1])
-                del fields[0]
+            if fields[0].endswith(":"):  # the number of the relation, as in "2: 1 3"
+                relation_number = fields.pop(0).removesuffix(":")
+                self._relations.setdefault(relation_number, relation_number)
             if len(fields) < 2:
-                if keyword.endswith("list"):
+                if lists_neighbours:
                     continue  # a vertex without neighbours
                 raise self._create_error(
                     line_number, f"{line!r:.80} is not a link; write the numbers of two vertices"
                 )
 
             source = self._parse_vertex(line_number, fields[0])
-            if keyword.endswith("list"):
+            if lists_neighbours:
                 for neighbour in fields[1:]:
                     target = self._parse_vertex(line_number, neighbour)
                     self._add_link(line_number, source, target, 1.0, is_arc)
                 continue
+
+            # The line has the source, the target, and perhaps a weight. A third field that is a word is ignored.
             weight = 1.0
             if len(fields) > 2 and fields[2][0] in "+-.0123456789":
                 try:
@@ -182,7 +193,8 @@ class _Links:
                     raise self._create_error(
                         line_number, f"the weight {fields[2]!r:.80} is not a number; correct it"
                     ) from None
-            self._add_link(line_number, source, self._parse_vertex(line_number, fields[1]), weight, is_arc)
+            target = self._parse_vertex(line_number, fields[1])
+            self._add_link(line_number, source, target, weight, is_arc)
 
     def edges(self) -> Edges:
         """Return the vertices and links."""
@@ -190,8 +202,8 @@ class _Links:
             self.notes.append(
                 f"joined {len(self._relations)} relations: {', '.join(self._relations.values()):.80}"
             )
-        if self.first:
-            self.notes.append(f"two modes with {self.first} and {self.n - self.first} nodes")
+        if self._n_first_mode:
+            self.notes.append(f"two modes with {self._n_first_mode} and {self.n - self._n_first_mode} nodes")
         sources, targets = np.array(self._ends, dtype=np.int64).reshape(-1, 2).T
         return Edges(
             file=self.file,
@@ -207,8 +219,9 @@ class _Links:
 
     def _add_matrix(self, body: Iterator[tuple[int, str]]) -> None:
         """Add the links of a matrix. In a two-mode network, the columns are the vertices of the second mode."""
-        height = self.first or self.n
-        width = self.n - self.first
+        has_two_modes = self._n_first_mode > 0
+        height = self._n_first_mode if has_two_modes else self.n
+        width = self.n - self._n_first_mode
         row_indices: list[Any] = []
         column_indices: list[Any] = []
         weights: list[Any] = []
@@ -220,13 +233,14 @@ class _Links:
                 raise self._create_error(
                     line_number, f"{line!r:.80} is not a row of numbers; correct it"
                 ) from None
-            if len(row) != width or len(line_numbers) == height:
+            row_index = len(line_numbers)
+            if len(row) != width or row_index == height:
                 raise self._create_error(
                     line_number, f"the matrix must have {height} rows with {width} numbers; correct it"
                 )
             linked_columns = np.flatnonzero(row)
             column_indices.append(linked_columns)
-            row_indices.append(np.full(len(linked_columns), len(line_numbers)))
+            row_indices.append(np.full(len(linked_columns), row_index))
             weights.append(row[linked_columns])
             line_numbers.append(line_number)
         if not line_numbers:
@@ -234,12 +248,14 @@ class _Links:
 
         coordinates = np.concatenate(row_indices), np.concatenate(column_indices)
         matrix: Any = coo_array((np.concatenate(weights), coordinates), (height, width))
-        is_symmetric = not self.first and (matrix != matrix.T).nnz == 0
+        # A symmetric matrix has each edge twice, so only its upper triangle counts. Links between two modes are edges.
+        is_symmetric = not has_two_modes and (matrix != matrix.T).nnz == 0
         links = triu(matrix, format="coo") if is_symmetric else matrix
-        is_arc = not (is_symmetric or self.first)
+        is_arc = not is_symmetric and not has_two_modes
         entries = zip(links.row.tolist(), links.col.tolist(), links.data.tolist(), strict=True)
         for source, column, weight in entries:
-            self._add_link(line_numbers[source], source, column + self.first, weight, is_arc)
+            target = self._n_first_mode + column
+            self._add_link(line_numbers[source], source, target, weight, is_arc)
 
     def _add_link(self, line_number: int, source: int, target: int, weight: float, is_arc: bool) -> None:
         self._ends.extend((source, target))

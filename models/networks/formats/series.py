@@ -17,27 +17,35 @@ from .forms import Form, Hole, form_at
 from .graph_records import GraphRecords
 
 __all__ = ["Series"]
+# A form is the markup that many elements share. For example, <edge source="a" target="b"/> has a form with two holes,
+# and each edge that differs only in the values a and b has the same form. A series is a run of consecutive nodes or
+# edges whose forms are known.
+
 
 _MAX_FORMS: Final = 16  # largest number of forms of nodes, and of edges; each one makes the search slower
 _FIRST_WINDOW = 2**13  # number of characters in the first search; each further search takes twice as many
 _MAX_WINDOW = 2**18  # largest number of characters in one search
-_KIND: Final = re.compile(r"\s*<(node|edge)")
+_START_TAG: Final = re.compile(r"\s*<(node|edge)")
 
 
 class _Reader(Protocol):
+    """The reader of a format. It gets the start and the end of each element, and writes nodes and edges to records."""
+
     records: GraphRecords
 
     def start(self, name: str, attributes: Mapping[str, str], line: int) -> None: ...
     def end(self, name: str, text: str, line: int) -> None: ...
 
 
-class _Sample(GraphRecords):
+class _FormRecord(GraphRecords):
     """A stand-in for the reader's records. It keeps the one node or edge that the reader makes of a form.
 
-    `rows` are the rows of the table of matches that have this form, and `holes` are the columns of that table with the
-    values of its holes. After the reader has seen the form, `keys` has the id of the node or the two ends of the edge,
-    and `data` its attributes. Each of them is a `Hole` or a constant text. `is_group_or_arc` says whether the node is
-    a group, or whether the edge is directed.
+    `Series.__call__` builds a table with one row for each element. `rows` are the indices of the elements with this
+    form, and `holes` are the columns of that table with the values of the form's holes.
+
+    The reader calls `node` or `edge` when it sees the form. `keys` then has the id of the node or the two ends of the
+    edge, and `data` has the attributes. Each of these texts is a `Hole` or a constant. `is_group_or_arc` says whether
+    the node is a group, or whether the edge is directed.
     """
 
     def __init__(self, file: Path, form: Form, rows: NDArray[np.intp], holes: NDArray[Any]) -> None:
@@ -81,20 +89,22 @@ class Series:
 
     def __call__(self, text: str, position: int, line: int, place: str) -> tuple[int, int]:
         """Read the nodes or the edges that follow a position. Return the position and the line after them."""
-        start_tag = _KIND.match(text, position)
+        start_tag = _START_TAG.match(text, position)
         if place not in self._parent_paths or start_tag is None:
             return position, line
 
         kind = start_tag[1]  # "node" or "edge"
         forms = self._forms[kind]
         window_size = _FIRST_WINDOW
-        # The last group takes all text from the first element on that has another form or is incomplete.
+        # The pattern matches one element of a known form. If there is none, "(.+)" takes the rest of the window.
         pattern = re.compile("|".join([*(form.pattern for form in forms), "(.+)"]), re.DOTALL)
         while True:
             window = text[position : position + window_size]
+            # `split` returns, for each match, the empty text before it and all groups. It ends with the empty text
+            # after the last match, which is dropped.
             pieces = pattern.split(window)[:-1]
-            # The table has one row for each match. Its columns are the empty text before the match, the holes of all
-            # forms, and the last group. The holes of the forms that did not match are None.
+            # The table has one row for each match. Its columns are the empty text, the holes of all forms, and the
+            # rest of the window. The groups that did not match are None.
             table = np.fromiter(pieces, object, len(pieces)).reshape(-1, pattern.groups + 1)
             unread_text = table[-1, -1] if pieces else None
             elements = table[:-1] if unread_text else table
@@ -113,74 +123,77 @@ class Series:
         return position, line
 
     def _add_records(self, kind: str, table: NDArray[Any], line: int) -> int:
-        """Add the records in a table that begins in this line. Return the line in which it ends."""
+        """Add the nodes or edges in a table of elements that begins in this line. Return the line in which it ends."""
         n = len(table)
-        samples = self._create_samples(kind, table, line)
-        keys = np.empty((n, len(samples[0].keys)), dtype=object)
+        form_records = self._read_forms(kind, table, line)
+        n_keys = len(form_records[0].keys)  # 1 for nodes, and 2 for edges
+        keys = np.empty((n, n_keys), dtype=object)
         are_groups_or_arcs = np.empty(n, np.bool_)
-        breaks = np.empty(n, np.int64)
-        breaks_before = np.empty(n, np.int64)
-        for sample in samples:
-            rows = sample.rows
-            are_groups_or_arcs[rows] = sample.is_group_or_arc
-            breaks[rows] = sample.form.breaks
-            breaks_before[rows] = sample.form.breaks_before
-            for column, key in zip(keys.T, sample.keys, strict=True):
-                column[rows] = sample.fill_in(key)
+        line_breaks = np.empty(n, np.int64)  # in each element, including the white space before it
+        leading_breaks = np.empty(n, np.int64)  # only in the white space before it
+        for form_record in form_records:
+            rows = form_record.rows
+            are_groups_or_arcs[rows] = form_record.is_group_or_arc
+            line_breaks[rows] = form_record.form.breaks
+            leading_breaks[rows] = form_record.form.breaks_before
+            for column, key in zip(keys.T, form_record.keys, strict=True):
+                column[rows] = form_record.fill_in(key)
 
-        # An element begins after the line breaks of all earlier forms, and those in the white space before it.
-        lines = line + np.cumsum(breaks) - breaks + breaks_before
+        breaks_in_earlier_elements = np.cumsum(line_breaks) - line_breaks
+        lines = line + breaks_in_earlier_elements + leading_breaks
         records = self._reader.records
         ids = keys.ravel().tolist()
         if kind == "edge":
-            records.many_edges(ids, lines, _collect_columns(samples, n), arcs=are_groups_or_arcs)
+            records.many_edges(ids, lines, _collect_columns(form_records, n), arcs=are_groups_or_arcs)
         else:
-            records.many_nodes(ids, lines, _collect_dictionaries(samples, n), groups=are_groups_or_arcs)
-        return line + int(breaks.sum())
+            records.many_nodes(ids, lines, _collect_dictionaries(form_records, n), groups=are_groups_or_arcs)
+        return line + int(line_breaks.sum())
 
-    def _create_samples(self, kind: str, table: NDArray[Any], line: int) -> list[_Sample]:
+    def _read_forms(self, kind: str, table: NDArray[Any], line: int) -> list[_FormRecord]:
         """Show the forms in a table to the reader. Return its records in the order in which the forms first occur."""
         reader = self._reader
-        records = reader.records
-        samples = []
+        real_records = reader.records
+        form_records = []
         first_hole = 1  # column 0 has the text before each match
         for form in self._forms[kind]:
             rows = np.flatnonzero(table[:, first_hole])  # a hole is never empty
             if len(rows):
-                samples.append(
-                    _Sample(records.file, form, rows, table[:, first_hole : first_hole + form.holes])
-                )
+                holes = table[:, first_hole : first_hole + form.holes]
+                form_records.append(_FormRecord(real_records.file, form, rows, holes))
             first_hole += form.holes
 
         # A reader remembers what it saw last, so it sees the forms in the order of their last occurrences.
-        for sample in sorted(samples, key=lambda sample: sample.rows[-1]):
-            reader.records = sample
-            for name, content in sample.form.events:
+        for form_record in sorted(form_records, key=lambda form_record: form_record.rows[-1]):
+            reader.records = form_record
+            # The event for the start of an element has its attributes, and the event for its end has its text.
+            for name, content in form_record.form.events:
                 if isinstance(content, str):
                     reader.end(name, content, line)
                 else:
                     reader.start(name, content, line)
-        reader.records = records
-        return sorted(samples, key=lambda sample: sample.rows[0])
+        reader.records = real_records
+        return sorted(form_records, key=lambda form_record: form_record.rows[0])
 
 
-def _collect_columns(samples: list[_Sample], n: int) -> dict[str, list[str | None]]:
+def _collect_columns(form_records: list[_FormRecord], n: int) -> dict[str, list[str | None]]:
     """Return the attributes of n records by their names."""
     columns: dict[str, NDArray[Any]] = {}
-    for sample in samples:
-        for name, entry in sample.data.items():
-            columns.setdefault(name, np.empty(n, dtype=object))[sample.rows] = sample.fill_in(entry)
+    for form_record in form_records:
+        for name, entry in form_record.data.items():
+            if name not in columns:
+                columns[name] = np.empty(n, dtype=object)  # None for the records without this attribute
+            columns[name][form_record.rows] = form_record.fill_in(entry)
     return {name: column.tolist() for name, column in columns.items()}
 
 
-def _collect_dictionaries(samples: list[_Sample], n: int) -> list[Mapping[str, str]]:
+def _collect_dictionaries(form_records: list[_FormRecord], n: int) -> list[Mapping[str, str]]:
     """Return the attributes of each of n records."""
-    records = np.full(n, {})
-    for sample in samples:
-        if sample.data:
-            of_sample: list[dict[str, str]] = [{} for _ in range(len(sample.rows))]
-            for name, entry in sample.data.items():
-                for record, value in zip(of_sample, sample.fill_in(entry).tolist(), strict=True):
+    records = np.full(n, {})  # all records without attributes share one empty dictionary
+    for form_record in form_records:
+        if form_record.data:
+            dictionaries: list[dict[str, str]] = [{} for _ in range(len(form_record.rows))]
+            for name, entry in form_record.data.items():
+                for record, value in zip(dictionaries, form_record.fill_in(entry).tolist(), strict=True):
                     record[name] = value
-            records[sample.rows] = of_sample
+            records[form_record.rows] = dictionaries
     return list(records)

@@ -36,11 +36,16 @@ if TYPE_CHECKING:
 __all__ = ["matrix_in_text"]
 
 _MOST_NODES: Final = 10_000
+# The ways to write 0 and 1. The long ones are those of numpy.savetxt.
 _BINARY: Final = frozenset(("0", "1", "0.0", "1.0", "0.000000000000000000e+00", "1.000000000000000000e+00"))
 _COUNT: Final = re.compile(r"[0-9]{1,9}")
 
 
-# In this file, `above` are the names in the first row of a table, and `left` those in its first column.
+# In this file, `above` are the names in the first row of a table, and `left` those in its first column. The corner is
+# the cell above the names on the left. In a matrix with two modes, rows and columns are different kinds of nodes, such
+# as persons and clubs. `sheet.rows` has only the first rows of a table, and `sheet.height` counts all of them. An
+# amount is a number in any usual form, including 1,500 and $40.
+
 Found = tuple[Any, Sequence[str] | None, tuple[str, ...]]
 """A matrix, the names of its nodes, and notes."""
 
@@ -63,7 +68,8 @@ def matrix_in_text(sheet: Sheet, asked: Asked | None = None, *, is_square: bool 
             return None
         first_row = _respell_first_row(sheet)
         if first_row != sheet.rows[0]:
-            old, new = next(pair for pair in zip(sheet.rows[0], first_row, strict=True) if pair[0] != pair[1])
+            pairs = zip(sheet.rows[0], first_row, strict=True)
+            old, new = next((old, new) for old, new in pairs if old != new)
             notes = (*notes, f"columns matched to rows by name ({old:.40} is {new:.40})")
 
     if is_square:
@@ -82,60 +88,81 @@ def matrix_in_text(sheet: Sheet, asked: Asked | None = None, *, is_square: bool 
 
 def _is_too_long(sheet: Sheet) -> bool:
     """Return whether a table has far more lines than a square matrix of its width could have."""
-    return sheet.has_lines(10_001 + 10 * len(sheet.rows[1]))
+    width = len(sheet.rows[1])
+    return sheet.has_lines(_MOST_NODES + 1 + 10 * width)
 
 
 def _is_list(rows: Sequence[Sequence[str]]) -> bool:
-    """Return whether the header names ends or friends, and these words are not the names of the nodes of a matrix."""
+    """Return whether the header shows a list of edges or a survey, with names such as source, target or friend1."""
     first_row, *later_rows = rows
-    # In a matrix, most rows begin with the name of a column.
-    if sum(row[0] in first_row for row in later_rows) > max(len(later_rows) / 2, 1):
+    # The nodes of a matrix can have such names too. But then most rows begin with the name of a column.
+    n_rows_with_column = sum(row[0] in first_row for row in later_rows)
+    if n_rows_with_column > max(len(later_rows) / 2, 1):
         return False
     if known_ends(first_row):
-        return names_two_ends(first_row)
-    # a small survey can be square by chance, but its answers are not only 0 and 1
-    is_binary = len(first_row) > 3 and all({*row[1:]} <= {"", *_BINARY} for row in later_rows)
+        return names_two_ends(first_row)  # false for the columns node1, node2 and node3
+
+    # A small survey can be square by chance, but its answers are not only 0 and 1.
+    is_binary = len(first_row) > 3 and all(set(row[1:]) <= {"", *_BINARY} for row in later_rows)
     has_survey_header = bool(friend_columns(first_row) and usual_names(first_row))
-    return has_survey_header and later_rows[0][0] not in first_row and not is_binary
+    first_respondent = later_rows[0][0]
+    return has_survey_header and first_respondent not in first_row and not is_binary
 
 
 def _respell_first_row(sheet: Sheet) -> list[str]:
     """Return the first row, in which the names of columns have the spelling of their rows."""
     first_row, second_row, *_ = sheet.rows
-    size = len(second_row) - 1
-    if not 1 < size <= len(first_row) or sheet.height > 2 * size or all(map(is_amount, first_row[-size:])):
+    n_columns = len(second_row) - 1  # without the names on the left
+    could_be_matrix = 1 < n_columns <= len(first_row) and sheet.height <= 2 * n_columns
+    if not could_be_matrix:
         return first_row
+    corner, above = first_row[:-n_columns], first_row[-n_columns:]
+    if all(map(is_amount, above)):
+        return first_row
+
     left = [row[0].strip() for _, row in sheet.numbered_rows()][1:]
-    n_words = sum(map(bool, second_row[1:])) - sum(map(is_amount, second_row[1:]))
-    if len({*left}) < len(left) or n_words > 1:
+    n_words_in_second_row = sum(1 for entry in second_row[1:] if entry and not is_amount(entry))
+    if _has_repeats(left) or n_words_in_second_row > 1:
         return first_row
-    above = as_in_rows(first_row[-size:], left, by_ending=True)
-    half_of_rows_match = 2 * len({*above} & {*left}) >= len(left)
-    return [*first_row[:-size], *above] if half_of_rows_match else first_row
+
+    respelled = as_in_rows(above, left, by_ending=True)  # "Ann.Lee" and "Trust [Ann Lee]" become "Ann Lee"
+    n_matches = len(set(respelled) & set(left))
+    return [*corner, *respelled] if n_matches >= len(left) / 2 else first_row
+
+
+def _has_repeats(names: Sequence[str]) -> bool:
+    return len(set(names)) < len(names)
 
 
 def _drop_total_columns(sheet: Sheet) -> tuple[Sheet, tuple[str, ...]]:
     """Return a table without the last columns that have the sums or the means of its rows, and a note."""
-    # The functions for totals judge rows, so they get columns in place of rows. The first test needs only the name of
-    # the last column, and "1" stands for its numbers.
-    if len(sheet.rows) < 2 or not sheet.rows[0][-1] or not could_be_total([sheet.rows[0][-1], "1"]):
+    if len(sheet.rows) < 2:
         return sheet, ()
+    # `could_be_total` and `totals` are made for rows, so they get each column as a row. The first test needs only the
+    # name of the last column, and "1" stands for its numbers.
+    last_name = sheet.rows[0][-1]
+    if not last_name or not could_be_total([last_name, "1"]):
+        return sheet, ()
+
     lines, rows = zip(*sheet.numbered_rows(), strict=True)
     width = len(rows[1])
     if any(len(row) != width for row in rows[1:]) or len(rows[0]) not in (width, width - 1):
         return sheet, ()
 
-    above = [*[""] * (width - len(rows[0])), *rows[0]]
-    columns = [[entry.strip() for entry in column] for column in zip(above, *rows[1:], strict=True)]
-    has_names_left = not columns[0][0] or not all(map(is_amount, filter(None, columns[0][1:])))
+    header = list(rows[0]) if len(rows[0]) == width else ["", *rows[0]]  # R writes no corner
+    columns = [[entry.strip() for entry in column] for column in zip(header, *rows[1:], strict=True)]
+    corner, *left = columns[0]
+    has_names_left = not corner or any(entry and not is_amount(entry) for entry in left)
     n_totals, _ = totals(columns[1:] if has_names_left else columns)
-    if not n_totals or columns[-1][0] in columns[0][1:]:
+    last_column_has_row = header[-1].strip() in left
+    if not n_totals or last_column_has_row:
         return sheet, ()
 
+    # Write the table again without the totals. Blank lines keep each row in its line, because errors name the lines.
     text = StringIO()
     writer = csv.writer(text, delimiter="\t", lineterminator="\n")
     for previous_line, line, row in zip((0, *lines), lines, rows, strict=False):
-        text.write("\n" * (line - previous_line - 1))  # errors name the lines of the file
+        text.write("\n" * (line - previous_line - 1))
         writer.writerow(row[:-n_totals])
     names = ", ".join(column[0] for column in columns[-n_totals:])
     return replace(sheet, text=text.getvalue(), separator="\t"), (f"column of totals left out: {names:.80}",)
@@ -150,34 +177,37 @@ def _read_two_modes(sheet: Sheet, first_row: list[str]) -> Found | None:
     width = len(later_rows[0])
     if width < 3 or len(first_row) not in (width, width - 1):
         return None
-    if any({*row[1:]} - _BINARY for row in later_rows):
+    if not all(_BINARY.issuperset(row[1:]) for row in later_rows):
         return None
 
     lacks_corner = not first_row[0] or len(first_row) < width
     has_names_left = lacks_corner or not all(row[0] in _BINARY for row in later_rows)
     names_width = 1 if has_names_left else 0
-    has_names_above = not {*first_row[names_width:]} <= _BINARY
+    has_names_above = not _BINARY.issuperset(first_row[names_width:])
     header_height = 1 if has_names_above else 0
+    n_columns = width - names_width
     left = [row[0] for row in sheet.rows[header_height:]]
-    above = first_row[names_width - width :]
-    if has_names_left and has_names_above and ({*left} <= {*above} or first_row != sheet.rows[0]):
+    above = first_row[-n_columns:]
+    has_both_names = has_names_left and has_names_above
+    was_respelled = first_row != sheet.rows[0]  # this happens only if the names above match those on the left
+    if has_both_names and (set(left).issubset(above) or was_respelled):
         return None  # the rows and the columns name the same nodes
 
-    has_words = has_names_left and has_names_above and not any(map(is_number, [*first_row, *left]))
+    has_words = has_both_names and not any(map(is_number, [*first_row, *left]))
     if has_words:
         _require_same_names(sheet, first_row)
     elif _could_be_list(first_row, later_rows, left, has_left=has_names_left, has_above=has_names_above):
         return None
-    if not has_words and sheet.height - header_height == width - names_width:  # the matrix is square
+    if not has_words and sheet.height - header_height == n_columns:  # the matrix is square
         return None
 
-    table = sheet.frame(width, (0,) if has_names_left else (), skip_first=has_names_above)
+    table = sheet.frame(width, names=(0,) if has_names_left else (), skip_first=has_names_above)
     links = _convert_to_matrix(table.iloc[:, names_width:])
     if not np.isin(links, (0, 1)).all() or not links.any():
         return None
     left = [*table[0].astype(str)]
     if has_words and len(left) == len(above) > 3 and is_in_order(links, above, left):
-        return None  # each person has two names
+        return None  # the rows and the columns are the same persons in the same order, under other names
     return _join_modes(links, left if has_names_left else None, above if has_names_above else None)
 
 
@@ -190,25 +220,26 @@ def _could_be_list(
     has_above: bool,
 ) -> bool:
     """Return whether a table of 0 and 1, without words both above and on the left, could be a list of edges."""
+    # In a list, the entries after the second column would be weights, and 0 would be an unusual weight.
     has_zeros = any("0" in row[2:] for row in later_rows)
     if len(later_rows[0]) == 3:
         if has_left:  # all links lead to the nodes 0 and 1
             return True
         if not has_zeros and all(row[0] != row[1] for row in later_rows):
             return True
-    if usual_names(first_row):
+    if usual_names(first_row):  # such as source or weight
         return True
     if not has_left:
         return False
-    has_repeats = len({*left}) < len(left)
     begins_with_node = is_number(first_row[0]) and (has_above or not has_zeros)
-    return has_repeats or begins_with_node
+    return _has_repeats(left) or begins_with_node
 
 
 def _read_counts(sheet: Sheet, asked: Asked) -> Found | None:
     """Return the matrix of a table of counts without names, whose rows and columns are different nodes.
 
-    Its first two columns look like the others. In a list of edges, they rarely have 0, or a pair twice.
+    In such a matrix, the first two columns look like the others. In a list of edges, they rarely have 0, and rarely
+    have the same pair twice.
     """
     width = len(sheet.rows[0])
     if width < 4 or any(len(row) != width for row in sheet.rows):
@@ -218,21 +249,29 @@ def _read_counts(sheet: Sheet, asked: Asked) -> Found | None:
 
     numbers = np.array(sheet.rows, dtype=np.int64)
     pairs, other_columns = numbers[:, :2], numbers[:, 2:]
-    is_unusual_list = (pairs == 0).all(axis=1).any() or width > 4
-    have_many_zeros = min((pairs == 0).mean(), (other_columns == 0).mean()) >= 0.2
+    has_pair_of_zeros = (pairs == 0).all(axis=1).any()
+    is_unusual_list = has_pair_of_zeros or width > 4
+    have_many_zeros = (pairs == 0).mean() >= 0.2 and (other_columns == 0).mean() >= 0.2
     if is_unusual_list and have_many_zeros and _is_unlike_edges(pairs, other_columns):
-        links = _convert_to_matrix(sheet.frame(width, (), skip_first=False))
-        return None if np.isnan(links).any() else _join_modes(links, None, None)
+        links = _convert_to_matrix(sheet.frame(width, names=(), skip_first=False))
+        return None if np.isnan(links).any() else _join_modes(links, left=None, above=None)
 
-    ranges_overlap = numbers.min(axis=0).max() <= numbers.max(axis=0).min()
-    most_columns_vary = (np.ptp(numbers, axis=0) > 0).mean() > 0.8
+    # A wide table whose columns are alike could be a matrix or a list, so the user must decide.
+    column_minima, column_maxima = numbers.min(axis=0), numbers.max(axis=0)
+    ranges_overlap = column_minima.max() <= column_maxima.min()
+    most_columns_vary = (column_maxima > column_minima).mean() > 0.8
     are_alike = ranges_overlap and most_columns_vary
     if sheet.file is not FRAME and width > max(4, len(numbers)) and are_alike:
         raise InputError(
             f"{sheet.file}: the table has {len(numbers)} rows and {width} columns of numbers, but a matrix must be "
-            f"square; {AS_LIST}; use {advice(sheet.file, asked, 1, [2])} if each row is an edge"
+            f"square; {AS_LIST}; use {_advise_edge_columns(sheet, asked)} if each row is an edge"
         )
     return None
+
+
+def _advise_edge_columns(sheet: Sheet, asked: Asked) -> str:
+    """Return the parameters with which a user names the first column as the source, and the second as the target."""
+    return advice(sheet.file, asked, 1, [2])
 
 
 def _is_unlike_edges(pairs: NDArray[np.int64], other_columns: NDArray[np.int64]) -> bool:
@@ -274,9 +313,13 @@ def _read_square(sheet: Sheet, first_row: list[str], *, is_sure: bool = False) -
     if abs(sheet.height - width) > 1 or (not is_sure and _has_kinds_of_links(sheet.rows)):
         return None
 
-    has_names_above = sheet.height > width or (sheet.height == width and not all(map(is_amount, first_row)))
-    # A square table has names on both sides or on neither. Any other table has them on exactly one side.
-    has_names_left = has_names_above == (sheet.height == width)
+    if sheet.height == width:
+        # A square table has names on both sides or on neither.
+        has_names_above = has_names_left = not all(map(is_amount, first_row))
+    else:
+        # An extra row has names above, and an extra column has names on the left.
+        has_names_above = sheet.height > width
+        has_names_left = sheet.height < width
     header_height = 1 if has_names_above else 0
     names_width = 1 if has_names_left else 0
     size = width - names_width
@@ -291,9 +334,10 @@ def _read_square(sheet: Sheet, first_row: list[str], *, is_sure: bool = False) -
             "scipy.sparse.save_npz, or as a list of edges"
         )
 
-    table = sheet.frame(width, (0,) if has_names_left else (), skip_first=has_names_above)
+    table = sheet.frame(width, names=(0,) if has_names_left else (), skip_first=has_names_above)
     matrix = _convert_to_matrix(table.iloc[:, names_width:])
     if np.isnan(matrix).any():
+        # Explain the first entry that is no number, if its comma could separate decimals or thousands.
         row, column = np.argwhere(np.isnan(matrix))[0].tolist()
         if reason := reason_against_comma(str(table.iloc[row, column + names_width])):
             raise sheet.error(sheet.line(row + header_height, width), reason)
@@ -314,41 +358,49 @@ def _name_nodes(
 ) -> Found | None:
     """Return a square matrix with the names of its nodes; None if the table is a list that is square by chance."""
     names = above or left or ()
-    has_repeated_numbers = all(map(is_number, names)) and len({*names}) < len(names)
-    if not (above and left) and has_repeated_numbers and matrix.shape[1] > 3:
-        return None  # these numbers are entries
+    has_both_names = bool(above and left)
+    has_repeated_numbers = all(map(is_number, names)) and _has_repeats(names)
+    if not has_both_names and has_repeated_numbers and matrix.shape[1] > 3:
+        return None  # these numbers are data, and not names
+
+    # In a list with names above and on the left, column 0 of the matrix has the targets or the weights.
     has_weights = "weight" in first_row or (usual_names(first_row) and left and matrix[:, 0].all())
-    if above and {*above}.isdisjoint(left or ()) and has_weights:
+    if above and set(above).isdisjoint(left or ()) and has_weights:
         return None  # a short list with a column of weights
-    if above and left and {*above} == {*left} and np.isnan(matrix).mean() < 0.5:
-        if np.isnan(matrix).any():
-            row, column = np.argwhere(np.isnan(matrix))[0].tolist()
+
+    is_text = np.isnan(matrix)
+    if above and left and set(above) == set(left) and is_text.mean() < 0.5:
+        if is_text.any():
+            row, column = np.argwhere(is_text)[0].tolist()
             raise sheet.error(
-                sheet.line(row + 1, len(sheet.rows[1])),
+                sheet.line(row + 1, width=len(sheet.rows[1])),
                 f"the entry of {above[column]:.80} is not a number; correct it",
             )
         if above != left:  # put the columns in the order of the rows
             matrix = matrix[:, [above.index(name) for name in left]]
         return matrix, left, ()
 
-    if not is_sure and find_trade_columns(first_row) and matrix.diagonal().any():
-        return None  # a list of trades can be square by chance
-    if np.isnan(matrix).any() or (not is_sure and matrix.diagonal().any() and _could_be_edges(matrix)):
+    if is_text.any():
         return None
-    if not (above and left):
+    has_loops = matrix.diagonal().any()
+    if not is_sure and has_loops and (find_trade_columns(first_row) or _could_be_edges(matrix)):
+        return None  # a list of trades or edges can be square by chance
+    if not above or not left:
         return matrix, above or left, ()
 
     # The names above differ from those on the left, so rows and columns can be matched only by their order.
     # `numbers_places` says whether names only count from 0 or 1, as V1, V2 and V3 do.
     size = matrix.shape[1]
     are_rows_numbered = left[0].isdecimal() and numbers_places(left)
-    if not (is_sure or are_rows_numbered or is_in_order(matrix, above, left)):
-        if len({*left}) < size or (first_row[0] and matrix[:, 0].all()):
+    have_same_order = is_sure or are_rows_numbered or is_in_order(matrix, above, left)
+    if not have_same_order:
+        has_corner = bool(first_row[0])
+        if len(set(left)) < size or (has_corner and matrix[:, 0].all()):
             return None  # a list can be square by chance
         raise InputError(
             f"{sheet.file}: this seems to be a matrix of {size} nodes, but no column has the name of the row "
             f"{min({*left} - {*above})!r:.40}; write the same names above and on the left, delete the first column if "
-            f"rows and columns have one order, or use {advice(sheet.file, Asked(), 1, [2])} if each row is an edge"
+            f"rows and columns have one order, or use {_advise_edge_columns(sheet, Asked())} if each row is an edge"
         )
     names = left if numbers_places(above) and not are_rows_numbered else above
     return matrix, names, (f"rows matched to columns by their order ({left[0]:.40} is {above[0]:.40})",)
@@ -358,11 +410,16 @@ def _require_same_names(sheet: Sheet, first_row: list[str]) -> None:
     """Raise an InputError if a matrix has most names above and on the left, but not all, or has a name twice."""
     later_rows = sheet.rows[1:]
     corner = first_row[0]
-    above = first_row[1 - len(later_rows[0]) :]  # R writes no corner
+    n_columns = len(later_rows[0]) - 1
+    above = first_row[-n_columns:]  # counted from the right, because R writes no corner
     left = [row[0] for row in later_rows]
     have_numbers = any(is_number(entry) for row in later_rows for entry in row[1:])
-    if is_number(corner) or not have_numbers or sum(name in above for name in left) < max(2, len(left) / 2):
+    n_matches = sum(name in above for name in left)
+    most_names_match = n_matches >= max(2, len(left) / 2)
+    if is_number(corner) or not have_numbers or not most_names_match:
         return
+
+    # The first rows suggest a matrix, so compare the names of all rows.
     left = [row[0].strip() for _, row in sheet.numbered_rows()][1:]
     if above == left:
         return
@@ -381,13 +438,14 @@ def _require_same_names(sheet: Sheet, first_row: list[str]) -> None:
 
 
 def _convert_to_matrix(table: "pd.DataFrame") -> NDArray[np.float64]:
-    """Return columns as numbers. An empty entry is 0, and any other text is NaN. A comma means the same everywhere."""
+    """Return columns as numbers. An empty entry is 0, and any other text is NaN."""
     import pandas as pd
 
     text_columns = [name for name, column in table.items() if not pd.api.types.is_numeric_dtype(column)]
     matrix = np.empty(table.shape)
     matrix[:, ~table.columns.isin(text_columns)] = table.drop(columns=text_columns)
     if text_columns:
+        # All texts are converted together, so that a comma has the same meaning in all columns.
         stacked_texts = pd.concat([table[name].astype(str) for name in text_columns]).replace("", "0")
         numbers = as_numbers(stacked_texts).reshape(len(text_columns), -1)
         matrix[:, table.columns.isin(text_columns)] = numbers.T

@@ -53,13 +53,13 @@ class _Reading(Parameters):
 
 
 def _read_network(value: Any, directed: bool | None, reading: _Reading) -> Network:
-    """Return the given network, with the columns and the weights that the user chose."""
+    """Convert a value to a network, with the columns and the weights that the user chose."""
     asked = Asked(source=reading.source, target=reading.target, nobody=reading.nobody, where=reading.where)
-    if hasattr(value, "columns") and hasattr(value, "index"):  # without importing pandas
+    if _is_data_frame(value):
         return without_errors(of_frame(value, reading.weight, directed, asked))
 
     asked.refuse("given", "no data frame")  # raises an error if the user chose columns or rows
-    if reading.weight == "weight":
+    if reading.weight == "weight":  # the default
         return _convert_to_network(value, directed)
     if hasattr(value, "adj"):  # a networkx graph
         return Network.from_networkx(
@@ -69,22 +69,17 @@ def _read_network(value: Any, directed: bool | None, reading: _Reading) -> Netwo
         raise InputError(
             "given: only a data frame or a networkx graph has weights with names; leave out weight"
         )
+    # With weight=None, the user asks for a network without weights.
     return replace(_convert_to_network(value, directed), edge_weights=None, mean_weights=None)
 
 
 def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
-    """Return the given network, or raise an error that lists the valid values."""
+    """Convert a value to a network, or raise an error that lists the valid values."""
     if isinstance(value, Network):
-        initial: Network = value.initial or value  # links that change start again
-        if directed in (None, initial.directed):
-            return initial
-        converted = Network.from_networkx(initial.to_networkx(), name=initial.name, directed=directed)
-        if initial.mean_weights is not None:
-            mean_weights = _convert_to_network(initial.with_lengths_as_weights(), directed).lengths
-            converted = replace(converted, mean_weights=mean_weights)
-        return replace(converted, has_zero_entries=initial.has_zero_entries)
-
-    if hasattr(value, "columns") and hasattr(value, "index"):  # without importing pandas
+        # If the links change during a run, use the network before the first step.
+        return _apply_directedness(value.initial or value, directed)
+    if _is_data_frame(value):
+        # `without_errors` refuses nodes whose name is the error of a formula, such as #REF!.
         return without_errors(of_frame(value, directed=directed))
     if issparse(value) or isinstance(value, np.ndarray):
         return Network.from_adjacency(value, name="given", directed=bool(directed))
@@ -92,8 +87,9 @@ def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
         return Network.from_networkx(value, name=str(value.name) or "given", directed=directed)
     if isinstance(value, list | tuple | set | frozenset) and value and all(map(_is_edge, value)):
         return _build_from_edges(list(value), directed=bool(directed))
-    if isinstance(value, str) and "#" in value:  # a label from the results of a sweep
-        network = find(value)
+    # A text with # is a label from the results of a sweep, as `Given.__str__` writes it.
+    if isinstance(value, str) and "#" in value:
+        network = find(value)  # searches the stored networks
         if network is not None:
             return network
         raise InputError(
@@ -106,10 +102,28 @@ def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
     )
 
 
+def _apply_directedness(network: Network, directed: bool | None) -> Network:
+    """Return a network as a directed or an undirected one. With None, it stays as it is."""
+    if directed in (None, network.directed):
+        return network
+    converted = Network.from_networkx(network.to_networkx(), name=network.name, directed=directed)
+    if network.mean_weights is not None:
+        # The graph of networkx lacks the mean weights of merged links. So convert a copy that has them as its weights.
+        mean_weights = _convert_to_network(network.with_lengths_as_weights(), directed).lengths
+        converted = replace(converted, mean_weights=mean_weights)
+    return replace(converted, has_zero_entries=network.has_zero_entries)
+
+
+def _is_data_frame(value: Any) -> bool:
+    """Return whether a value looks like a data frame. This test does not import pandas."""
+    return hasattr(value, "columns") and hasattr(value, "index")
+
+
 def _is_edge(item: Any) -> bool:
     """Return whether an item is two nodes, perhaps with a weight. A small graph, matrix or table is no edge."""
-    is_row = (isinstance(item, Sequence) and not isinstance(item, str)) or getattr(item, "ndim", 0) == 1
-    return is_row and len(item) in (2, 3)
+    is_sequence = isinstance(item, Sequence) and not isinstance(item, str)
+    is_vector = getattr(item, "ndim", 0) == 1
+    return (is_sequence or is_vector) and len(item) in (2, 3)
 
 
 def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:
@@ -121,7 +135,9 @@ def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Networ
     if any(end is None or end != end for end in ends):  # only NaN differs from itself
         raise InputError("given: an edge has a node without a name (None or NaN); remove such edges")
 
-    names = pd.Series([str(edge[end]) for end in (0, 1) for edge in edges], dtype=str)
+    source_names = [str(edge[0]) for edge in edges]
+    target_names = [str(edge[1]) for edge in edges]
+    names = pd.Series(source_names + target_names, dtype=str)
     try:
         weights = np.array([float(edge[2]) for edge in edges]) if len(edges[0]) == 3 else None
     except (TypeError, ValueError):
@@ -134,7 +150,7 @@ def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Networ
         ids[0],
         ids[1],
         weights,
-        labels=labels and tuple(labels),
+        labels=None if labels is None else tuple(labels),
         name="given",
         directed=directed,
     )
@@ -162,13 +178,16 @@ class Given(Topology):
     @model_validator(mode="before")
     @classmethod
     def _converted(cls, settings: Any) -> Any:
-        """Convert the network. The parameters for its columns are then used up, so that a copy does not repeat them."""
+        """Convert the network, and remove the settings that say how to read it.
+
+        A copy of this topology gets the converted network, to which these settings no longer apply.
+        """
         if not isinstance(settings, Mapping) or "network" not in settings:
             return settings
         column_settings = {name: settings[name] for name in _Reading.model_fields if name in settings}
         directed = settings["directed"] if isinstance(settings.get("directed"), bool) else None
         if not column_settings and directed is None:
-            return settings
+            return settings  # the validator of the field `network` converts it
         other_settings = {name: value for name, value in settings.items() if name not in column_settings}
         return {
             **other_settings,
@@ -178,7 +197,7 @@ class Given(Topology):
     @cached_property
     def linked(self) -> Network:
         """The network with the directions that the user chose."""
-        # With "any", the function changes only the directions, and keeps all components.
+        # `held_connected` changes the directions, and then applies a setting of `connected`. "any" keeps all nodes.
         return held_connected(self.network, "any", reverse=self.reverse, undirected=self.undirected)
 
     @property
