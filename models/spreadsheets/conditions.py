@@ -60,8 +60,17 @@ _COMPARISONS: dict[type[ast.cmpop], Any] = {
     ast.Gt: operator.gt,
     ast.GtE: operator.ge,
 }
-_SPECIAL_TOKEN = re.compile(r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`([^`]*)`|([&|])""")
-"""Texts in quotes, names in backquotes, and the operators & and |, which have another priority in Python."""
+# The tokens that must be found before Python can parse an expression. Names in backquotes are no valid Python, and the
+# operators & and | have another priority there. Texts in quotes are matched so that their content stays unchanged.
+_SPECIAL_TOKEN = re.compile(
+    r"""
+    '(?:[^'\\]|\\.)*'      # a text in single quotes
+    | "(?:[^"\\]|\\.)*"    # a text in double quotes
+    | `([^`]*)`            # a name in backquotes
+    | ([&|])               # a logical operator
+    """,
+    re.VERBOSE,
+)
 
 
 def evaluate_condition(
@@ -86,7 +95,7 @@ def evaluate_condition(
     """
     quoted_names: dict[str, str] = {}  # each name in backquotes, by the identifier that takes its place
 
-    def as_python(match: re.Match[str]) -> str:
+    def translate_token(match: re.Match[str]) -> str:
         name, logic = match.groups()
         if logic:
             return " and " if logic == "&" else " or "
@@ -96,73 +105,78 @@ def evaluate_condition(
         quoted_names[identifier] = name
         return identifier
 
-    tree = ast.parse(_SPECIAL_TOKEN.sub(as_python, where).strip(), mode="eval")
-    points = _Points(levels, places, quoted_names)
+    python_source = _SPECIAL_TOKEN.sub(translate_token, where).strip()
+    tree = ast.parse(python_source, mode="eval")
+    evaluator = _Evaluator(levels, places, quoted_names)
     try:
         with np.errstate(all="ignore"):
-            return points.decide_truth(tree.body) if keeps_gaps else points.value(tree.body)
+            return evaluator.decide_truth(tree.body) if keeps_gaps else evaluator.evaluate(tree.body)
     except OverflowError:
         raise OverflowError("a result is too large") from None
 
 
-class _Points:
-    """The points at which an expression is evaluated.
+class _Evaluator:
+    """Evaluates the syntax tree of an expression at all points at once.
 
-    `evaluate_condition` explains `levels` and `places`. `names` has each name that had backquotes, by the identifier
-    that took its place.
+    A point is a row of a table or a combination of settings. A factor is a column, and its levels are its different
+    values. `level_indices` has, for each factor, the index of its level at each point. `quoted_names` has each name
+    that had backquotes, by the identifier that took its place.
     """
 
     def __init__(
         self,
         levels: "Mapping[str, pd.Series[Any]]",
-        places: Mapping[str, NDArray[np.intp]],
-        names: Mapping[str, str],
+        level_indices: Mapping[str, NDArray[np.intp]],
+        quoted_names: Mapping[str, str],
     ) -> None:
         self.levels = levels
-        self.places = places
-        self.names = names
+        self.level_indices = level_indices
+        self.quoted_names = quoted_names
 
-    def value(self, node: ast.expr) -> Any:
-        """Return the value of a part of the expression."""
+    def evaluate(self, node: ast.expr) -> Any:
+        """Return the value of a part of the expression: a Series with one entry for each point, or a constant."""
         match node:
             case ast.Constant(value=bool() | int() | float() | str() | None):
                 return node.value
             case ast.Name(id="inf" | "Inf") if node.id not in self.levels:
                 return inf
             case ast.Name():
-                factor = self.factor(node)
-                return pd.Series(self.levels[factor].array.take(self.places[factor]))
+                factor = self.get_factor(node)
+                return pd.Series(self.levels[factor].array.take(self.level_indices[factor]))
             case ast.List(elts=items) | ast.Tuple(elts=items):
-                values = [self.value(item) for item in items]
+                values = [self.evaluate(item) for item in items]
+                # A list may contain only constants.
                 if not any(isinstance(entry, pd.Series | list) for entry in values):
                     return values
             case ast.BoolOp(op=logic):
                 combine = operator.and_ if isinstance(logic, ast.And) else operator.or_
-                return reduce(combine, map(self.value, node.values))
+                return reduce(combine, map(self.evaluate, node.values))
             case ast.UnaryOp(op=ast.Not() | ast.Invert()):
-                value = self.value(node.operand)
+                value = self.evaluate(node.operand)
                 return ~value if isinstance(value, pd.Series) else not value
             case ast.UnaryOp(op=sign):
-                number = _convert_to_float(self.value(node.operand))
+                number = _convert_to_float(self.evaluate(node.operand))
                 return -number if isinstance(sign, ast.USub) else number
-            case ast.Compare():
-                pairs = pairwise(map(self.value, [node.left, *node.comparators]))
+            case ast.Compare():  # 1 <= x <= y means 1 <= x and x <= y
+                operands = map(self.evaluate, [node.left, *node.comparators])
+                comparisons = zip(pairwise(operands), node.ops, strict=True)
                 results = (
-                    _compare_values(*pair, operation) for pair, operation in zip(pairs, node.ops, strict=True)
+                    _compare_values(left, right, operation) for (left, right), operation in comparisons
                 )
                 return reduce(operator.and_, results)
             case ast.BinOp(op=operation) if type(operation) in _ARITHMETIC:
-                left = _convert_to_float(self.value(node.left))
-                right = _convert_to_float(self.value(node.right))
+                left = _convert_to_float(self.evaluate(node.left))
+                right = _convert_to_float(self.evaluate(node.right))
                 return _ARITHMETIC[type(operation)](left, right)
             case ast.Call(func=ast.Name(id=name), keywords=[]) if name in FUNCTIONS:
                 function = getattr(np, name)
-                if len(node.args) == function.nin:
-                    return function(*(_convert_to_float(self.value(argument)) for argument in node.args))
+                if len(node.args) == function.nin:  # the number of inputs of a numpy function
+                    return function(*(_convert_to_float(self.evaluate(argument)) for argument in node.args))
+            # A call of the form owner.str.method(...).
             case ast.Call(
                 func=ast.Attribute(value=ast.Attribute(value=ast.Name() as owner, attr="str"), attr=method)
             ) if method in _TEXT_METHODS:
-                return self.search_levels(self.factor(owner), method, node)
+                return self.search_levels(self.get_factor(owner), method, node)
         # No case has matched, or the one that matched has refused its operands.
         raise SyntaxError(
             f"{quote_value(ast.unparse(node))} is not allowed; use only comparisons, and, or, not, in with a list of "
@@ -179,23 +193,31 @@ class _Points:
             case ast.UnaryOp(op=ast.Not() | ast.Invert()):
                 truth = self.decide_truth(node.operand)
                 return ~truth if isinstance(truth, pd.Series) else not truth
-            case ast.Compare(ops=[_, _, *_]):  # 1 <= x <= y means 1 <= x and x <= y
+            case ast.Compare() if len(node.ops) > 1:  # split 1 <= x <= y into 1 <= x and x <= y
                 pairs = zip(pairwise([node.left, *node.comparators]), node.ops, strict=True)
-                links = [ast.Compare(left, [operation], [right]) for (left, right), operation in pairs]
-                return reduce(operator.and_, map(self.decide_truth, links))
+                comparisons = [ast.Compare(left, [operation], [right]) for (left, right), operation in pairs]
+                return reduce(operator.and_, map(self.decide_truth, comparisons))
 
-        value = self.value(node)
+        value = self.evaluate(node)
         if not isinstance(value, pd.Series):
             return bool(value)
-        is_known = value.notna()
-        for part in ast.walk(node):
-            if isinstance(part, ast.Name) and self.names.get(part.id, part.id) in self.levels:
-                is_known &= self.value(part).notna()
-        return value[is_known].astype(bool).astype("boolean").reindex(value.index)
 
-    def factor(self, node: ast.Name) -> str:
-        """Return the factor with this name."""
-        name = self.names.get(node.id, node.id)
+        # The truth is known only at the points where the value and all factors that it uses are present.
+        is_known = value.notna()
+        for inner_node in ast.walk(node):
+            if isinstance(inner_node, ast.Name) and self.get_original_name(inner_node) in self.levels:
+                is_known &= self.evaluate(inner_node).notna()
+        known_truths = value[is_known].astype(bool)
+        # Unlike bool, the dtype "boolean" can hold NA, which `reindex` enters at all other points.
+        return known_truths.astype("boolean").reindex(value.index)
+
+    def get_original_name(self, node: ast.Name) -> str:
+        """Return a name as the user wrote it, without backquotes."""
+        return self.quoted_names.get(node.id, node.id)
+
+    def get_factor(self, node: ast.Name) -> str:
+        """Return the factor with this name, or raise a NameError."""
+        name = self.get_original_name(node)
         if name not in self.levels:
             raise NameError(f"{quote_value(name)} is not defined")
         return name
@@ -205,21 +227,25 @@ class _Points:
         texts = [level if isinstance(level, str) else None for level in self.levels[factor]]
         if all(text is None for text in texts):
             raise TypeError(f"{factor} has no levels that are text")
-        options = {str(keyword.arg): self.value(keyword.value) for keyword in call.keywords}
-        matches = _TEXT_METHODS[method](texts, *map(self.value, call.args), **options)
-        return pd.Series(np.array(matches, dtype=bool)[self.places[factor]])
+        options = {str(keyword.arg): self.evaluate(keyword.value) for keyword in call.keywords}
+        arguments = [self.evaluate(argument) for argument in call.args]
+        matches_by_level = np.array(_TEXT_METHODS[method](texts, *arguments, **options), dtype=bool)
+        return pd.Series(matches_by_level[self.level_indices[factor]])
 
 
 def _convert_to_float(value: Any) -> Any:
-    """Return a number or a Series of numbers. Floating-point numbers limit the size of all results."""
-    if isinstance(value, pd.Series) and value.dtype.kind in "biuf":
-        return value if value.dtype.kind == "b" else value.astype(float)
+    """Return a number or a Series as floats, whose size is limited, unlike that of Python's integers."""
+    if isinstance(value, pd.Series) and value.dtype.kind == "b":  # booleans stay as they are
+        return value
+    if isinstance(value, pd.Series) and value.dtype.kind in "iuf":  # integers or floats
+        return value.astype(float)
     if isinstance(value, int | float):
         return float(value)
     raise TypeError("arithmetic needs numbers")
 
 
 def _compare_values(left: Any, right: Any, operation: ast.cmpop) -> Any:
+    """Compare two values. With a list, == means "in", and != means "not in"."""
     tests_membership = isinstance(operation, ast.In | ast.NotIn)
     if not tests_membership and not isinstance(left, list) and not isinstance(right, list):
         return _COMPARISONS[type(operation)](left, right)

@@ -28,12 +28,22 @@ Rows = Sequence[Sequence[str]]
 Known = Callable[[Sequence[str]], int]
 """A function that counts the usual names of columns in a row."""
 
+# In this file, `below` are the rows under the one that is examined. An amount is a number in any usual form, including
+# 1,500 and $40. A title is a row above the header.
+
 # words that are data, and not names of columns
 _VALUE_WORDS: Final = frozenset(("none", "true", "false", "yes", "no", "inf", "-inf", "infinity"))
-# Matches a unit in brackets, a question, or a phrase of three or more words, but no text form such as
-# attribute(name=bound).
-_EXPLANATION: Final = re.compile(r"\(.*\)|\[.*\]|.*\?|(?![\w-]+\(.*=.*\)$)(?:[^\W\d]+\W+){2}\w.*", re.DOTALL)
-_MAX_FURTHER_HEADERS: Final = 3  # largest number of further header rows
+# An entry that explains a column.
+_EXPLANATION: Final = re.compile(
+    r"""
+    \(.*\) | \[.*\]            # a unit in brackets,
+    | .*\?                     # a question,
+    | (?![\w-]+\(.*=.*\)$)     # or, unless it is a setting such as attribute(name=bound),
+      (?:[^\W\d]+\W+){2}\w.*   # a phrase of three or more words
+    """,
+    re.DOTALL | re.VERBOSE,
+)
+_MAX_FURTHER_HEADERS: Final = 3  # largest number of rows with units or questions below the header
 
 
 def place_of_header(rows: Rows, known: Known) -> int:
@@ -44,20 +54,22 @@ def place_of_header(rows: Rows, known: Known) -> int:
     >>> place_of_header([["Survey", ""], ["name", "opinion"], ["Ann", "0.5"]], lambda row: 0)
     1
     """
-    header_index = 0
+    count_usual_names = known
+    header_index = 0  # the best row so far
     for index in range(1, min(MOST_TITLES + 1, len(rows) - 1)):
-        row, below = rows[index], rows[index + 1 :]
+        best_row, row, below = rows[header_index], rows[index], rows[index + 1 :]
         n_filled = _count_filled_cells(row)
-        is_fuller = n_filled > _count_filled_cells(rows[header_index])
+        is_fuller = n_filled > _count_filled_cells(best_row)
         if header_index == index - 1 and not is_fuller and count_type_rows(rows[index:]):
             break  # this row has the types of the columns, so the header is above it
         if _is_full_data_row(rows[index - 1], below) and len(below) > 1:
             break  # the data have begun
 
-        follows_title = not known(rows[header_index]) and is_fuller and bool(rows[header_index][0])
-        is_better = known(row) > known(rows[header_index]) or follows_title
+        # A title has no usual name of a column, begins in the first cell, and fills fewer cells than the header.
+        best_is_title = not count_usual_names(best_row) and bool(best_row[0]) and is_fuller
+        is_better = count_usual_names(row) > count_usual_names(best_row) or best_is_title
         could_be_header = is_better and n_filled > 1 and not is_data(row, below)
-        if could_be_header and (known(row) or _names_numbers(row, below)):
+        if could_be_header and (count_usual_names(row) or _has_name_above_numbers(row, below)):
             header_index = index
     return header_index
 
@@ -68,13 +80,16 @@ def is_data(row: Sequence[str], below: Rows) -> bool:
     >>> is_data(["Ann", "0.5"], [["Bob", "0.7"]]), is_data(["land", "2019", "2020"], [["Peru", "3", "4"]])
     (True, False)
     """
-    if _names_numbers(row, below):
+    if _has_name_above_numbers(row, below):
         return False
     row = _align_header(row, below)
     numbers = list(filter(is_amount, _list_entries_above_numbers(row, below)))
     if numbers:
         # Numbers such as years name the columns, unless the next row has such numbers too.
-        return not _are_labels(numbers) or _are_labels(list(filter(is_amount, below[0])))
+        if not _could_name_columns(numbers):
+            return True
+        numbers_in_next_row = list(filter(is_amount, below[0]))
+        return _could_name_columns(numbers_in_next_row)
     # Without numbers, a row is data if one of its entries occurs again in the same column.
     return any(entry and entry in _get_column(below, column) for column, entry in enumerate(row))
 
@@ -87,18 +102,20 @@ def further_headers(rows: Rows) -> int:
     >>> further_headers([["", "(EUR)"], ["Ann", "5"]]), further_headers([["Ann", "refused"], ["Bob", "5"]])
     (1, 0)
     """
-    for count in range(min(_MAX_FURTHER_HEADERS, len(rows) - 1), 0, -1):
-        last_row, below = rows[count - 1], rows[count:]
+    # Try the largest number of rows first. At least one row must remain as data.
+    max_rows = min(_MAX_FURTHER_HEADERS, len(rows) - 1)
+    for n_rows in range(max_rows, 0, -1):
+        last_row, below = rows[n_rows - 1], rows[n_rows:]
         if any(entry.startswith('{"ImportId"') for entry in last_row):  # the last header row of Qualtrics
-            return count
-        if all(_explains_columns(row, below) for row in rows[:count]):
-            return count
+            return n_rows
+        if all(_explains_columns(row, below) for row in rows[:n_rows]):
+            return n_rows
     return 0
 
 
 def has_words_above_numbers(row: Sequence[str], below: Rows) -> bool:
     """Return whether a row has no number, but a word in a column in which the rows below it have numbers."""
-    return _names_numbers(row, below) and not any(map(is_amount, row))
+    return _has_name_above_numbers(row, below) and not any(map(is_amount, row))
 
 
 def format_row(row: Sequence[str]) -> str:
@@ -107,7 +124,10 @@ def format_row(row: Sequence[str]) -> str:
 
 
 def _explains_columns(row: Sequence[str], below: Rows) -> bool:
-    """Return whether a row has units or questions above the numbers, or words and an empty cell in place of a name."""
+    """Return whether a row is a further header row, with words above the numbers.
+
+    Either these words are units or questions, or the first cell is empty although all rows below have a name there.
+    """
     if not has_words_above_numbers(row, below):
         return False
     words = list(filter(None, _list_entries_above_numbers(row, below)))
@@ -117,11 +137,12 @@ def _explains_columns(row: Sequence[str], below: Rows) -> bool:
 
 
 def _is_full_data_row(row: Sequence[str], below: Rows) -> bool:
-    """Return whether a row fills the table, and is like the rows below it."""
-    return _count_filled_cells(row) >= min(map(_count_filled_cells, below)) > 1 and is_data(row, below)
+    """Return whether a row is like the rows below it, and fills as many cells as the emptiest of them (two or more)."""
+    fewest_filled = min(map(_count_filled_cells, below))
+    return fewest_filled > 1 and _count_filled_cells(row) >= fewest_filled and is_data(row, below)
 
 
-def _names_numbers(row: Sequence[str], below: Rows) -> bool:
+def _has_name_above_numbers(row: Sequence[str], below: Rows) -> bool:
     """Return whether a row has a name above at least one column of numbers."""
     row = _align_header(row, below)
     for column in _find_numeric_columns(below):
@@ -140,14 +161,15 @@ def _list_entries_above_numbers(row: Sequence[str], below: Rows) -> list[str]:
 
 
 def _align_header(row: Sequence[str], below: Rows) -> Sequence[str]:
-    """Return a row with an empty first entry if all others are longer by one. R writes its headers in this way."""
-    return ["", *row] if {*map(len, below)} == {len(row) + 1} else row
+    """Add an empty first entry to a row that is one entry shorter than all rows below. R writes such headers."""
+    lengths_below = {len(later_row) for later_row in below}
+    return ["", *row] if lengths_below == {len(row) + 1} else row
 
 
 def _find_numeric_columns(rows: Rows) -> list[int]:
     """Return the indices of the columns that have numbers, and no words. Only the first 1,000 columns count."""
-    columns = range(max(map(len, rows[:1]), default=0))
-    return [column for column in columns[:1000] if _has_only_numbers(_get_column(rows, column))]
+    width = len(rows[0]) if rows else 0
+    return [column for column in range(min(width, 1000)) if _has_only_numbers(_get_column(rows, column))]
 
 
 def _has_only_numbers(column: Sequence[str]) -> bool:
@@ -162,7 +184,7 @@ def _is_word(entry: str) -> bool:
     return not (is_amount(entry) or is_missing(entry) or entry.lower() in _VALUE_WORDS)
 
 
-def _are_labels(numbers: Sequence[str]) -> bool:
+def _could_name_columns(numbers: Sequence[str]) -> bool:
     """Return whether numbers could name columns: they are years in ascending order, or they count from 0 or 1."""
     are_short = all(number.isdecimal() and len(number) < 5 for number in numbers)
     if not numbers or not are_short:
@@ -170,7 +192,7 @@ def _are_labels(numbers: Sequence[str]) -> bool:
     values = list(map(int, numbers))
     is_ascending = all(a < b for a, b in pairwise(values))
     are_years = is_ascending and values[0] >= 1500 and values[-1] <= 2200
-    counts_from_0_or_1 = values in ([*range(len(values))], [*range(1, len(values) + 1)])
+    counts_from_0_or_1 = values[0] in (0, 1) and all(b == a + 1 for a, b in pairwise(values))
     return are_years or (len(values) > 1 and counts_from_0_or_1)
 
 

@@ -2,7 +2,6 @@
 
 import csv
 import re
-from collections import Counter
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import chain
@@ -34,9 +33,18 @@ DOUBTFUL_COMMAS: Final = (
 )
 """The note on a table for which only `could_have_commas_in_names` holds."""
 
+# In this file, the separator None stands for blanks. An amount is a number in any usual form, including 1,500 and $40.
+
 _SEPARATORS: Final = "\t;|,"
-# a whole entry in quotation marks, in which "" stands for a quotation mark
-_QUOTED: Final = re.compile(r'(?<![^\s;|,])"(?:[^"]|"")*+"(?![^\s;|,])')
+_QUOTED_ENTRY: Final = re.compile(
+    r"""
+    (?<![^\s;|,])        # after a separator, or at the start
+    "(?:[^"]|"")*+"      # a text in quotation marks, in which a doubled mark stands for a single one
+    (?![^\s;|,])         # before a separator, or at the end
+    """,
+    re.VERBOSE,
+)
+_LETTER: Final = r"[^\W\d]"  # a character of a word that is no digit
 
 
 def separator_of(lines: Sequence[str]) -> str | None:
@@ -48,20 +56,25 @@ def separator_of(lines: Sequence[str]) -> str | None:
     ';'
     """
     # Empty the entries in quotation marks, because their signs separate nothing.
-    unquoted_lines = _QUOTED.sub('""', "\n".join(lines)).split("\n")
+    unquoted_lines = _QUOTED_ENTRY.sub('""', "\n".join(lines)).split("\n")
     guess = _guess_separator(unquoted_lines)
     if guess is not None and _has_even_separators(unquoted_lines, guess):
         return guess
 
     # Try again without the first lines, which could be titles.
-    for start in range(1, min(MOST_TITLES, len(unquoted_lines) - 2) + 1):
-        guess_below = _guess_separator(unquoted_lines[start:])
-        # the first line of a table has names; otherwise, the comma could separate decimals
-        if not any(map(is_number, re.split(r"[\s;|,]+", unquoted_lines[start]))):
-            if guess_below is not None and _has_even_separators(unquoted_lines[start:], guess_below):
-                return guess_below
-            if guess_below is None and _have_numbers([split(line, None) for line in unquoted_lines[start:]]):
+    max_titles = min(MOST_TITLES, len(unquoted_lines) - 2)
+    for n_titles in range(1, max_titles + 1):
+        table_lines = unquoted_lines[n_titles:]
+        # The first line of a table has names. In a line with numbers, a comma could separate decimals.
+        first_words = re.split(r"[\s;|,]+", table_lines[0])
+        if any(map(is_number, first_words)):
+            continue
+        guess_below = _guess_separator(table_lines)
+        if guess_below is None:
+            if _is_header_above_numbers([split(line, None) for line in table_lines]):
                 return None
+        elif _has_even_separators(table_lines, guess_below):
+            return guess_below
     return guess
 
 
@@ -75,24 +88,36 @@ def has_commas_in_names(lines: Sequence[str]) -> bool:
     (True, False)
     """
     rows = [line.split() for line in lines]
-    if len({*map(len, rows)}) != 1 or len(rows[0]) < 2:
+    widths = {len(row) for row in rows}
+    if len(widths) != 1 or len(rows[0]) < 2:
         return False
     if not all(is_amount(entry) for row in rows for entry in row[2:]):
         return False
     names = [name for row in rows for name in row[:2]]
-    if any(name != name.strip(",") or '"' in name for name in names):
+    if any(map(_is_marked_like_csv, names)):
         return False
-    # In these patterns, [^\W\d] is a letter. A region is the part of a name after its comma, as in "Lyon,FR".
-    if any(re.search(r",\+[^\W\d]", name) for name in names):
+    # Rocketfuel, a collection of maps of the internet, writes "Paris, France" as Paris,+France.
+    if any(re.search(rf",\+{_LETTER}", name) for name in names):
         return True
 
-    have_regions = all(re.search(r",[^\W\d]", name) for name in names)
+    # A region is the part of a name after its comma, such as FR in "Lyon,FR".
+    have_regions = all(re.search(f",{_LETTER}", name) for name in names)
     if have_regions and len(rows[0]) > 2 and could_have_commas_in_names(lines):
         return True
 
-    first_regions = {row[0].partition(",")[2] for row in rows}
-    second_regions = {row[1].partition(",")[2] for row in rows}
-    return any(re.search(r"[^\W\d]", region) for region in first_regions & second_regions)
+    first_regions = {_get_region(row[0]) for row in rows}
+    second_regions = {_get_region(row[1]) for row in rows}
+    return any(re.search(_LETTER, region) for region in first_regions & second_regions)
+
+
+def _is_marked_like_csv(word: str) -> bool:
+    """Return whether a word has a comma at one end or a quotation mark, as in the line `Ann, Bob`."""
+    return word.startswith(",") or word.endswith(",") or '"' in word
+
+
+def _get_region(name: str) -> str:
+    _, _, region = name.partition(",")
+    return region
 
 
 def could_have_commas_in_names(lines: Sequence[str]) -> bool:
@@ -101,17 +126,21 @@ def could_have_commas_in_names(lines: Sequence[str]) -> bool:
     if any(len(row) < 2 for row in rows):
         return False
     names = [name for row in rows for name in row[:2]]
-    if any(name != name.strip(",") or '"' in name for name in names):
+    if any(map(_is_marked_like_csv, names)):
         return False
     later_entries = [entry for row in rows for entry in row[2:]]
     if any("," in entry and not is_amount(entry) for entry in later_entries):
         return False
 
-    # Commas separate the columns if splitting at them gives a name that is both a source and a target.
+    # The two names are the source and the target of an edge. Commas separate the columns if splitting at them gives a
+    # name that is both a source and a target.
     comma_rows = [line.strip().split(",") for line in lines if "," in line]
-    if {row[0] for row in comma_rows} & {row[1] for row in comma_rows}:
+    sources = {row[0] for row in comma_rows}
+    targets = {row[1] for row in comma_rows}
+    if sources & targets:
         return False
-    # "Ann Lee,Bob Hall" has no comma in its first word, and no number after its second
+    # Some line must have a comma in its first word, or nothing but numbers after its second. "Ann Lee,Bob Hall" has
+    # neither.
     return any("," in row[0] or all(map(is_amount, row[2:])) for row in rows)
 
 
@@ -128,19 +157,21 @@ def blanks_agree(lines: Sequence[str]) -> bool:
     rows = [split(line, None) for line in lines]
     if not rows:
         return False
-    if any(_have_numbers(rows[start:]) for start in range(1, MOST_TITLES + 1)):
-        return True  # below a title
+    if any(_is_header_above_numbers(rows[n_titles:]) for n_titles in range(1, MOST_TITLES + 1)):
+        return True  # a table of numbers begins below some titles
 
     header, *data_rows = rows
     widths = {len(row) for row in data_rows} or {len(header)}
     first_entries = [row[0] for row in data_rows]
+    # The rows have ids if all begin with a whole number, or all begin with a quotation mark.
     has_ids = all(map(str.isdecimal, first_entries)) or all(line.lstrip()[0] == '"' for line in lines[1:])
+
     # A header such as "full name" names one column, unless it is longer and the rows have values.
     if re.search(r"names?$", header[-1].lower()) and not has_ids:
         return len(header) > 2 and widths == {len(header)} and any(map(_is_value, chain(*data_rows)))
     if widths == {len(header) + 1}:  # R writes no name above the names of the rows
         has_only_values = all(_is_value(entry) for row in data_rows for entry in row[1:])
-        has_named_rows_of_values = has_only_values and len({*first_entries}) == len(first_entries)
+        has_named_rows_of_values = has_only_values and len(set(first_entries)) == len(first_entries)
         return bool(data_rows) and (has_ids or has_named_rows_of_values)
     return len(header) > 1 and widths == {len(header)}
 
@@ -151,9 +182,11 @@ def stray_separator(lines: Sequence[str]) -> str:
     If its rows have a separator, they are split at it, so that the error is noticed. Otherwise, the result is a tab.
     """
     # Signs in quotation marks, in brackets or in a number separate nothing.
-    bare_lines = [re.sub(r'"[^"]*"|\([^()]*\)|\[[^][]*\]', "", line) for line in lines if not is_amount(line)]
-    counts = Counter({sign: sum(sign in line for line in bare_lines) for sign in _SEPARATORS})
-    return max(counts, key=counts.__getitem__)  # in a tie, the first sign wins, and the tab comes first
+    enclosed_text = r'"[^"]*"|\([^()]*\)|\[[^][]*\]'  # "...", (...) or [...]
+    bare_lines = [re.sub(enclosed_text, "", line) for line in lines if not is_amount(line)]
+    line_counts = {sign: sum(sign in line for line in bare_lines) for sign in _SEPARATORS}
+    # In a tie, the first sign wins, and the tab comes first.
+    return max(line_counts, key=lambda sign: line_counts[sign])
 
 
 def split(line: str, separator: str | None) -> list[str]:
@@ -165,9 +198,10 @@ def split(line: str, separator: str | None) -> list[str]:
         return line.split(separator)
     if '"' not in line and line.isascii():
         return line.split()
-    # other blanks than those of ASCII can stand between thousands
+    # An entry is a text in quotation marks, or else a run of characters without blanks. Only the blanks of ASCII
+    # count, because others, such as the no-break space, can stand between thousands.
     matches = re.findall(r'"((?:[^"]|"")*+)"(?=\s|$)|(\S+)', line, re.ASCII)
-    return [quoted.replace('""', '"') or plain for quoted, plain in matches]
+    return [quoted.replace('""', '"') or unquoted for quoted, unquoted in matches]
 
 
 def _guess_separator(lines: Sequence[str]) -> str | None:
@@ -176,34 +210,48 @@ def _guess_separator(lines: Sequence[str]) -> str | None:
     signs = [sign for sign in _SEPARATORS if sign in first_line]
     if not signs:
         return None
-    counts = {sign: [line.count(sign) for line in lines] for sign in signs}
-    lines_like_first = {sign: counts[sign].count(first_line.count(sign)) for sign in signs}
-    best = max(signs, key=lines_like_first.__getitem__)
+    counts_by_line = {sign: [line.count(sign) for line in lines] for sign in signs}
 
+    def count_lines_like_first(sign: str) -> int:
+        counts = counts_by_line[sign]
+        return counts.count(counts[0])
+
+    best_sign = max(signs, key=count_lines_like_first)
+
+    # If blanks split all lines into equally many entries, they can be the better separator.
     widths = {len(split(line, None)) for line in lines}
-    if len(widths) == 1 and min(widths) > 1:
-        if best == "\t" and len({*counts[best]}) > 1:
+    if len(widths) == 1:
+        (width,) = widths
+        tab_count_varies = best_sign == "\t" and len(set(counts_by_line["\t"])) > 1
+        if tab_count_varies and width > 1:
             return None  # blanks and tabs are mixed
-        if best == "," and min(widths) > 2 and _has_only_decimal_commas(lines):
+        if best_sign == "," and width > 2 and _has_only_decimal_commas(lines):
             return None  # blanks between the columns, and decimal commas
-    return best
+    return best_sign
 
 
 def _has_only_decimal_commas(lines: Sequence[str]) -> bool:
+    """Return whether each comma stands between two digits."""
     return not any("," in re.sub(r"(?<=\d),(?=\d)", "", line) for line in lines)
 
 
 def _has_even_separators(lines: Sequence[str], separator: str) -> bool:
     """Return whether all lines have equally many separators. In a table of R, the first line has one less."""
     first_count, *later_counts = (line.count(separator) for line in lines)
-    return {*later_counts} <= {first_count} or {*later_counts} == {first_count + 1}
+    are_equal = all(count == first_count for count in later_counts)
+    has_short_header = all(count == first_count + 1 for count in later_counts)
+    return are_equal or has_short_header
 
 
-def _have_numbers(rows: Sequence[Sequence[str]]) -> bool:
+def _is_header_above_numbers(rows: Sequence[Sequence[str]]) -> bool:
     """Return whether rows are a table of several columns, in which a word stands above a column of numbers."""
-    if len(rows) < 3 or len({*map(len, rows)}) > 1 or len(rows[0]) < 2 or any(map(is_amount, rows[0])):
+    widths = {len(row) for row in rows}
+    if len(rows) < 3 or len(widths) > 1:
         return False
-    return any(all(map(is_amount, column)) for column in zip(*rows[1:], strict=True))
+    header, *data_rows = rows
+    if len(header) < 2 or any(map(is_amount, header)):
+        return False
+    return any(all(map(is_amount, column)) for column in zip(*data_rows, strict=True))
 
 
 def _is_value(entry: str) -> bool:

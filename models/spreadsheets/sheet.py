@@ -48,8 +48,10 @@ if TYPE_CHECKING:
 __all__ = ["Sheet", "is_number"]
 
 _SAMPLE: Final = 50  # number of lines that show the form of a file
-_BLOCK: Final = 2**16  # bytes that fit into the processor's cache
+# A large text is examined in pieces of this size, which fit into the processor's cache.
+_BLOCK: Final = 2**16
 _LINE: Final = re.compile(r"^[^\S\n]*+\S.*", re.MULTILINE)  # a line that is not blank
+# a line such as sep=; with which a file tells Excel its separator
 _NAMED_SEPARATOR: Final = re.compile(r'(?i)"?sep=([^\w"])"?[,;]*')
 
 
@@ -105,58 +107,44 @@ class Sheet:
         `prepare` changes the text after the comments, before it is split.
         """
         notes: tuple[str, ...] = ()
-        is_typed = not is_workbook(file)
-        left = 0
-        if is_typed:
-            refuse_sheet(file, sheet)
+        is_text_file = not is_workbook(file)
+        n_empty_columns = 0
+        if is_text_file:
+            refuse_sheet(file, sheet)  # only a workbook has sheets
             refuse_other_formats(file)
             text = text_of(file, most)
-            separator = ""  # not yet known
+            stated_separator = ""  # not yet known
         else:
-            text, notes, left = workbook_text(file, sheet, most or files.MOST_UNPACKED)
-            separator = "\t"
+            text, notes, n_empty_columns = workbook_text(file, sheet, most or files.MOST_UNPACKED)
+            stated_separator = "\t"
             if sheet is not None:  # the user has chosen a sheet, and needs no advice on how to choose one
                 notes = tuple(note for note in notes if "sheet=NAME" not in note)
 
-        comments, separator, start = _read_comments(text, separator)
+        comments, stated_separator, comments_end = _read_comments(text, stated_separator)
         # The comments become blank lines, so that all lines keep their numbers.
-        text = prepare("\n" * text.count("\n", 0, start) + text[start:])
-        lines = _list_first_lines(text)
-        if has_header and comments and not separator:  # the header may be the last comment
-            with_comment = [comments[-1].lstrip("#").strip() or "#", *lines]
-            candidate = separator_of(with_comment)
-            widths = {len(split(line, candidate)) for line in with_comment}
-            if len(widths) == 1:
-                lines = with_comment
+        blank_lines = "\n" * text.count("\n", 0, comments_end)
+        text = prepare(blank_lines + text[comments_end:])
 
-        chosen_separator = separator or separator_of(lines)
-        if chosen_separator == "," and not (separator or has_header):
-            if has_commas_in_names(lines):
-                chosen_separator = None
-                notes = (*notes, COMMAS_IN_NAMES)
-            elif could_have_commas_in_names(lines):
-                notes = (*notes, DOUBTFUL_COMMAS)
-        if chosen_separator is None and has_header and not blanks_agree(lines):
-            chosen_separator = stray_separator(lines)
+        separator: str | None = stated_separator
+        if not stated_separator:
+            separator, notes_on_separator = _choose_separator(text, comments, has_header=has_header)
+            notes = (*notes, *notes_on_separator)
+        if separator is None:
+            text = _remove_later_comments(text, has_header=has_header)
+        elif separator == " ":
+            separator = None
 
-        if chosen_separator is None and "#" in text:
-            # With a header, only whole lines are comments. Otherwise, each # begins one, except after a quotation mark
-            # and in #N/A.
-            comment_pattern = r"(?m)^[ \t]*#.*" if has_header else r"(?<!['\"])#(?!N/A\b).*"
-            text = re.sub(comment_pattern, "", text)
-        if chosen_separator is None and "%" in text:
-            text = re.sub(r"^[ \t]*+%.*", "", text, flags=re.MULTILINE)
-        if chosen_separator == " ":
-            chosen_separator = None
-        whole = cls(file, text, tuple(comments), chosen_separator, notes, is_typed=is_typed, left=left)
-        return whole._without_footnotes()
+        content = cls(
+            file, text, tuple(comments), separator, notes, is_typed=is_text_file, left=n_empty_columns
+        )
+        return content._drop_footnotes()
 
-    def _without_footnotes(self) -> "Sheet":
+    def _drop_footnotes(self) -> "Sheet":
         """Return the sheet without the footnotes below its table."""
-        lines = self.text[-_BLOCK:].rstrip().split("\n")[-LAST_ROWS:]
-        n_footnotes, notes = footnotes([split(line, self.separator) for line in lines])
-        footnote_text = "\n".join(lines[len(lines) - n_footnotes :])
-        if not notes or footnote_text.count('"') % 2:  # the lines can be the end of a long entry
+        last_lines = self.text[-_BLOCK:].rstrip().split("\n")[-LAST_ROWS:]
+        n_footnotes, notes = footnotes([split(line, self.separator) for line in last_lines])
+        footnote_text = "\n".join(last_lines[len(last_lines) - n_footnotes :])
+        if not notes or _has_unpaired_quote(footnote_text):  # the lines can be the end of a long quoted entry
             return self
         text = self.text.rstrip().removesuffix(footnote_text) if footnote_text else self.text
         return replace(self, text=text, notes=(*self.notes, *notes))
@@ -165,8 +153,10 @@ class Sheet:
     def rows(self) -> list[list[str]]:
         """The first rows that are not blank, as lists of entries."""
         lines = _list_first_lines(self.text)
-        if self.separator is not None and any(line.count('"') % 2 for line in lines):
-            with suppress(InputError):  # an entry has several lines
+        # A quoted entry can span several lines, which only `numbered_rows` can read. If it finds a wrong quotation
+        # mark, the lines are split one by one.
+        if self.separator is not None and any(map(_has_unpaired_quote, lines)):
+            with suppress(InputError):
                 return [[entry.strip() for entry in row] for _, row in islice(self.numbered_rows(), _SAMPLE)]
         return [split(line, self.separator) for line in lines]
 
@@ -177,17 +167,17 @@ class Sheet:
         counts the usual names of columns in a row. With `has_header`, the table must have a header. Otherwise, only
         usual names show a header behind #.
         """
-        sheet = self._with_hidden_header(known, has_header)
+        sheet = self._restore_commented_header(known, has_header)
         first_rows = list(islice(sheet.numbered_rows(), _SAMPLE))
-        end_lines = [line for line, _ in first_rows]
         rows = _strip_entries(first_rows)
         if not rows:
             return replace(sheet, text="")
 
-        # A row has the number of its last line. It starts earlier if an entry has several lines.
-        start_lines = [line - "".join(row).count("\n") for line, row in first_rows]
-        if not any(sheet.rows[0]):  # rows of empty cells above the table
-            sheet = replace(sheet._blank_lines(1, start_lines[0] - 1, ""), notes=sheet.notes)
+        # A row spans several lines if an entry has line breaks. `numbered_rows` gives the number of the last one.
+        end_lines = [line for line, _ in first_rows]
+        start_lines = [line - _count_line_breaks(row) for line, row in first_rows]
+        if not any(sheet.rows[0]):  # rows of empty cells above the table are left out without a note
+            sheet = sheet._blank_lines(1, start_lines[0] - 1)
         n_titles = place_of_header(rows, known)
         if n_titles:
             note = Caution(f"title left out: {format_row(rows[0])}", CautionKind.OMITTED_DATA)
@@ -196,11 +186,12 @@ class Sheet:
         is_header_known = has_header or bool(known(rows[n_titles]))
         below_header = rows[n_titles + 1 :]
         line_after_header = end_lines[n_titles] + 1
-        n_further = further_headers(below_header) if is_header_known else 0
-        n_type_rows = count_type_rows(below_header)
+        n_further = further_headers(below_header) if is_header_known else 0  # rows with units or questions
+        n_type_rows = count_type_rows(below_header)  # rows that state the data type of each column
         if n_type_rows > n_further:
             note = Caution(f"{TYPES_LEFT_OUT}: {format_row(below_header[0])}", CautionKind.OMITTED_DATA)
-            sheet = sheet._blank_lines(line_after_header, start_lines[n_titles + n_type_rows + 1] - 1, note)
+            first_data_line = start_lines[n_titles + 1 + n_type_rows]
+            sheet = sheet._blank_lines(line_after_header, first_data_line - 1, note)
         elif n_further:
             row_noun = "rows" if n_further > 1 else "row"
             note = Caution(
@@ -210,17 +201,21 @@ class Sheet:
             sheet = sheet._blank_lines(line_after_header, end_lines[n_titles + n_further], note)
 
         # The points between thousands are removed twice. The first pass lets a total be compared with the right
-        # numbers. The second is needed because a mean can have been the only number with a comma in its column.
-        sheet = sheet._without_thousands(known, has_header)._without_totals(is_header_known)
-        return sheet._without_thousands(known, has_header)._with_doubtful_points()
+        # numbers. The second is needed because a row of means can have had the only decimal comma in its column.
+        sheet = sheet._remove_thousands_points(known, has_header)
+        sheet = sheet._drop_totals(is_header_known)
+        sheet = sheet._remove_thousands_points(known, has_header)
+        return sheet._note_doubtful_points()
 
-    def _with_hidden_header(self, known: Known, has_header: bool) -> "Sheet":
+    def _restore_commented_header(self, count_usual_names: Known, has_header: bool) -> "Sheet":
         """Return the sheet with its last comment as the first row, if this comment names the columns."""
-        if not self.comments or not self.rows or not (has_header or self.comments[-1].startswith("#")):
+        if not self.comments or not self.rows:
+            return self
+        comment = self.comments[-1]
+        if not has_header and not comment.startswith("#"):
             return self
 
-        comment = self.comments[-1]
-        first, *below = self.rows
+        first_row, *below = self.rows
         if self.separator and comment.lstrip("# ").startswith(self.separator):
             header_line = comment  # the first column has the name #
         elif self.separator or comment[0] == "#":
@@ -228,19 +223,24 @@ class Sheet:
         else:
             header_line = comment.lstrip("% ")
         names = split(header_line, self.separator)
-        if len(names) != len(first) or is_data(names, self.rows):
+        if len(names) != len(first_row) or is_data(names, self.rows):
             return self
 
-        first_is_data = has_header and below and is_data(first, below) and not known(first)
-        if known(names) <= known(first) and not first_is_data:
+        # The comment is the header if it has more usual names than the first row, or if a header is required and the
+        # first row is data.
+        first_is_data = (
+            has_header and below and is_data(first_row, below) and not count_usual_names(first_row)
+        )
+        if count_usual_names(names) <= count_usual_names(first_row) and not first_is_data:
             return self
+
         # The header goes into the blank line just above the first row.
         first_line = _LINE.search(self.text)
         offset = first_line.start() - 1 if first_line else 0
         text = f"{self.text[:offset]}{header_line}{self.text[offset:]}"
         return replace(self, text=text, had_comment_sign=True)
 
-    def _without_totals(self, has_header: bool) -> "Sheet":
+    def _drop_totals(self, has_header: bool) -> "Sheet":
         """Return the sheet without totals. A large table is read only if one of its last rows looks like one."""
         if len(self.text) > _BLOCK:
             last_lines = _LINE.findall(self.text[-_BLOCK:])[-MOST_TOTALS:]
@@ -251,6 +251,7 @@ class Sheet:
         numbered = list(self.numbered_rows())
         rows = _strip_entries(numbered)
         header_height = 1 if has_header or not is_data(rows[0], rows[1:_SAMPLE]) else 0
+        # With `sums_alone`, a last row of sums gets a note even if it has no name such as "total".
         n_totals, note = totals(rows[header_height:], sums_alone=has_header)
         if not n_totals:
             return replace(self, notes=(*self.notes, note)) if note else self
@@ -258,29 +259,31 @@ class Sheet:
         last_line, _ = numbered[-1]
         return self._blank_lines(last_data_line + 1, last_line, note)
 
-    def _without_thousands(self, known: Known, has_header: bool) -> "Sheet":
-        """Return the sheet without the points that separate thousands, as the decimal commas of other columns show."""
+    def _remove_thousands_points(self, count_usual_names: Known, has_header: bool) -> "Sheet":
+        """Return the sheet with 1500 in place of 1.500, if other columns show that decimals have commas."""
         if not self.is_typed or len(self.rows) < 2:
             return self
         if not could_have_thousands(self.text, self.rows, self.separator):
             return self
 
-        first, *below = self.rows
-        header_height = 1 if has_header or not is_data(first, below) else 0
+        first_row, *below = self.rows
+        header_height = 1 if has_header or not is_data(first_row, below) else 0
         if header_height:
-            n_unnamed = len(below[0]) - len(first)  # R writes no name above the names of the rows
-            header = [""] * n_unnamed + first
+            n_unnamed = len(below[0]) - len(first_row)  # R writes no name above the names of the rows
+            header = [""] * n_unnamed + first_row
         else:
-            header = [""] * len(first)
+            header = [""] * len(first_row)
 
-        # the first column usually has names, and an edge list has two such columns
-        is_matrix = bool(below[0][0]) and below[0][0] in header[1:2]
+        # Find the columns with names, whose points must stay. The first column usually has names, and an edge list has
+        # two such columns. In a matrix, the first row of data has the name of the second column.
+        first_name = below[0][0]
+        is_matrix = bool(first_name) and len(header) > 1 and header[1] == first_name
         n_leading_names = 1 if has_header or is_matrix else 2
         name_columns = []
         for column, name in enumerate(header):
-            if has_names(name) or (column < n_leading_names and not known([name])):
+            if has_names(name) or (column < n_leading_names and not count_usual_names([name])):
                 name_columns.append(column)
-        if len(header) - len(name_columns) < 2:
+        if len(header) - len(name_columns) < 2:  # one column must have the points, and another the commas
             return self
 
         numbered = list(self.numbered_rows())[header_height:]
@@ -291,14 +294,15 @@ class Sheet:
 
         lines = self.text.split("\n")
         for end, row in numbered:
-            start = end - 1 - "".join(row).count("\n")
+            start = end - 1 - _count_line_breaks(row)  # `end` counts from 1, so the row is lines[start:end]
             row_text = "\n".join(lines[start:end])
             lines[start:end] = without_points(row_text, row, thousands_columns).split("\n")
-        example = next(filter(has_two_readings, (row[thousands_columns[0]] for row in rows)))
+        entries = (row[thousands_columns[0]] for row in rows)
+        example = next(filter(has_two_readings, entries))  # an entry such as 1.500
         note = f"{example} read as {example.replace('.', '')}, because other columns have decimal commas"
         return replace(self, text="\n".join(lines), notes=(*self.notes, note))
 
-    def _with_doubtful_points(self) -> "Sheet":
+    def _note_doubtful_points(self) -> "Sheet":
         """Add a note if a point could separate thousands.
 
         Only files with semicolons get it, because they mostly come from countries that write thousands in this way.
@@ -306,26 +310,30 @@ class Sheet:
         if self.separator != ";":
             return self
         for column in range(min(map(len, self.rows), default=0)):
+            # A number has two readings if its point could separate decimals or thousands, as in 1.500.
             amounts = filter(is_amount, (row[column] for row in self.rows))
-            punctuated = [amount for amount in amounts if {*amount} & {*".,"}]
-            if not punctuated or "," in "".join(punctuated) or not all(map(has_two_readings, punctuated)):
+            punctuated = [amount for amount in amounts if "." in amount or "," in amount]
+            has_commas = any("," in amount for amount in punctuated)
+            if not punctuated or has_commas or not all(map(has_two_readings, punctuated)):
                 continue
 
             # The first rows leave a doubt, so look at the whole column.
             all_entries = {row[column] for _, row in self.numbered_rows() if column < len(row)}
             with_point = (entry for entry in all_entries if "." in entry)
             if all(map(has_two_readings, filter(is_amount, with_point))):
-                number = with_points([punctuated[0], *all_entries])[0]
+                # `with_points` rewrites the numbers of a column as Python writes them. See what becomes of one.
+                example = punctuated[0]
+                number, *_ = with_points([example, *all_entries])
                 if "." in number and not currency_of(number):
-                    note = f"{punctuated[0]} read as {float(number):g}; remove points that separate thousands"
+                    note = f"{example} read as {float(number):g}; remove points that separate thousands"
                     return replace(self, notes=(*self.notes, note))
         return self
 
-    def _blank_lines(self, first: int, last: int, note: str) -> "Sheet":
-        """Return the sheet in which the lines `first` to `last`, counted from 1, are blank. It gets a further note."""
+    def _blank_lines(self, first: int, last: int, *notes: str) -> "Sheet":
+        """Return the sheet in which the lines `first` to `last`, counted from 1, are blank, with further notes."""
         lines = self.text.split("\n", last)
         lines[first - 1 : last] = [""] * (last - first + 1)
-        return replace(self, text="\n".join(lines), notes=(*self.notes, note))
+        return replace(self, text="\n".join(lines), notes=(*self.notes, *notes))
 
     def chosen(self, where: str, header: list[str] | None, *, drop: bool = False) -> "Sheet":
         """Return the sheet with the rows for which a condition is true. With `drop`, it lacks the condition's columns.
@@ -335,20 +343,22 @@ class Sheet:
         numbered = [*self.numbered_rows()]
         header_height = 0 if header is None else 1
         rows = [row for _, row in numbered]
-        choice = choose(self.file, header or [""] * len(rows[0]), rows[header_height:], where, self.left)
-        chosen_rows = dict(choice.rows)  # by their indices among the rows of data
+        column_names = header or [""] * len(rows[0])
+        choice = choose(self.file, column_names, rows[header_height:], where, self.left)
+        kept_rows = {header_height + index: row for index, row in choice.rows.items()}  # by index in `rows`
         if header_height:
-            chosen_rows[-1] = rows[0]
-        dropped: Collection[int] = choice.columns if drop else ()
+            kept_rows[0] = rows[0]
+        dropped_columns: Collection[int] = choice.columns if drop else ()
 
+        # All other lines become blank. A row keeps its text, unless its entries change.
         old_lines = self.text.split("\n")
         lines = [""] * len(old_lines)
-        for index, row in chosen_rows.items():
-            end, original_row = numbered[index + header_height]
-            start = end - 1 - "".join(original_row).count("\n")
+        for index, row in kept_rows.items():
+            end, original_row = numbered[index]
+            start = end - 1 - _count_line_breaks(original_row)
             lines[start:end] = old_lines[start:end]
             if drop or row != original_row:
-                entries = [entry for column, entry in enumerate(row) if column not in dropped]
+                entries = [entry for column, entry in enumerate(row) if column not in dropped_columns]
                 text = StringIO()
                 csv.writer(text, delimiter=self.separator or " ").writerow(entries)
                 lines[start] = text.getvalue().removesuffix("\r\n")
@@ -359,19 +369,19 @@ class Sheet:
         """Return the sheet without empty rows, and without empty columns on the right."""
         if self.separator is None:
             return self
-        empty_cell_sign = f"[ {re.escape(self.separator)}]"
-        text = re.sub(f"^{empty_cell_sign}+$", "", self.text, flags=re.MULTILINE)
+        empty_row = f"^[ {re.escape(self.separator)}]+$"  # only blanks and separators
+        text = re.sub(empty_row, "", self.text, flags=re.MULTILINE)
         rows = [row for row in self.rows if any(row)]
         n_empty_columns = min(map(_count_empty_last_entries, rows), default=0)
         if n_empty_columns:
-            # The pattern is applied to the reversed line. It matches the separators of the empty columns, with blanks.
-            ending = re.compile(f"(?: *+{re.escape(self.separator)}){{0,{n_empty_columns}}}")
-            text = "\n".join(line[: len(line) - ending.match(line[::-1]).end()] for line in text.split("\n"))  # type: ignore[union-attr]
+            # Up to `n_empty_columns` separators with their blanks, as they appear when a line is read backwards.
+            reversed_ending = re.compile(f"(?: *+{re.escape(self.separator)}){{0,{n_empty_columns}}}")
+            text = "\n".join(_cut_ending(line, reversed_ending) for line in text.split("\n"))
         return replace(self, text=text)
 
     def has_lines(self, number: int) -> bool:
         """Return whether there are at least so many line breaks. In a large file, the beginning shows this."""
-        # Count first in the text that so many short lines would fill, then in more, and only then in all of it.
+        # To save time, count first in as much text as lines of 20 or 100 characters would fill, and only then in all.
         ends = (20 * number, 100 * number, len(self.text))
         return any(self.text.count("\n", 0, end) >= number for end in ends)
 
@@ -388,7 +398,7 @@ class Sheet:
 
     def numbered_rows(self) -> Iterator[tuple[int, list[str]]]:
         """Yield each row that is not blank, with the number of its line."""
-        # most callers need only the first lines
+        # The lines are found one by one, because most callers need only the first ones.
         lines = map(re.Match.group, re.finditer(r".*\n|.+", self.text))
         if self.separator is None:
             yield from ((number, split(line, None)) for number, line in enumerate(lines, 1) if line.strip())
@@ -419,15 +429,18 @@ class Sheet:
             "quoting": csv.QUOTE_MINIMAL if can_have_quotes else csv.QUOTE_NONE,
             "skiprows": self.text.count("\n", 0, self._second_row_offset) if skip_first else 0,
         }
-        # pandas reads a file with several threads, if its text needed no change
+        # pandas reads a file with several threads, so it gets the file itself if the text equals its content.
         is_unchanged = self.file.is_file() and _has_content(self.file, data)
-        separator = self.separator or r"\s+"
-        # Pandas reads single blanks faster than \s+. Other blanks then give empty entries, or another number of them.
-        has_single_blanks = self.separator is None and "\t" not in self.text and '"' not in self.text
-        attempts: list[dict[str, Any]] = [{"sep": " "}] if has_single_blanks else []
 
-        # The last attempt reads all entries as texts. It either gives a table or raises an error.
-        for attempt in [*attempts, {"sep": separator}, {"sep": separator, "dtype": str}]:
+        # The attempts go from the fastest to the most robust one. The last one reads all entries as texts. It either
+        # gives a table or raises an error.
+        separator = self.separator or r"\s+"
+        attempts: list[dict[str, Any]] = [{"sep": separator}, {"sep": separator, "dtype": str}]
+        if self.separator is None and "\t" not in self.text and '"' not in self.text:
+            # A single blank is faster than \s+. If there are more blanks, this attempt fails or has empty entries.
+            attempts.insert(0, {"sep": " "})
+
+        for attempt in attempts:
             try:
                 with warnings.catch_warnings():
                     # if pandas drops entries, it gives a warning and no error, so these warnings become errors
@@ -437,8 +450,8 @@ class Sheet:
                         self.file if is_unchanged else BytesIO(data), **options, **attempt
                     )
             except (ValueError, OverflowError, pd.errors.ParserWarning) as error:
-                if "dtype" in attempt:
-                    self.point_at_fault(width, str(error))
+                if attempt is attempts[-1]:
+                    self.point_at_fault(width, str(error))  # raises an InputError
                 continue
             has_gaps = any((table[column] == "").any() for column in table)
             if has_gaps and attempt["sep"] == " ":
@@ -446,18 +459,23 @@ class Sheet:
             # Names must keep their spelling. They may be read as whole numbers only if the file has none such as 007
             # or +7. The dtype object has texts or whole numbers.
             name_dtypes = {str(table[column].dtype) for column in names}
-            if name_dtypes <= {"str"} or (name_dtypes <= {"int64", "str", "object"} and not _has_signs(data)):
+            are_texts = name_dtypes <= {"str"}
+            if are_texts or (name_dtypes <= {"int64", "str", "object"} and not _has_signs(data)):
                 break
 
-        # Leave out the rows that have only empty cells.
-        if has_gaps and names and (table[list(names)] == "").all(axis=1).any():
-            table = table[(table != "").any(axis=1)].reset_index(drop=True)
+        # `table` is now the result of the accepted attempt. Leave out its rows that have only empty cells. Such a row
+        # has no names, which is faster to test.
+        if has_gaps and names:
+            lacks_names = (table[list(names)] == "").all(axis=1)
+            if lacks_names.any():
+                has_entries = (table != "").any(axis=1)
+                table = table[has_entries].reset_index(drop=True)
         return table
 
     def line(self, row: int, width: int) -> int:
         """Return the number of a row's line, or raise an error if a row before has another number of entries."""
         for index, (line, entries) in enumerate(self.numbered_rows()):
-            if len(entries) != width and index:
+            if index > 0 and len(entries) != width:  # a header can be shorter
                 self.point_at_fault(width)
             if index == row:
                 return line
@@ -482,25 +500,77 @@ class Sheet:
 
 
 def _read_comments(text: str, separator: str) -> tuple[list[str], str, int]:
-    """Return the comments at the beginning of a text, the separator, and the place at which the comments end.
+    """Return the comments at the beginning of a text, the separator, and the offset at which the comments end.
 
-    If the `separator` is empty, a line such as sep=; can name it.
+    An empty `separator` is not yet known. A line such as sep=; can then name it. Otherwise, it stays empty.
     """
     comments = []
     end = 0
     for match in _LINE.finditer(text):
         line = match.group().strip()
         separator_line = None if separator else _NAMED_SEPARATOR.fullmatch(match.group().strip(" "))
+        first_entry, *_ = re.split("[,;|\t]", line, maxsplit=1)
+        has_two_hashtags = re.match(r"#[^#,;\t]*[,;\t]\s*#", line)  # an edge such as #rain,#weather
         if separator_line:
-            separator = separator_line[1]  # Excel reads this line
-        elif is_error(re.split("[,;|\t]", line, maxsplit=1)[0]):
+            separator = separator_line[1]
+        elif is_error(first_entry):
             break  # an entry such as #REF! is data
-        elif line[0] in "#%" and not re.match(r"#[^#,;\t]*[,;\t]\s*#", line):  # two hashtags are an edge
+        elif line[0] in "#%" and not has_two_hashtags:
             comments.append(line)
         else:
             break
         end = match.end()
     return comments, separator, end
+
+
+def _choose_separator(
+    text: str, comments: list[str], *, has_header: bool
+) -> tuple[str | None, tuple[str, ...]]:
+    """Return the separator that the first lines of a text suggest, or None for blanks, and notes."""
+    lines = _list_first_lines(text)
+    if has_header and comments:
+        # The last comment could be the header. It counts as a line if it has as many entries as the others.
+        with_comment = [comments[-1].lstrip("#").strip() or "#", *lines]
+        candidate = separator_of(with_comment)
+        widths = {len(split(line, candidate)) for line in with_comment}
+        if len(widths) == 1:
+            lines = with_comment
+
+    separator = separator_of(lines)
+    if separator == "," and not has_header:  # the commas could belong to names, as in "Lyon,FR Bern,CH"
+        if has_commas_in_names(lines):
+            return None, (COMMAS_IN_NAMES,)
+        if could_have_commas_in_names(lines):
+            return separator, (DOUBTFUL_COMMAS,)
+    if separator is None and has_header and not blanks_agree(lines):  # the header names only one column
+        return stray_separator(lines), ()
+    return separator, ()
+
+
+def _remove_later_comments(text: str, *, has_header: bool) -> str:
+    """Remove the comments inside a table whose columns are separated by blanks."""
+    if "#" in text:
+        # With a header, only whole lines are comments. Otherwise, each # begins one, except after a quotation mark and
+        # in #N/A.
+        comment_pattern = r"(?m)^[ \t]*#.*" if has_header else r"(?<!['\"])#(?!N/A\b).*"
+        text = re.sub(comment_pattern, "", text)
+    if "%" in text:
+        text = re.sub(r"^[ \t]*+%.*", "", text, flags=re.MULTILINE)
+    return text
+
+
+def _has_unpaired_quote(text: str) -> bool:
+    return text.count('"') % 2 == 1
+
+
+def _count_line_breaks(row: list[str]) -> int:
+    return "".join(row).count("\n")
+
+
+def _cut_ending(line: str, reversed_ending: re.Pattern[str]) -> str:
+    """Return a line without the characters at its end that a pattern matches backwards."""
+    match = reversed_ending.match(line[::-1])
+    return line[: len(line) - match.end()] if match else line
 
 
 def _strip_entries(numbered: list[tuple[int, list[str]]]) -> list[list[str]]:
@@ -533,11 +603,14 @@ def _has_signs(data: bytes) -> bool:
         return True
     codes = np.frombuffer(data, dtype=np.uint8)
     for start in range(0, len(data), _BLOCK):
+        # The three arrays are shifted against each other, so equal indices give three consecutive characters.
         before, here, after = (codes[start + shift :][:_BLOCK] for shift in range(3))
         # A zero is unneeded if a digit follows it, and no digit, point or slash precedes it. In ASCII, these are the
         # characters from . to 9. Subtraction of bytes wraps around, so one comparison tests both ends of a range.
-        is_leading_zero = before[: len(after)] - np.uint8(ord(".")) > ord("9") - ord(".")
-        is_leading_zero &= here[: len(after)] == ord("0")
-        if is_leading_zero.any() and (after[is_leading_zero] - np.uint8(ord("0")) < 10).any():
-            return True
+        could_begin_number = (before[: len(after)] - np.uint8(ord("."))) > (ord("9") - ord("."))
+        is_leading_zero = could_begin_number & (here[: len(after)] == ord("0"))
+        if is_leading_zero.any():
+            is_digit_next = (after[is_leading_zero] - np.uint8(ord("0"))) < 10
+            if is_digit_next.any():
+                return True
     return False

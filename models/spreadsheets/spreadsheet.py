@@ -30,6 +30,7 @@ ROW_NAMES: Final = "index"
 
 _SAMPLE: Final = 50  # number of rows that show the form of a table
 _MAX_COLUMNS_IN_NOTE: Final = 5  # largest number of unused columns that a note names
+# the names that programs and people give to a column of row numbers
 _INDEX_NAME: Final = re.compile(r"index|#|unnamed: \d+|\.\.\.1|x|row|rowid|no\.?|nr\.?|id|_+", re.IGNORECASE)
 
 
@@ -94,18 +95,21 @@ class Spreadsheet:
         def count_known(row: Sequence[str]) -> int:
             return sum(_cut_suffix(name).lower() in known_in_lower_case for name in row)
 
+        # `Sheet` splits the file into entries, and `tidied` leaves out titles, further header rows and totals.
         content = Sheet.of(file, sheet, has_header=True, most=most).tidied(count_known, has_header=True)
-        numbered = [(line, [entry.strip() for entry in row]) for line, row in content.numbered_rows()]
-        header_line, names = numbered.pop(0) if numbered else (1, [])
-        rows = [row for _, row in numbered]
+        numbered_rows = [(line, [entry.strip() for entry in row]) for line, row in content.numbered_rows()]
+        header_line, names = numbered_rows.pop(0) if numbered_rows else (1, [])
+        lines = [line for line, _ in numbered_rows]
+        rows = [row for _, row in numbered_rows]
         notes = content.notes
 
         if rows and not count_known(names):
             if is_data(names, rows[:_SAMPLE]):
+                example = f", such as {next(iter(known))}" if known else ""
                 raise content.error(
                     header_line,
                     f"the first row is data ({format_row(names)}); add a row above it with the names of the "
-                    f"columns{f', such as {next(iter(known))}' if known else ''}",
+                    f"columns{example}",
                 )
             if not has_words_above_numbers(names, rows[:_SAMPLE]):
                 notes = (*notes, f"first line read as column names ({format_row(names)})")
@@ -114,25 +118,16 @@ class Spreadsheet:
 
         has_one_name_with_blanks = len(names) == 1 and len(names[0].split()) > 1
         # A header that ends with "name" or "names", such as "full name", does name a single column.
-        if has_one_name_with_blanks and _end_with_numbers(rows) and "name" not in names[0][-5:]:
+        if has_one_name_with_blanks and _end_with_numbers(rows) and "name" not in names[0][-len("names") :]:
             raise content.error(
                 header_line,
                 "blanks seem to separate the columns, but the rows have other numbers of words than the header; put "
                 "entries with blanks in quotation marks, or separate the columns with commas",
             )
 
-        # Fit each row to the header, in place. It may have empty entries too many, or lack those of unnamed columns.
-        for line, row in numbered:
-            while len(row) > len(names) and not row[-1]:
-                row.pop()
-            if any(names[len(row) :]) or len(row) > len(names):
-                raise content.error(
-                    line,
-                    f"the line has {len(row)} entries, but the header has {len(names)}; give one entry for "
-                    "each column",
-                )
-            row.extend([""] * (len(names) - len(row)))
-        table = cls(file, header_line, names, [line for line, _ in numbered], rows, notes, left=content.left)
+        for line, row in numbered_rows:
+            _fit_row_to_header(row, names, content, line)
+        table = cls(file, header_line, names, lines, rows, notes, left=content.left)
         return table.named(known if respell else ())
 
     @classmethod
@@ -150,53 +145,63 @@ class Spreadsheet:
             index_columns = [_convert_to_texts(frame.index.get_level_values(level)) for level in index_levels]
             columns = [*index_columns, *columns]
         elif index_names(frame) is not None and ROW_NAMES not in names:
+            # The index does not just count from 0, so it has the names of the rows.
             names = [ROW_NAMES, *names]
             columns = [_convert_to_texts(frame.index), *columns]
 
+        # Leave out the same rows as in a file: footnotes, further header rows at the start, and totals at the end.
         rows = [list(row) for row in zip(*columns, strict=True)]
         n_footnotes, notes_on_footnotes = footnotes([names, *rows][-LAST_ROWS:])
         rows = rows[: len(rows) - n_footnotes]
-        start = max(further_headers(rows[:_SAMPLE]), count_type_rows(rows[:_SAMPLE]))
-        n_totals, note_on_totals = totals(rows[start:])
-        stop = len(rows) - n_totals
+        n_header_rows = max(further_headers(rows[:_SAMPLE]), count_type_rows(rows[:_SAMPLE]))
+        n_totals, note_on_totals = totals(rows[n_header_rows:])
+        row_indices = list(range(n_header_rows, len(rows) - n_totals))
 
         note_on_header = ""
-        if start:
-            row_noun = "rows" if start > 1 else "row"
-            note_on_header = Caution(f"{start} further header {row_noun} left out", CautionKind.OMITTED_DATA)
+        if n_header_rows:
+            row_noun = "rows" if n_header_rows > 1 else "row"
+            note_on_header = Caution(
+                f"{n_header_rows} further header {row_noun} left out", CautionKind.OMITTED_DATA
+            )
         notes = tuple(filter(None, (note_on_header, note_on_totals, *notes_on_footnotes)))
-        row_indices = [*range(start, stop)]
-        table = cls(Path(name), 0, names, row_indices, rows[start:stop], notes, labels=[*frame.index])
+        table = cls(
+            file=Path(name),
+            first=0,
+            columns=names,
+            lines=row_indices,
+            rows=[rows[index] for index in row_indices],
+            notes=notes,
+            labels=list(frame.index),
+        )
         return table.named(known)
 
     def named(self, known: Collection[str]) -> Self:
         """Return the table with a name of its own for each column, in the known spelling."""
         known_spellings = {name.lower(): name for name in known}
-        # The new name of each column that stays, by its index. A column without a name is left out if it is empty or
-        # numbers the rows.
-        names: dict[int, str] = {}
+        names: dict[int, str] = {}  # the new name of each column that stays, by its index
         for index, name in enumerate(self.columns):
-            entries = [] if name else [row[index] for row in self.rows]
-            is_unique = len(set(entries)) == len(entries)
             if name:
                 names[index] = name if name in known else _normalise_name(name, known_spellings)
-            elif any(entries) and not (is_unique and all(map(str.isdecimal, entries))):
-                is_first = index == 0 and is_unique and ROW_NAMES not in self.columns
-                names[index] = ROW_NAMES if is_first else f"column {self.left + index + 1}"
+            elif invented_name := self._invent_name(index):
+                names[index] = invented_name
 
         # Number the columns with the same name. A number is skipped if a column already has the resulting name.
-        counts = Counter(names.values())
-        last_numbers: Counter[str] = Counter()
+        name_counts = Counter(names.values())
+        last_numbers: Counter[str] = Counter()  # the number that each repeated name got last
         for index, name in names.items():
-            if counts[name] > 1:
-                if _cut_suffix(name) in known:
-                    where = f"{self.file}, line {self.first}" if self.labels is None else self.file
-                    raise InputError(
-                        f"{where}: the column {quote_value(name)} occurs twice; remove one of them"
-                    )
-                while names[index] in counts:
-                    last_numbers[name] += 1
-                    names[index] = f"{name} ({last_numbers[name]})"
+            if name_counts[name] == 1:
+                continue
+            if _cut_suffix(name) in known:
+                is_file = self.labels is None
+                location = f"{self.file}, line {self.first}" if is_file else self.file
+                raise InputError(
+                    f"{location}: the column {quote_value(name)} occurs twice; remove one of them"
+                )
+            numbered_name = name
+            while numbered_name in name_counts:
+                last_numbers[name] += 1
+                numbered_name = f"{name} ({last_numbers[name]})"
+            names[index] = numbered_name
 
         notes = self.notes
         if last_numbers:
@@ -206,6 +211,16 @@ class Spreadsheet:
         if len(names) < len(self.columns):
             rows = [[row[index] for index in names] for row in rows]
         return replace(self, columns=[*names.values()], rows=rows, notes=notes)
+
+    def _invent_name(self, index: int) -> str | None:
+        """Return a name for a column that has none; None if the column is empty or only numbers the rows."""
+        entries = [row[index] for row in self.rows]
+        is_unique = len(set(entries)) == len(entries)
+        numbers_rows = is_unique and all(map(str.isdecimal, entries))
+        if not any(entries) or numbers_rows:
+            return None
+        has_row_names = index == 0 and is_unique and ROW_NAMES not in self.columns
+        return ROW_NAMES if has_row_names else f"column {self.left + index + 1}"
 
     def chosen(self, where: str | None) -> Self:
         """Return the table with the rows for which a condition is true; all rows if there is none."""
@@ -230,8 +245,11 @@ class Spreadsheet:
         """
         entries = with_points(self.entries(column), money=money)
         for row, entry in enumerate(entries):
-            reason = reason_against_comma(entry)
-            if reason and (money or not currency_of(entry)):
+            reason = reason_against_comma(entry)  # empty unless the entry is a number such as 1,500
+            if not reason:
+                continue
+            counts_as_text = not money and currency_of(entry)
+            if not counts_as_text:
                 raise self.fault(row, reason)
         return entries
 
@@ -269,6 +287,22 @@ class Spreadsheet:
         return InputError(f"{self.file}, {self.place(row)}: {message}")
 
 
+def _fit_row_to_header(row: list[str], names: list[str], sheet: Sheet, line: int) -> None:
+    """Give a row as many entries as the header has names, in place, or raise an InputError.
+
+    Empty entries beyond the header are removed. Missing entries are added only for columns without names.
+    """
+    while len(row) > len(names) and not row[-1]:
+        row.pop()
+    lacks_named_entry = any(names[len(row) :])
+    if lacks_named_entry or len(row) > len(names):
+        raise sheet.error(
+            line,
+            f"the line has {len(row)} entries, but the header has {len(names)}; give one entry for each column",
+        )
+    row.extend([""] * (len(names) - len(row)))
+
+
 def _cut_suffix(name: str) -> str:
     """Return a name without what follows a dot or an @."""
     return re.split(r"[.@]", name, maxsplit=1)[0].strip()
@@ -285,6 +319,7 @@ def _normalise_name(name: str, known_spellings: dict[str, str]) -> str:
     if stem.lower() not in known_spellings:
         return name
 
+    # The suffix keeps its capitals only if the stem is already spelled correctly.
     suffix = name[len(stem) :].replace(" ", "")
     if stem in known_spellings.values():
         return name[: len(stem)] + suffix
@@ -292,15 +327,17 @@ def _normalise_name(name: str, known_spellings: dict[str, str]) -> str:
 
 
 def _has_row_names(sheet: Sheet, names: list[str], rows: list[list[str]]) -> bool:
-    """Return whether each row begins with its name, above which R writes nothing.
-
-    With commas, the rows could also be longer because of decimal commas. R puts the names in quotation marks.
-    """
+    """Return whether each row begins with a name that has no entry in the header. R writes tables in this way."""
     are_longer = all(len(row) == len(names) + 1 for row in rows)
     if not are_longer or not any(row[-1] for row in rows):
         return False
-    is_unique = len({row[0] for row in rows}) == len(rows)
-    return is_unique and (sheet.separator != "," or f'\n"{rows[0][0]}",' in sheet.text)
+    if len({row[0] for row in rows}) < len(rows):  # names of rows are unique
+        return False
+    if sheet.separator != ",":
+        return True
+    # The rows could also be longer because of decimal commas. But R puts the names in quotation marks.
+    first_name = rows[0][0]
+    return f'\n"{first_name}",' in sheet.text
 
 
 def _end_with_numbers(rows: list[list[str]]) -> bool:
@@ -312,14 +349,15 @@ def _end_with_numbers(rows: list[list[str]]) -> bool:
 
 
 def _convert_to_texts(column: Any) -> list[str]:
-    """Return the entries of a column. pandas turns whole numbers into floats if one is missing."""
+    """Return the entries of a pandas column as the texts that a file would have."""
     values = column.tolist()
     has_commas = any(isinstance(value, str) and "," in value for value in values)
     texts = []
     for value, is_missing in zip(values, column.isna(), strict=True):
+        # pandas turns whole numbers into floats if one is missing, so 5.0 is written as 5.
         is_whole = isinstance(value, float) and value.is_integer()
         text = "" if is_missing else str(int(value) if is_whole else value).strip()
-        # next to a text such as 2,5, the point of the number 1.125 would seem to separate thousands
+        # Next to a text such as 2,5, the point of the number 1.125 would seem to separate thousands. 1.1250 is clear.
         if has_commas and isinstance(value, float) and has_two_readings(text):
             text += "0"
         texts.append(text)

@@ -19,9 +19,15 @@ __all__: list[str] = []
 
 _Rows = list[list[Any]]
 
+_UNSAVED = "#UNSAVED!"  # our error for a formula whose result is not in the file
+
 
 def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
-    """Return the names of the sheets with content, and the name and the rows of the chosen sheet, if it exists."""
+    """Return the names of the sheets and the content of the chosen one. An empty `wanted_sheet` chooses the first.
+
+    The result always has "names". It also has "name" if the chosen sheet exists. "rows" is None if the sheet has more
+    than `max_cells` cells. Otherwise, there are also "notes", and "start": the row and the column of the first cell.
+    """
     from python_calamine import CalamineWorkbook, SheetTypeEnum, SheetVisibleEnum
 
     with Path(path).open("rb") as stream:  # with a path, calamine would trust the suffix
@@ -30,8 +36,9 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
     names = [sheet.name for sheet in sheets]
     visible_names = [sheet.name for sheet in sheets if sheet.visible == SheetVisibleEnum.Visible]
 
-    sheet_files = _find_sheet_files(path)
+    sheet_files = _find_sheet_files(path)  # an .xlsx file is a zip archive with one XML file for each sheet
     if wanted_sheet:
+        # The exact name comes first, then the name with other capitals, and then the number.
         candidates = [name for name in names if name == wanted_sheet]
         candidates += [name for name in names if name.casefold() == wanted_sheet.casefold()]
         candidates += [name for number, name in enumerate(names, 1) if str(number) == wanted_sheet]
@@ -57,41 +64,60 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
         if wanted_sheet or errors or sheet.start is not None:
             break
 
+    # `sheet`, `errors` and `answer` now belong to the sheet at which the loop stopped.
     rows = sheet.to_python()
     start = sheet.start or (0, 0)
-    merged = sheet.merged_cell_ranges or []
-    above, left = start  # the numbers of empty rows and columns before `rows`
-    notes = _add_errors(rows, above, left, errors) + _fill_merged(rows, above, left, merged)
+    merged_ranges = sheet.merged_cell_ranges or []
+    top, left = start
+    notes = _add_errors(rows, top, left, errors) + _fill_merged_cells(rows, top, left, merged_ranges)
     return answer | {"start": start, "rows": rows, "notes": notes}
 
 
-def _add_errors(rows: _Rows, above: int, left: int, errors: list[tuple[int, int, str]]) -> list[str]:
-    """Write errors into their cells, and return a note. Formulas that were dragged below the table add no rows."""
+def _is_empty(row: list[Any]) -> bool:
+    return set(row) == {""}
+
+
+def _add_errors(rows: _Rows, top: int, left: int, errors: list[tuple[int, int, str]]) -> list[str]:
+    """Write errors into their cells, and return a note. Errors outside the table add no rows or columns.
+
+    `rows` begins in the row `top` and the column `left` of the sheet. The errors have their positions in the sheet.
+    """
     if not errors:
         return []
-    height = max((number for number, row in enumerate(rows, 1) if {*row} != {""}), default=0)
+    height = max((number for number, row in enumerate(rows, 1) if not _is_empty(row)), default=0)
     for row, column, error in errors:
-        if 0 <= row - above < height and 0 <= column - left < len(rows[0]):
-            rows[row - above][column - left] = error
+        if 0 <= row - top < height and 0 <= column - left < len(rows[0]):
+            rows[row - top][column - left] = error
+
     row, column, error = errors[0]
-    fix = "open and save the workbook in Excel or LibreOffice" if error == "#UNSAVED!" else "correct it"
+    fix = "open and save the workbook in Excel or LibreOffice" if error == _UNSAVED else "correct it"
     more = f", one of {len(errors):,} such cells" if len(errors) > 1 else ""
     return [f"row {row + 1}, column {column + 1} has {error} instead of the value of a formula{more}; {fix}"]
 
 
-def _fill_merged(rows: _Rows, above: int, left: int, merged: list[Any]) -> list[str]:
-    """Repeat each merged cell in its rows, and return a note. Titles and headers of two rows stay as they are."""
+def _fill_merged_cells(rows: _Rows, top: int, left: int, merged_ranges: list[Any]) -> list[str]:
+    """Copy the value of each merged cell into the further rows that it covers, and return a note.
+
+    `rows` begins in the row `top` and the column `left` of the sheet. Each range is a pair of corners (row, column).
+    """
+    # A header of two rows has cells that are merged downwards, beside others that are merged sideways. It stays as it
+    # is. Only the first row with a downward range can begin such a header.
+    downward_starts = [first_row for (first_row, _), (last_row, _) in merged_ranges if last_row > first_row]
+    header_row = min(downward_starts, default=0)
+    has_header = any(
+        first_row == header_row and last_column > first_column
+        for (first_row, first_column), (_, last_column) in merged_ranges
+    )
+
     notes = []
-    # Each merged range is a pair of corners (row, column). The first row in which a range extends downwards is a header
-    # if it also has a range that extends sideways.
-    first_tall_row = min((top for (top, _), (bottom, _) in merged if bottom > top), default=0)
-    is_header = any(top == first_tall_row and end > start for (top, start), (_, end) in merged)
-    for (top, column), (bottom, _) in merged:
-        is_inside = 0 <= top - above < len(rows) and 0 <= column - left < len(rows[0])
-        if is_inside and not (is_header and top == first_tall_row):
-            for row in rows[top - above + 1 : bottom - above + 1]:
-                if {*row} != {""}:
-                    row[column - left] = rows[top - above][column - left]
+    for (first_row, first_column), (last_row, _) in merged_ranges:
+        if has_header and first_row == header_row:
+            continue
+        row_index, column_index = first_row - top, first_column - left
+        if 0 <= row_index < len(rows) and 0 <= column_index < len(rows[0]):
+            for row in rows[row_index + 1 : last_row - top + 1]:
+                if not _is_empty(row):
+                    row[column_index] = rows[row_index][column_index]
                     notes = ["merged cells count for all their rows"]
     return notes
 
@@ -99,16 +125,18 @@ def _fill_merged(rows: _Rows, above: int, left: int, merged: list[Any]) -> list[
 def _find_sheet_files(path: str) -> dict[str, str]:
     """Return the file of each sheet in the archive; none unless the format is .xlsx or .xlsm."""
     with suppress(BadZipFile, KeyError), ZipFile(path) as archive:
-        files = {name.lower(): name for name in archive.namelist()}
-        # The workbook gives each sheet an id, and this list gives each id a path, which can be relative to xl/.
+        files_by_lower_case = {name.lower(): name for name in archive.namelist()}
+        # The workbook gives each sheet an id, and this list gives each id a path. The path may or may not begin with
+        # xl/ or /xl/, so it is rewritten to begin with xl/.
         links = fromstring(archive.read("xl/_rels/workbook.xml.rels"))
-        targets = {link.get("Id"): re.sub("(?i)^/?(xl/)?", "xl/", link.attrib["Target"]) for link in links}
+        path_by_id = {link.get("Id"): re.sub("(?i)^/?(xl/)?", "xl/", link.attrib["Target"]) for link in links}
 
+        # ElementTree writes the names of tags and attributes as "{namespace}name", and {*} matches any namespace.
         sheet_files = {}
         for sheet in fromstring(archive.read("xl/workbook.xml")).iterfind("{*}sheets/*"):
-            for key, value in sheet.items():
-                if key.endswith("}id"):
-                    sheet_files[sheet.attrib["name"]] = files.get(targets[value].lower(), "")
+            for attribute, value in sheet.items():
+                if attribute.endswith("}id"):
+                    sheet_files[sheet.attrib["name"]] = files_by_lower_case.get(path_by_id[value].lower(), "")
         return sheet_files
     return {}
 
@@ -129,22 +157,25 @@ def _find_errors(path: str, sheet_file: str) -> Iterator[tuple[int, int, str]]:
     # Only a cell of the type "e" (error), or one with a formula <f>, can have an error.
     if not _contains_pattern(path, sheet_file, rb"""t=["']e["']|[<:]f[ >/]"""):
         return
-    line = 0
+    row_number = 0
     with ZipFile(path) as archive, archive.open(sheet_file) as stream:
         for row in (element for _, element in iterparse(stream) if element.tag.endswith("}row")):
-            line = int(row.get("r", line + 1))
+            row_number = int(row.get("r", row_number + 1))  # the attribute r is optional, and counts from 1
             column = 0
             for cell in row:
                 # The attribute r has an address such as AB12. A cell without it follows the previous one.
                 letters = cell.get("r", "").rstrip("0123456789").upper().encode()
                 column = _parse_column_letters(letters) or column + 1
                 namespace = cell.tag[:-1]  # the tag is "{namespace}c"
-                kind = cell.get("t")
+                cell_type = cell.get("t")
                 value = cell.findtext(f"{namespace}v")
-                is_saved = value or kind == "inlineStr" or (kind, value) == ("str", "")
-                if kind == "e" or (not is_saved and cell.find(f"{namespace}f") is not None):
-                    yield line - 1, column - 1, value or "#UNSAVED!"
-            row.clear()
+                # A text can also be stored in the cell itself ("inlineStr"), or be the empty result of a formula.
+                is_empty_text = cell_type == "str" and value == ""
+                is_saved = value or cell_type == "inlineStr" or is_empty_text
+                is_unsaved_formula = not is_saved and cell.find(f"{namespace}f") is not None
+                if cell_type == "e" or is_unsaved_formula:
+                    yield row_number - 1, column - 1, value or _UNSAVED
+            row.clear()  # frees its memory
 
 
 def _parse_column_letters(letters: bytes) -> int:
@@ -155,14 +186,14 @@ def _parse_column_letters(letters: bytes) -> int:
     return number
 
 
-def _main(path: str, wanted: str, cells: str, memory: str) -> None:
+def _main(path: str, wanted_sheet: str, max_cells: str, max_bytes: str) -> None:
     with suppress(ImportError, ValueError, OSError):  # Windows and macOS have no such limit
         import resource
 
-        resource.setrlimit(resource.RLIMIT_DATA, (int(memory), int(memory)))
+        resource.setrlimit(resource.RLIMIT_DATA, (int(max_bytes), int(max_bytes)))
     try:
-        answer = _cells(path, wanted, int(cells))
-    except ImportError:
+        answer = _cells(path, wanted_sheet, int(max_cells))
+    except ImportError:  # python_calamine is not installed
         answer = {"missing": True}
     except Exception as error:
         answer = {"error": str(error)}
