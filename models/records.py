@@ -32,7 +32,7 @@ __all__ = [
 HONEST_MEAN_PREFIX = "_honest_of_accord_"
 """The beginning of the hidden columns that frames show as `honest_NAME`."""
 
-_PLAIN = re.compile(r"[^\s'\";\\]+")
+_NAME_WITHOUT_QUOTING = re.compile(r"[^\s'\";\\]+")  # no blank, quotation mark, semicolon or backslash
 
 
 class Detail(StrEnum):
@@ -56,7 +56,8 @@ def parse_details(record: Iterable[str]) -> frozenset[Detail]:
         raise InputError(
             f"record={quote_value(record)} must be a list of names from {', '.join(Detail)}, such as record=('steps',)"
         )
-    names = [record] if isinstance(record, str) and record else record
+    is_single_name = isinstance(record, str) and record != ""  # an empty text names nothing
+    names: Iterable[Any] = [record] if is_single_name else record
     return frozenset(map(_parse_detail, names))
 
 
@@ -123,13 +124,11 @@ class Record:
         """Return whether all values are exactly equal. NaN equals NaN."""
         if not isinstance(other, Record):
             return NotImplemented
-        mine = self._collect_frames()
-        theirs = other._collect_frames()
-        return mine.keys() == theirs.keys() and all(
-            mine[frame].keys() == theirs[frame].keys()
-            and all(_same(mine[frame][key], theirs[frame][key]) for key in mine[frame])
-            for frame in mine
-        )
+        frames = self._collect_frames()
+        other_frames = other._collect_frames()
+        if frames.keys() != other_frames.keys():
+            return False
+        return all(_have_equal_columns(frames[name], other_frames[name]) for name in frames)
 
     __hash__ = None  # type: ignore[assignment]  # it contains arrays, which have no hash
 
@@ -164,27 +163,33 @@ class RunColumns:
 
     def records(self) -> list[Record]:
         """Return the record of each run."""
-        return [
-            Record(
-                dict(zip(self.runs, row, strict=True)),
-                {name: column[run] for name, column in self.steps.items()},
-                hidden={name: column[run] for name, column in self.hidden.items()},
-            )
-            for run, row in enumerate(zip(*self.runs.values(), strict=True))
-        ]
+        records = []
+        for index, values in enumerate(zip(*self.runs.values(), strict=True)):
+            run = dict(zip(self.runs, values, strict=True))
+            steps = {name: column[index] for name, column in self.steps.items()}
+            hidden = {name: column[index] for name, column in self.hidden.items()}
+            records.append(Record(run, steps, hidden=hidden))
+        return records
 
 
-def _same(one: Any, two: Any) -> bool:
-    one, two = np.asarray(one), np.asarray(two)
-    return bool(np.array_equal(one, two, equal_nan=one.dtype.kind == "f" and two.dtype.kind == "f"))
+def _have_equal_columns(first: Mapping[str, Any], second: Mapping[str, Any]) -> bool:
+    return first.keys() == second.keys() and all(_are_equal(first[name], second[name]) for name in first)
+
+
+def _are_equal(first: Any, second: Any) -> bool:
+    """Return whether two values or arrays are exactly equal. NaN equals NaN."""
+    first, second = np.asarray(first), np.asarray(second)
+    are_floats = first.dtype.kind == "f" and second.dtype.kind == "f"  # numpy cannot look for NaN in texts
+    return bool(np.array_equal(first, second, equal_nan=are_floats))
 
 
 def by_column(rows: Sequence[Sequence[Any]], declared: Mapping[str, Column]) -> dict[str, NDArray[Any]]:
     """Return the columns of rows that have one value for each declared column, in the same order."""
-    return {
-        name: np.array([row[place] for row in rows], dtype=object if column.dtype == "str" else column.dtype)
-        for place, (name, column) in enumerate(declared.items())
-    }
+    columns = {}
+    for index, (name, column) in enumerate(declared.items()):
+        dtype = object if column.dtype == "str" else column.dtype
+        columns[name] = np.array([row[index] for row in rows], dtype=dtype)
+    return columns
 
 
 def rows_to_step_columns(
@@ -204,13 +209,17 @@ def choose_unused_column_names(
     >>> choose_unused_column_names(["run", "run_reported", "age"], {"run"}, "_reported")
     {'run': 'run_reported_reported', 'run_reported': 'run_reported', 'age': 'age'}
     """
-    columns = {name: name for name in names}
-    used = {*taken, *columns}
-    for name in [name for name in columns if name in taken]:
-        while any(f"{columns[name]}{end}" in used for end in ("", *derived)):
-            columns[name] += ending
-        used |= {f"{columns[name]}{end}" for end in ("", *derived)}
-    return columns
+    column_by_name = {name: name for name in names}
+    used_columns = {*taken, *column_by_name}
+    clashing_names = [name for name in column_by_name if name in taken]
+    suffixes = ("", *derived)  # for the column itself, and for the columns that are derived from it
+    for name in clashing_names:
+        column = name
+        while any(f"{column}{suffix}" in used_columns for suffix in suffixes):
+            column += ending
+        column_by_name[name] = column
+        used_columns.update(f"{column}{suffix}" for suffix in suffixes)
+    return column_by_name
 
 
 def find_price_column(columns: Iterable[Any]) -> tuple[str, ...]:
@@ -219,14 +228,15 @@ def find_price_column(columns: Iterable[Any]) -> tuple[str, ...]:
     >>> find_price_column(["issue_lease", "issue_rent in euros"]), find_price_column(["issue_rent", "issue_price"])
     (('issue_rent in euros',), ('issue_price',))
     """
-    prices = tuple(
+    # A negotiation records each issue in a column named issue_NAME.
+    price_columns = tuple(
         name
         for name in map(str, columns)
         if re.match(r"issue_(price|rent|salary|wage|euros per unit)\b", name, re.I)
     )
-    if "issue_price" in prices:
+    if "issue_price" in price_columns:
         return ("issue_price",)
-    return prices if len(prices) == 1 else ()
+    return price_columns if len(price_columns) == 1 else ()
 
 
 def format_party_names(nodes: Iterable[int], labels: Sequence[str] | Mapping[int, str] | None) -> str:
@@ -240,12 +250,12 @@ def format_party_names(nodes: Iterable[int], labels: Sequence[str] | Mapping[int
     if labels is None:
         return " ".join(map(str, nodes))
     names = [labels[node] for node in nodes]
-    return " ".join(name if _PLAIN.fullmatch(name) else quote(name) for name in names)
+    return " ".join(name if _NAME_WITHOUT_QUOTING.fullmatch(name) else quote(name) for name in names)
 
 
 def has_traitors(runs: Any) -> bool:
     """Return whether some run in a frame of runs has traitors."""
-    return "traitor_nodes" in runs.columns and any(runs["traitor_nodes"].dropna())
+    return "traitor_nodes" in runs.columns and any(runs["traitor_nodes"].dropna())  # "" means no traitors
 
 
 def list_entry_names(runs: Any, factor: str) -> set[str]:

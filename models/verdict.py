@@ -128,7 +128,7 @@ class Judgement:
         if earliest is None:
             return cls(Status.HELD, vacuous=vacuous)
         time, party, reason = earliest
-        return cls(Status.VIOLATED, ceil(time), (party,), reason)
+        return cls(Status.VIOLATED, step=ceil(time), witnesses=(party,), reason=reason)
 
 
 class DealCounts(NamedTuple):
@@ -143,6 +143,7 @@ class DealCounts(NamedTuple):
     @classmethod
     def of(cls, deals: Iterable[Any], sessions: int = 0) -> "DealCounts":
         """Count deals by their endings."""
+        # A deal without the attribute `ending` counts as kept.
         endings = [getattr(deal, "ending", "agreed") for deal in deals]
         return cls(
             kept=endings.count("agreed"),
@@ -153,18 +154,25 @@ class DealCounts(NamedTuple):
         )
 
     def __str__(self) -> str:
-        signed = self.kept + self.broken + self.unsettled
-        text = {0: "there was no deal", 1: "there was 1 deal"}.get(signed, f"there were {signed:,} deals")
+        n_signed = self.kept + self.broken + self.unsettled
+        if n_signed == 0:
+            text = "there was no deal"
+        elif n_signed == 1:
+            text = "there was 1 deal"
+        else:
+            text = f"there were {n_signed:,} deals"
         if self.sessions > 1:
             text += f" in {self.sessions:,} sessions"
             if self.outbid:
                 text += f" ({self.outbid:,} outbid)"
 
-        fates = {"kept": self.kept, "broken": self.broken, "not settled": self.unsettled}
-        if signed == 1 and not self.kept:
+        if n_signed == self.kept:
+            return text
+        if n_signed == 1:
             return f"{text}, but it was {'broken' if self.broken else 'not settled'}"
-        details = ", ".join(f"{count:,} {fate}" for fate, count in fates.items() if count)
-        return text if signed == self.kept else f"{text}: {details}"
+        counts = {"kept": self.kept, "broken": self.broken, "not settled": self.unsettled}
+        details = ", ".join(f"{count:,} {ending}" for ending, count in counts.items() if count)
+        return f"{text}: {details}"
 
 
 @escape_unprintable_text
@@ -214,12 +222,14 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         return len(self.properties)
 
     def __getattr__(self, name: str) -> Status:
-        # copy and pickle ask for such names before the fields exist, and a search for a property would then recurse.
+        # `copy` and `pickle` ask for attributes of an object whose fields are not yet set. A search among the
+        # properties would then call this method again without end.
         if name.startswith("__") or name in ("properties", "judgements", "labels", "uncovered"):
             raise AttributeError(name)
         try:
             return self[name].status
         except KeyError:
+            # The mark lets a notebook show the error as a mistake in the user's input.
             message = f"the verdict has no property {name!r}; use one of {', '.join(self)}"
             raise mark_as_refusal(AttributeError(message)) from None
 
@@ -236,8 +246,9 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         >>> TwoGenerals(rounds=8, loss=0, cut=1, rng=1).run().verdict.story
         'At step 8, one general attacked alone.'
         """
-        counts = self.deal_counts
-        return f"By step {self.clock}, {counts}. {self.event}".strip() if counts else self.event
+        if self.deal_counts is None:
+            return self.event
+        return f"By step {self.clock}, {self.deal_counts}. {self.event}".strip()
 
     @property
     def event(self) -> str:
@@ -250,7 +261,8 @@ class Verdict(Displayed, Mapping[str, Judgement]):
             elif judgement.status is Status.HELD and not judgement.vacuous:
                 successes.append((prop.success, judgement.step))
 
-        events = violations + successes if self.deal_counts is None else violations
+        # Violations come first. An event needs a description, and must have happened after step 0.
+        events = (violations + successes) if self.deal_counts is None else violations
         for event, step in events:
             if event and step:
                 return f"At step {step}, {event}."
@@ -274,28 +286,33 @@ class Verdict(Displayed, Mapping[str, Judgement]):
     @property
     def text(self) -> str:
         """One line for each property, with its judgement."""
-        width = max(map(len, self), default=0)
-        lines = [f"{judged.name:<{width}}  {self.describe_property(judged)}" for judged in self.properties]
-        return "\n".join([*lines, self.safety_note] if self.safety_note else lines)
+        width = max((len(prop.name) for prop in self.properties), default=0)
+        lines = [f"{prop.name:<{width}}  {self.describe_property(prop)}" for prop in self.properties]
+        if self.safety_note:
+            lines.append(self.safety_note)
+        return "\n".join(lines)
 
     def describe_property(self, judged: Property, *, max_parties: int | None = None) -> str:
         """Return the status of a property, its step, its reason, and up to `max_parties` parties that show it."""
         judgement = self[judged.name]
         text = judged.in_words(judgement.status, vacuous=judgement.vacuous)
         reason = judgement.reason
-        if not reason and text == Status.VIOLATED:  # the word "violated" alone does not say what happened
+        # A property can have its own words for a failure. The plain word "violated" does not say what happened.
+        if not reason and text == Status.VIOLATED.value:
             reason = judged.violation
 
         if judgement.step is not None and not judgement.vacuous:
             text += f" at step {judgement.step}"
         if reason:
             text += f": {reason}"
-        # The parties can be victims or culprits, and they may show the violation only after its first step.
+        # The text says only "see", because the parties can be victims or culprits, and may show the violation only
+        # after the step at which it began.
         if parties := judgement.named or judgement.witnesses:
             text += f" (see {self._name_parties(parties, max_parties)})"
         return text
 
     def _name_parties(self, nodes: Sequence[int], max_parties: int | None) -> str:
+        """Return a text such as "parties 1, 4 and 3 more", or "Ann and party 2"."""
         singular, plural = self.party_nouns
         names = [self.labels.get(node, str(node)) for node in nodes[:max_parties]]
         if len(names) > 1 and all(map(_needs_noun, names)):
@@ -310,7 +327,7 @@ class Verdict(Displayed, Mapping[str, Judgement]):
 
 
 def _needs_noun(label: str) -> bool:
-    """Return whether a label, such as "13" or "B", would not be recognised as a name."""
+    """Return whether a label has fewer than two letters, as "13" or "B". It would not be recognised as a name."""
     return sum(map(str.isalpha, label)) < 2
 
 
@@ -337,7 +354,9 @@ def judgements_to_columns(
     {'deal': ['held', 'violated'], 'deal_step': [3, 5], 'witnesses': ['', 'deal: 0 2'], 'vacuous': ['', '']}
     """
     names = [prop.name for prop in properties]
-    by_property = dict(zip(names, zip(*judged, strict=True), strict=True))
+    # Transpose `judged`, to get the judgements on each property in all runs.
+    judgements_by_position = zip(*judged, strict=True)
+    by_property = dict(zip(names, judgements_by_position, strict=True))
 
     columns: dict[str, list[Any]] = {}
     for name, judgements in by_property.items():
@@ -345,16 +364,16 @@ def judgements_to_columns(
     for name, judgements in by_property.items():
         columns[f"{name}_step"] = [judgement.step for judgement in judgements]
 
-    witnesses = []
-    vacuous = []
-    for run in judged:
+    witness_column = []
+    vacuous_column = []
+    for run_judgements in judged:
         witness_texts = []
-        untested = []
-        for name, judgement in zip(names, run, strict=True):
+        untested_names = []
+        for name, judgement in zip(names, run_judgements, strict=True):
             if judgement.witnesses:
                 witness_texts.append(f"{name}: {format_party_names(judgement.witnesses, labels)}")
             if judgement.vacuous:
-                untested.append(name)
-        witnesses.append("; ".join(witness_texts))
-        vacuous.append(" ".join(untested))
-    return {**columns, "witnesses": witnesses, "vacuous": vacuous}
+                untested_names.append(name)
+        witness_column.append("; ".join(witness_texts))
+        vacuous_column.append(" ".join(untested_names))
+    return {**columns, "witnesses": witness_column, "vacuous": vacuous_column}

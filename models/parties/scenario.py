@@ -41,7 +41,7 @@ from .tables import Table
 
 __all__ = ["PartyScenario"]
 
-_WITH_NODES = ("channel", "scheduler", "protocol", "conduct", "client_conduct")
+_FIELDS_WITH_NODES = ("channel", "scheduler", "protocol", "conduct", "client_conduct")
 """The parameters whose parts can name nodes of `network`. Placements get the network of each run instead."""
 
 
@@ -50,6 +50,11 @@ class PartyScenario(Scenario):
 
     A subclass declares ``parties: Parties = parties_field()`` after its own fields.
     """
+
+    # A part is the value of a parameter that has parameters of its own, such as a rule, a conduct or a placement.
+    #
+    # Subclasses declare different fields, so this class reads them with `self.__dict__.get`, which gives None for a
+    # field that a model lacks. Scenarios are frozen, so the validation also writes through `self.__dict__`.
 
     if TYPE_CHECKING:
         network: Any = None
@@ -62,7 +67,9 @@ class PartyScenario(Scenario):
     has_coordinates: ClassVar[bool] = False
     """Whether opinions have several coordinates, so that `initial` can read several columns."""
 
+    # the defaults that depend on other parameters, by field
     _defaults: dict[str, Any] = PrivateAttr(default_factory=dict)
+    # the topology as the user gave it, such as "ring", if the model has added its size
     _unsized: Topology | None = PrivateAttr(None)
 
     @property
@@ -72,7 +79,8 @@ class PartyScenario(Scenario):
 
     def collect_given_parameters(self) -> dict[str, Any]:
         """Return the parameters that were given. A changed copy chooses the size of its network again."""
-        return super().collect_given_parameters() | ({"network": self._unsized} if self.is_resized else {})
+        parameters = super().collect_given_parameters()
+        return {**parameters, "network": self._unsized} if self.is_resized else parameters
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each class of the user with hooks that `list_called_hooks` omits."""
@@ -98,22 +106,28 @@ class PartyScenario(Scenario):
 
     def _columns(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return the attributes that parameters read, and those of them for which each party needs an answer."""
-        read = [*self._read_attributes()]
-        # an empty entry in a column of conducts or of places means an honest party
-        needed = (name for field, name in read if field not in ("conduct", "placement", "placement.of"))
-        return tuple(dict.fromkeys(name for _, name in read)), tuple(dict.fromkeys(needed))
+        readings = list(self._read_attributes())
+        read = [attribute for _, attribute in readings]
+        # In a column of conducts or placements, an empty entry means an honest party.
+        fields_allowing_gaps = ("conduct", "placement", "placement.of")
+        needed = [attribute for field, attribute in readings if field not in fields_allowing_gaps]
+        return tuple(dict.fromkeys(read)), tuple(dict.fromkeys(needed))  # without repeats
 
     def _join(self, network: Network) -> Join:
         """Join the table, which must be given, to the parties of a model without a network."""
         assert self.table is not None
-        return Join.of(network, self.table, None, *self._columns())
+        read, needed = self._columns()
+        return Join.of(network, self.table, read=read, needed=needed)
 
     def default_of(self, field: str) -> Any:
         """Return the default of a parameter. It can depend on other parameters."""
         return self._defaults.get(field, super().default_of(field))
 
     def _set_default(self, field: str, default: Any) -> None:
-        """Set a default that depends on other parameters. The validation is not finished, so this is possible."""
+        """Record a default that depends on other parameters, and use it unless the user gave a value.
+
+        Only the validation may call this method, because it changes a frozen scenario.
+        """
         self._defaults[field] = default
         if field not in self.model_fields_set or self.__dict__[field] is None:
             self.__dict__[field] = default
@@ -143,42 +157,49 @@ class PartyScenario(Scenario):
             return self.table.roster.n
         weights = self.__dict__.get("weights")
         matrix = weights.given if isinstance(weights, Trust) else None
-        without_lists = 0 if matrix is None or matrix.labels else matrix.n
-        return next((len(values) for _, values in self._lists()), without_lists)
+        list_lengths = (len(values) for _, values in self._lists())
+        first_length = next(list_lengths, None)
+        if first_length is not None:
+            return first_length
+        # A trust matrix without names has one row for each node.
+        return 0 if matrix is None or matrix.labels else matrix.n
 
     def _size_network(self) -> None:
         """Give a topology without a size, such as "ring", the size that the model needs."""
         network = self.__dict__.get("network")
         if not isinstance(network, Topology) or "n" in network.model_fields_set:
             return
-        nodes = self._needed_nodes()
-        if nodes:
-            self.__dict__["network"] = network.sized(nodes) or network
+        n_nodes = self._needed_nodes()
+        if n_nodes:
+            self.__dict__["network"] = network.sized(n_nodes) or network
             self._unsized = None if self.network is network else network
             self._check_size_limits()
 
     def count_parties(self) -> int:
         """Return the number of parties; 0 if the parameters do not state it."""
-        nodes = self._needed_nodes() or int(count_nodes_and_edges(self.__dict__.get("network"))[0])
-        return nodes or super().count_parties()
+        n_nodes = self._needed_nodes() or _count_nodes(self.__dict__.get("network"))
+        return n_nodes or super().count_parties()
 
     def _count_possible_traitors(self) -> int:
+        """Return the number of parties to which `traitor_share` refers. It must be the same in all runs."""
         network = self.__dict__.get("network")
         if network is None:
             return self.count_parties()
 
         source = find_innermost_topology(network)
-        is_component = str(getattr(source, "connected", "")).startswith("giant")
-        nodes = int(count_nodes_and_edges(network)[0])
-        if source.is_random and (is_component or not nodes):
+        is_component = _keeps_only_giant_component(source)
+        n_nodes = _count_nodes(network)
+        if source.is_random and (is_component or not n_nodes):
             raise InputError(
                 f"traitor_share needs a fixed number of parties, but the size of network={network} can differ "
                 "between runs; give the network a seed, or give a number as traitors"
             )
-        return self._get_party_network().n if is_component or self.table is not None else nodes
+        if is_component or self.table is not None:
+            return self._get_party_network().n
+        return n_nodes
 
     def _joined(self) -> Join:
-        """Return the network of a run with the table, which must be given."""
+        """Join the table, which must be given, to the network of one run with a fixed seed."""
         joined: Join = self.topology.join(np.random.default_rng(0))
         return joined
 
@@ -197,31 +218,37 @@ class PartyScenario(Scenario):
 
     def _assign_party_values(self) -> None:
         """Join the table, and give each parameter that differs between parties its values."""
-        usual = self._derive_default_network()
-        if usual is not None:
-            self._set_default("network", usual)
+        default_network = self._derive_default_network()
+        if default_network is not None:
+            self._set_default("network", default_network)
             self._check_size_limits()
         self._size_network()
         self._check_columns()
 
+        # `per_party` has the parameters that differ between parties, by names such as "conduct" or "rule.epsilon".
         per_party = self._check_parts_and_find_per_party_parameters()
-        named = per_party.get("conduct")
-        if isinstance(named, Named):
+        conduct = per_party.get("conduct")
+        if isinstance(conduct, Named):  # conducts by the names or the roles of the parties
             network, roles = self._cast()
-            self.__dict__["conduct"] = named.copy_for_nodes(network.node_labels, roles)
-            self._count_traitors(network, self.__dict__["conduct"])
+            self.__dict__["conduct"] = conduct.copy_for_nodes(network.node_labels, roles)
+            self._set_traitors_from_conduct(network, self.__dict__["conduct"])
             del per_party["conduct"]
         if self.table is None and not per_party:
             return
 
         network = self._get_party_network()
         for name, part in per_party.items():
-            field, _, parameter = name.partition(".")
-            filled = part.among(network.node_labels, self._entries(name, part, network))
-            self.__dict__[field] = _with(getattr(self, field), parameter, filled) if parameter else filled
+            party_values = part.among(network.node_labels, self._list_node_entries(name, part, network))
+            field, _, inner_parameter = name.partition(".")
+            if inner_parameter:
+                self.__dict__[field] = _copy_with_party_values(
+                    getattr(self, field), inner_parameter, party_values
+                )
+            else:
+                self.__dict__[field] = party_values
 
         if "conduct" in per_party:
-            self._count_traitors(network, self.__dict__["conduct"])
+            self._set_traitors_from_conduct(network, self.__dict__["conduct"])
         elif self.table is not None and "traitors" in self.__dict__:
             placement = self.__dict__.get("placement")
             if isinstance(placement, Attribute):
@@ -242,11 +269,12 @@ class PartyScenario(Scenario):
                 f"initial={initial.coordinate(0)}, or the model vectors"
             )
 
-    def _entries(self, name: str, part: PerParty, network: Network) -> Sequence[Any]:
+    def _list_node_entries(self, name: str, part: PerParty, network: Network) -> Sequence[Any]:
         """Return the entry of each node for a parameter."""
         if isinstance(part, GivenNumbers):
             if part.names is not None:
-                return [part.numbers[place] for place in places(part.names, network, name)]
+                index_by_node = places(part.names, network, name)
+                return [part.numbers[index] for index in index_by_node]
             if len(part.numbers) != network.n:
                 raise InputError(
                     f"{name} has {len(part.numbers)} values for {network.n} parties; give one value for each party, "
@@ -257,19 +285,21 @@ class PartyScenario(Scenario):
         assert isinstance(part, FromAttribute)
         entries = entries_of(network, part.attribute)
         has_network = self.__dict__.get("network") is not None
-        is_drawn = has_network and find_innermost_topology(self.network).is_random
-        if is_drawn and (self.table is None or part.attribute not in self._joined().columns):
+        is_random = has_network and find_innermost_topology(self.network).is_random
+        # The columns of the table are the same in each run, but the attributes of a random network need not be.
+        if is_random and (self.table is None or part.attribute not in self._joined().columns):
             raise InputError(
                 f"{name}={part}: this attribute can differ between runs; give the network a seed"
             )
         return entries
 
-    def _count_traitors(self, network: Network, conduct: PerParty) -> None:
+    def _set_traitors_from_conduct(self, network: Network, conduct: PerParty) -> None:
         """Make the parties with a conduct the traitors."""
         nodes = [node for node, entry in enumerate(conduct.by_node) if entry is not None]
         placement = Given.at(nodes, network)
         self._set_default("traitors", len(nodes))
         self._set_default("placement", placement)
+        # A user may give a placement too, but only the one that the conduct implies.
         if self.__dict__["placement"] not in (placement, self._named_placement()):
             raise InputError(f"conduct={conduct} already says who the traitors are; omit placement")
         self.__dict__["placement"] = placement
@@ -293,36 +323,40 @@ class PartyScenario(Scenario):
     def _find_parts_with_nodes(self) -> list[WithNodes]:
         if self.__dict__.get("network") is None:
             return []
-        return [*find_parts_with_nodes(tuple(map(self.__dict__.get, _WITH_NODES)))]
+        return [*find_parts_with_nodes(tuple(map(self.__dict__.get, _FIELDS_WITH_NODES)))]
 
     def _find_fixed_labels(self) -> Sequence[str]:
         """Return the name of each node; empty if the names or their order can differ between runs."""
         source = find_innermost_topology(self.network)
         if source.is_random:
-            is_component = str(getattr(source, "connected", "")).startswith("giant")
-            if is_component or build(source, np.random.default_rng(0)).labels is not None:
+            if _keeps_only_giant_component(source):
+                return ()
+            drawn_network = build(source, np.random.default_rng(0))
+            if drawn_network.labels is not None:
                 return ()
         return self._get_party_network().node_labels
 
     def _resolve_node_names_to_ids(self) -> None:
-        named = [part for part in self._find_parts_with_nodes() if part.list_names()]
-        if not named:
+        parts_with_names = [part for part in self._find_parts_with_nodes() if part.list_names()]
+        if not parts_with_names:
             return
 
         labels = self._find_fixed_labels()
         if not labels:
             raise InputError(
-                f"{named[0].describe_node_field()} has names, but the nodes of network={self.network} can differ "
-                "between runs; give the network a seed, or use node ids"
+                f"{parts_with_names[0].describe_node_field()} has names, but the nodes of network={self.network} can "
+                "differ between runs; give the network a seed, or use node ids"
             )
-        for field in _WITH_NODES:
+        for field in _FIELDS_WITH_NODES:
             if field in self.__dict__:
                 self.__dict__[field] = resolve_node_names(self.__dict__[field], labels)
 
     def _describe_ambiguous_nodes(self) -> list[str]:
+        """Return a warning for each number that could be the id of one node and the name of another."""
         parts = self._find_parts_with_nodes()
         labels = self._find_fixed_labels() if parts else ()
-        return [*dict.fromkeys(sentence for part in parts for sentence in part.describe_ambiguity(labels))]
+        sentences = [sentence for part in parts for sentence in part.describe_ambiguity(labels)]
+        return list(dict.fromkeys(sentences))  # without repeats
 
     def cautions(self) -> list[str]:
         """Also warn of ambiguous ids of nodes, of ids that decide the traitors' places, and of false as plain text."""
@@ -332,17 +366,21 @@ class PartyScenario(Scenario):
         return sentences
 
     def _can_user_read_data(self) -> bool:
+        """Return whether the scenario has code of the user, which can read any column of the table."""
         return has_own_code(self)
 
     def _describe_placement_ties(self) -> list[str]:
-        places = self.__dict__.get("traitors") or self.__dict__.get("biased")
-        if not places or not breaks_ties_by_id(self.__dict__.get("placement")):
+        """Return a warning if the placement ranks the nodes by degree, and their ids decide between equal degrees."""
+        n_placed = self.__dict__.get("traitors") or self.__dict__.get("biased")
+        if not n_placed or not breaks_ties_by_id(self.__dict__.get("placement")):
             return []
 
         network = self.__dict__.get("network")
         if network is not None and network.is_random:
-            return describe_ties(places, draw_degrees(Same(self.topology)))
-        return describe_ties(places, [self._cast()[0].out_degrees])
+            # `Same` wraps the topology, so that it can be a key of a cache.
+            return describe_ties(n_placed, draw_degrees(Same(self.topology)))
+        fixed_network, _ = self._cast()
+        return describe_ties(n_placed, [fixed_network.out_degrees])
 
     # Notes ----------------------------------------------------------------------------------------
 
@@ -350,15 +388,17 @@ class PartyScenario(Scenario):
         """Yield each parameter that reads an attribute, with the name of this attribute."""
         for field, part in walk_named_parts(self):
             if isinstance(part, FromAttribute | Among) and part.attribute is not None:
-                for name in (part.attribute,) if isinstance(part.attribute, str) else part.attribute:
-                    yield field, name
+                attributes = (part.attribute,) if isinstance(part.attribute, str) else part.attribute
+                for attribute in attributes:
+                    yield field, attribute
 
     def _lists(self) -> Iterator[tuple[str, Sequence[Any]]]:
         """Yield the parameters whose values are in the order of the nodes, with these values."""
         for name, part in walk_named_parts(self):
             if isinstance(part, GivenNumbers) and part.names is None:
                 yield name, part.numbers
-            if _has_order(type(part)):
+            # Other parts list such values in their attribute `in_order`. The key "" stands for the part itself.
+            if _has_in_order(type(part)):
                 for parameter, values in getattr(part, "in_order", {}).items():
                     yield f"{name}.{parameter}".rstrip("."), values
 
@@ -382,26 +422,32 @@ class PartyScenario(Scenario):
 
     def _describe_order_of_nodes(self) -> list[Note]:
         """Return which named parties get the values of lists, and which ones a placement means by their ids."""
-        lists = dict(self._lists())
+        value_lists = dict(self._lists())
         placement = self.__dict__.get("placement")
-        ids = placement.nodes[: self.__dict__.get("traitors", 1)] if isinstance(placement, Given) else ()
+        placed_nodes = (
+            placement.nodes[: self.__dict__.get("traitors", 1)] if isinstance(placement, Given) else ()
+        )
+        if not value_lists and not placed_nodes:
+            return []
+
         network = self.__dict__.get("network")
         is_fixed = network is not None and not find_innermost_topology(network).is_random
         can_have_names = self.table is not None or is_fixed
-        if not (lists or ids) or not can_have_names or self.sorts_nodes:
+        if not can_have_names or self.sorts_nodes:
             return []
         labels = self._get_party_network().labels
         if labels is None:
             return []
 
         notes = []
-        for name, values in lists.items():
+        for name, values in value_lists.items():
+            # `listed` shows five examples, and the sixth makes it add "..."
             pairs = [f"{label} gets {value:g}" for label, value in zip(labels[:6], values, strict=False)]
             text = f"{name} follows the order of the nodes: {listed(pairs, 5)}; you can give it by name"
             notes.append(Note(text, subject=name))
-        named = [f"{node} is {labels[int(node)]}" for node in ids if _is_id(node, labels)]
-        if named:
-            text = f"placement counts the nodes from 0: {listed(named, 5)}; you can give names instead"
+        names_of_ids = [f"{node} is {labels[int(node)]}" for node in placed_nodes if _is_id(node, labels)]
+        if names_of_ids:
+            text = f"placement counts the nodes from 0: {listed(names_of_ids, 5)}; you can give names instead"
             notes.append(Note(text, subject="placement"))
         return notes
 
@@ -412,22 +458,35 @@ class PartyScenario(Scenario):
         if any(map(has_own_code, scenarios)):  # the user's agents can read any column in `data`
             return []
         read = {name for scenario in scenarios for _, name in scenario._read_attributes()}
-        read |= {*names_in(self.table.where or "")}
-        read |= {self.table.roster.column(name) or name for name in read}
+        read |= set(names_in(self.table.where or ""))  # the columns in the condition on the rows
+        read |= {self.table.roster.column(name) or name for name in read}  # the table can use other capitals
         return [column for column in columns if column not in read]
 
 
 @lru_cache(maxsize=256)  # pydantic takes long to find that an attribute is missing, and every run asks
-def _has_order(kind: type) -> bool:
-    return hasattr(kind, "in_order")
+def _has_in_order(part_class: type) -> bool:
+    return hasattr(part_class, "in_order")
+
+
+def _count_nodes(topology: Any) -> int:
+    """Return the number of nodes; 0 for no network, and for a random one that does not state it."""
+    n_nodes, _ = count_nodes_and_edges(topology)
+    return int(n_nodes)
+
+
+def _keeps_only_giant_component(topology: Topology) -> bool:
+    return str(getattr(topology, "connected", "")).startswith("giant")
 
 
 def _is_id(node: int | str, labels: Sequence[str]) -> bool:
+    """Return whether a node is given by its id, and not by a number that is its name."""
     return isinstance(node, int) and str(node) not in labels and 0 <= node < len(labels)
 
 
-def _with(part: Parameters, parameter: str, numbers: PerParty) -> Parameters:
-    """Return a part, such as a rule, with numbers for each party. They have the bounds of a number for all parties."""
+def _copy_with_party_values(part: Parameters, parameter: str, numbers: PerParty) -> Parameters:
+    """Return a copy of a part, such as a rule, in which a parameter has a number for each party."""
+    # Each number must be within the bounds of the parameter. `but` makes a validated copy, so it raises an error if
+    # the smallest or the largest number is not.
     by_name = numbers.by_name
     for party in (min(by_name, key=by_name.__getitem__), max(by_name, key=by_name.__getitem__)):
         try:

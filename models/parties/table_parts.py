@@ -26,12 +26,15 @@ from ..spreadsheets.workbook import with_other_sheets
 
 __all__ = ["Frame", "FromFile", "FromFrame", "FromTable", "find_table_parts", "notes_on", "roster_of"]
 
+# A part is the value of a scenario's parameter that has parameters of its own, such as file(path=a.csv). Its canonical
+# form is the dictionary that identifies its runs in a folder of results.
+
 
 class FromTable(Parameters, ABC):
     """Base of the parts that read a table."""
 
-    if TYPE_CHECKING:
-        where: str | None = None
+    if TYPE_CHECKING:  # subclasses declare this field
+        where: str | None = None  # a condition that selects rows
 
     optional: ClassVar[tuple[str, ...]] = ("sheet", "missing", "where", "encoding")
     """The parameters that are in the canonical form only if they are given. Recorded runs thus keep their identity."""
@@ -59,8 +62,8 @@ class FromTable(Parameters, ABC):
 
     def canonical(self) -> dict[str, Any]:
         parameters = super().canonical()
-        unset = [key for key in self.optional if parameters.get(key) is None]
-        return {key: value for key, value in parameters.items() if key not in unset}
+        unset_keys = [key for key in self.optional if parameters.get(key) is None]
+        return {key: value for key, value in parameters.items() if key not in unset_keys}
 
 
 class FromFile(FromTable):
@@ -71,7 +74,7 @@ class FromFile(FromTable):
         sheet: str | None = None
         encoding: str | None = None
 
-    most_bytes: ClassVar[int]
+    most_bytes: ClassVar[int]  # the largest permitted size of the file
     instead: ClassVar[str] = "a part of it"
     """What to use in place of a larger file."""
 
@@ -86,10 +89,10 @@ class FromFile(FromTable):
 
     def spreadsheet(self, known: Collection[str], *, respell: bool = True) -> Spreadsheet:
         """Return the table. `Spreadsheet.of` explains the parameters."""
-        refuse_encoding(self.file, self.encoding)
+        refuse_encoding(self.file, self.encoding)  # only a text file can have an encoding
         with files.use_encoding(self.encoding):
             table = Spreadsheet.of(self.file, known, sheet=self.sheet, most=self.most_bytes, respell=respell)
-        return table.chosen(self.where)
+        return table.chosen(self.where)  # only the rows that meet the condition
 
     def canonical(self) -> dict[str, Any]:
         return {**super().canonical(), "sha256": files.digest(self.file)}
@@ -100,6 +103,7 @@ def roster_of(given: Any) -> Roster:
     if isinstance(given, Roster):
         return given
     if isinstance(given, str):
+        # The text is a label such as "table#1a2b3c4d", as `FromFrame.__str__` writes it.
         stored = find(given)
         if isinstance(stored, Roster):
             return stored
@@ -114,7 +118,8 @@ def roster_of(given: Any) -> Roster:
     if given.empty:
         raise InputError("the data frame is empty; give it columns and at least one row")
     roster = Roster.of_table("table", Spreadsheet.of_frame(given))
-    remember_network(roster)  # a roster is a network without links, so `find` can return it by its label
+    # A roster is a network without links, so it is stored among the networks. `find` can then return it by its label.
+    remember_network(roster)
     return roster
 
 
@@ -139,7 +144,8 @@ class FromFrame(FromTable):
 
     def spreadsheet(self, known: Collection[str]) -> Spreadsheet:
         """Return the table, with the usual names of columns in the spelling of `known`."""
-        return self.frame.spreadsheet().named(known).chosen(self.where)
+        table = self.frame.spreadsheet().named(known)
+        return table.chosen(self.where)
 
     def canonical(self) -> dict[str, Any]:
         """Return the digest of the table instead of its entries."""
@@ -150,9 +156,10 @@ class FromFrame(FromTable):
 
     @property
     def _settings(self) -> str:
-        """The end of the text form, with all changed parameters except the table."""
+        """The changed parameters except the table, as the end of the label, such as ", target=price"."""
         changed = list_changed_parameters(self) - {"frame"}
         fields = (field for field in type(self).model_fields if field in changed)
+        # `written` returns a value as a user would type it.
         return "".join(f", {field}={written(getattr(self, field))}" for field in fields)
 
     def __str__(self) -> str:
@@ -168,8 +175,10 @@ class FromFrame(FromTable):
 
 def find_table_parts(part: Parameters) -> Iterator[FromTable]:
     """Yield the parts that read a table: the part itself, and those in its parameters."""
-    for candidate in (part, *(inner for _, inner in walk_named_parts(part))):
-        if FromTable in type(candidate).__mro__:  # faster than `isinstance`, and every run needs it
+    inner_parts = (inner for _, inner in walk_named_parts(part))
+    for candidate in (part, *inner_parts):
+        # This test is faster than `isinstance`, and every run needs it.
+        if FromTable in type(candidate).__mro__:
             yield candidate  # type: ignore[misc]
 
 

@@ -17,14 +17,18 @@ from .trading import Agreed
 
 __all__ = ["Book", "Broken", "Entry"]
 
-# Goods and money are whole numbers. A transfer is a row of five: payer, payee, asset, amount, and the payer's number
-# for this transfer.
+# An array of whole numbers, such as amounts of goods or money.
 Whole = NDArray[np.int64]
 
 Broken = tuple[Agreed, Sequence[int]]
 """A signed deal, and the parties that break it."""
 
-# Servers vote on so many bytes of a block's hash. Messages and frames store numbers of this size exactly.
+# A transfer is a row of five whole numbers: payer, payee, asset, amount, and sequence number. Each payer numbers its
+# transfers, so that the ledger can recognise a repeated one. A draft is a list of signed transfers that is proposed
+# as a block.
+_TRANSFER_LENGTH = 5
+
+# Servers vote on the first bytes of a block's hash. Messages and frames store numbers of this many bytes exactly.
 _NAME_BYTES = 6
 
 
@@ -65,17 +69,21 @@ class Book:
 
     def __init__(self, endowments: Endowments, secret: bytes, servers: int = 0) -> None:
         self._endowments = endowments
-        traders = len(endowments.units)
-        self.servers = range(traders, traders + servers)
+        n_traders = len(endowments.units)
+        self.servers = range(n_traders, n_traders + servers)
         self.keys = Keys((), secret)
-        self._signers = Keys(tuple(range(self.servers.stop)), secret)
+        self._signers = Keys(tuple(range(n_traders + servers)), secret)  # these keys can sign for everybody
         self.accounts = Accounts(endowments.goods, endowments.money)
         self.blocks: list[Block] = []
         self.rejected: list[tuple[int, tuple[int, ...], Result]] = []
         self.hashes = 0
         self._period = 0
+        # the settled transfers of the latest block; empty before the first block
         self._latest_draft = Draft(
-            transfers(()), np.zeros(0, dtype=np.bool_), (), np.zeros(0, dtype=np.int64)
+            transfers=transfers(()),
+            linked=np.zeros(0, dtype=np.bool_),
+            statements=(),
+            places=np.zeros(0, dtype=np.int64),
         )
         # the balances and the claims in the last call of `proven`, and its result
         self._last_check: tuple[tuple[bytes, bytes], NDArray[np.bool_]] | None = None
@@ -98,15 +106,19 @@ class Book:
             if last_inputs == inputs:
                 return last_result
 
-        leaves_shown = _encode_accounts(*self._endowments.claimed(claimed))
+        # The tree has the true accounts. Each trader shows the account that it would have if its claim were true.
+        claimed_goods, claimed_money = self._endowments.claimed(claimed)
+        leaves_shown = _encode_accounts(claimed_goods, claimed_money)
         n = len(claimed)
-        tree = MerkleTree(_encode_accounts(*self.accounts.balances))
+        goods, money = self.accounts.balances
+        tree = MerkleTree(_encode_accounts(goods, money))
         root = tree.root()
         paths = [tree.inclusion_proof(index) for index in range(n)]
         # A tree with n leaves needs 2n - 1 hashes. Each verifier hashes the leaf, and once more for each step of its
         # path.
         hashes_per_proof = np.array([1 + len(path) for path in paths])
-        self.hashes += 2 * n - 1 + int(hashes_per_proof @ verifiers)
+        hashes_of_verifiers = int(hashes_per_proof @ verifiers)
+        self.hashes += (2 * n - 1) + hashes_of_verifiers
         proven = [
             verify_inclusion(root, index, n, leaf, path)
             for index, (leaf, path) in enumerate(zip(leaves_shown, paths, strict=True))
@@ -129,11 +141,12 @@ class Book:
             it only by spending the same unit or money twice: first it transfers the amount to itself, with the same
             number.
         """
-        next_numbers = self.accounts.numbers.tolist()
+        first_numbers = self.accounts.numbers.tolist()  # each trader's first unused sequence number
         deals_signed = [0] * len(self._endowments.units)
+        # the index of each trader's last unit
         last_units = np.maximum(self._endowments.units - 1, 0).tolist()
         rows: list[tuple[int, ...]] = []
-        linked: list[bool] = []
+        linked: list[bool] = []  # whether each transfer is valid only together with the one before it
         statements: list[Statement] = []
 
         def add_transfers(*group: tuple[int, ...]) -> None:
@@ -145,13 +158,13 @@ class Book:
 
         def add_deal(deal: Agreed, breaking: Sequence[int] = ()) -> None:
             buyer, seller, price = deal
-            buyer_number = next_numbers[buyer] + min(deals_signed[buyer], last_units[buyer])
-            seller_number = next_numbers[seller] + min(deals_signed[seller], last_units[seller])
+            buyer_number = first_numbers[buyer] + min(deals_signed[buyer], last_units[buyer])
+            seller_number = first_numbers[seller] + min(deals_signed[seller], last_units[seller])
             payment = buyer, seller, int(Asset.MONEY), price, buyer_number
             delivery = seller, buyer, int(Asset.GOODS), 1, seller_number
             for payer, _, asset, amount, number in (payment, delivery):
                 deals_signed[payer] += 1
-                if payer in breaking:
+                if payer in breaking:  # it first spends the same amount on itself, with the same number
                     add_transfers((payer, payer, asset, amount, number))
             add_transfers(payment, delivery)
 
@@ -160,6 +173,7 @@ class Book:
         for deal, breaking in broken:
             add_deal(deal, breaking)
         n_broken = sum(len(breaking) for _, breaking in broken)
+        # The kept deals come first, and each of them has two rows: its payment and its delivery.
         payment_indices = np.arange(0, 2 * len(deals), 2)
         return Draft(
             transfers(rows), np.array(linked, dtype=np.bool_), tuple(statements), payment_indices, n_broken
@@ -167,12 +181,12 @@ class Book:
 
     def repeated(self, deals: int) -> Draft:
         """Return the transfers of the latest block, which lying servers try to enter again in place of new deals."""
-        # The index -1 says that the block does not contain a deal.
+        # `places` has the index of each new deal's payment. -1 says that the block does not contain the deal.
         return self._latest_draft._replace(places=np.full(deals, -1))
 
     @property
     def _transfer_kind(self) -> str:
-        """The kind of all transfers that are signed now.
+        """The `kind` in the signed statements of all transfers of this period.
 
         It names the period. If a block is not committed, honest traders use the same numbers again in the next period,
         and their new transfers do not contradict the old ones.
@@ -192,26 +206,26 @@ class Book:
         return Entry(draft, results, block, accounts)
 
     def _check_signatures(self, draft: Draft) -> list[bool]:
-        """Return for each transfer whether it is intact, and its payer signed it in this period."""
+        """Return for each transfer whether its payer signed it in this period, and its deal is intact (complete)."""
         payers = draft.transfers[:, 0].tolist()
         genuine = []
         for statement, payer, is_intact in zip(draft.statements, payers, draft.intact, strict=True):
             is_current = statement.kind == self._transfer_kind
-            is_from_payer = is_intact and is_current and statement.signature.signer == payer
-            genuine.append(is_from_payer and statement.is_genuine(self.keys))
+            is_from_payer = statement.signature.signer == payer
+            genuine.append(is_intact and is_current and is_from_payer and statement.is_genuine(self.keys))
         return genuine
 
     def add(self, entry: Entry) -> None:
         """Add a block to the chain."""
         self.accounts = entry.accounts
         self.blocks.append(entry.block)
-        for index in np.flatnonzero(entry.results).tolist():  # only `Result.SETTLED` is 0
+        for index in np.flatnonzero(entry.results != Result.SETTLED).tolist():
             row = tuple(entry.draft.transfers[index].tolist())
             self.rejected.append((entry.block.height, row, Result(entry.results[index])))
         settled = np.flatnonzero(entry.results == Result.SETTLED).tolist()
         self._latest_draft = entry.draft.only(settled)
-        # the hashes of the block's Merkle tree, and one for its header
-        self.hashes += max(2 * len(settled) - 1, 1) + 1
+        tree_hashes = max(2 * len(settled) - 1, 1)  # an empty Merkle tree also has one hash
+        self.hashes += tree_hashes + 1  # one more for the header
 
     def signed(self, server: int, header: Header) -> Statement:
         """Return a server's signed statement that a block is the one at its place in the ledger."""
@@ -232,12 +246,15 @@ class Book:
         if shown_block is None or index >= len(shown_block.transfers):
             return False  # the server has nothing to show
         receipt = shown_block.receipt(index)
-        self.hashes += 1 + len(receipt.proof.audit_path)
+        self.hashes += 1 + len(receipt.proof.audit_path)  # the leaf, and each step of its path
+        # The trader checks the receipt against the header of the latest block.
         return not receipt.failure(self.blocks[-1].header)
 
 
 def _encode_accounts(goods: Whole, money: Whole) -> list[bytes]:
-    """Return the account of each trader as bytes, in the form of a transfer."""
-    rows = np.zeros((len(goods), 5), dtype=np.int64)
-    rows[:, 0], rows[:, 1], rows[:, 2] = np.arange(len(goods)), goods, money
+    """Return the account of each trader as bytes. `leaves` encodes transfers, so the rows are padded with zeros."""
+    rows = np.zeros((len(goods), _TRANSFER_LENGTH), dtype=np.int64)
+    rows[:, 0] = np.arange(len(goods))
+    rows[:, 1] = goods
+    rows[:, 2] = money
     return leaves(rows)

@@ -82,8 +82,12 @@ class PriceSearch:
     ) -> None:
         self._buys = buys
         self._price_range = ends
+        # `forwarding` carries the messages. Its array `camp` numbers the groups of honest traders that can reach each
+        # other, and has -1 for liars. Its `copies` is the number of messages that are needed to tell all traders.
         self._forwarding = forwarding
-        self._table = NeighbourTable(rule, np.eye(len(buys), dtype=np.bool_), padding or Padding(rule))
+        # `_table` applies the rule for all traders at once. Each trader hears all others, with the weight 1/n.
+        is_self = np.eye(len(buys), dtype=np.bool_)
+        self._table = NeighbourTable(rule, is_self, padding or Padding(rule))
         self._weights = (1 - np.eye(len(buys))) / len(buys)
         self._opening = opening
 
@@ -94,7 +98,9 @@ class PriceSearch:
         self._bids = np.empty((0, len(buys)))
         self.contradictions: dict[int, tuple[int, float, float]] = {}
         self.misquoting: set[int] = set()
-        self._excluded: frozenset[int] | None = None
+        self._excluded: frozenset[int] | None = (
+            None  # the traders excluded in the last `run`; None before the first
+        )
         self.rounds = 1
         # the latest price that each trader heard from each liar, (liar, listener)
         self._liar_prices = np.full((len(forwarding.liars), len(buys)), np.nan)
@@ -104,44 +110,54 @@ class PriceSearch:
 
         `bids` has one bid for each unit of each trader, the best unit first.
         """
-        unit_counts = np.array([len(offers) for offers in bids])
+        unit_counts = np.array([len(own_bids) for own_bids in bids])
         owners, unit_numbers, heard = [], [], []
         for unit in range(unit_counts.max()):
-            # a liar without such a unit can still change the bids of others
-            said = np.array([offers[min(unit, len(offers) - 1)] if offers else np.nan for offers in bids])
-            [bidders] = np.nonzero(unit_counts > unit)
+            # A liar without such a unit can still change the bids of others. So each trader gets a number, if
+            # necessary its last bid, and only those of the real bidders are kept.
+            said = np.array(
+                [own_bids[min(unit, len(own_bids) - 1)] if own_bids else np.nan for own_bids in bids]
+            )
+            bidders = np.flatnonzero(unit_counts > unit)
             owners.append(bidders)
             unit_numbers.append(np.full(len(bidders), unit))
-            heard.append(self._forwarding.heard(1, said, said)[bidders])
-        self._bid_owners, self._bid_units, self._bids = map(np.concatenate, (owners, unit_numbers, heard))
+            heard_by_speaker = self._forwarding.heard(1, said=said, opening=said)  # the bids are round 1
+            heard.append(heard_by_speaker[bidders])
+        self._bid_owners = np.concatenate(owners)
+        self._bid_units = np.concatenate(unit_numbers)
+        self._bids = np.concatenate(heard)
         self._compare_bids()
 
     def _compare_bids(self) -> None:
-        """Record the bids for which honest traders in one camp heard different prices, and count the messages.
-
-        A camp is a group of honest traders that can reach each other. Liars have the camp -1.
-        """
+        """Record the bids for which honest traders in one camp heard different prices, and count the messages."""
         camps = self._forwarding.camp
         n_bids = len(self._bid_owners)
         self.sent += n_bids * self._forwarding.copies
-        if not self._forwarding.signed:  # anybody could have changed the bids
+        if not self._forwarding.signed:  # anybody could have changed the bids, so a difference proves nothing
             return
 
         for camp in range(camps.max() + 1):
             heard = self._bids[:, camps == camp]
-            low, high = np.fmin.reduce(heard, axis=1), np.fmax.reduce(heard, axis=1)
+            low, high = np.fmin.reduce(heard, axis=1), np.fmax.reduce(heard, axis=1)  # these ignore NaN
             for bid in np.flatnonzero(high > low).tolist():
                 contradiction = int(self._bid_units[bid]), float(low[bid]), float(high[bid])
                 self.contradictions.setdefault(int(self._bid_owners[bid]), contradiction)
 
-        if self._forwarding.direct:  # each trader sends a hash to each other one, and if necessary all bids
-            messages = 1 + n_bids if self.contradictions else 1
-            self.sent += messages * len(self.prices) * self._forwarding.copies
+        # If all traders are linked directly, each sends a hash of its bids to each other one. If the hashes differ, it
+        # also sends all bids.
+        if self._forwarding.direct:
+            messages_per_pair = 1 + n_bids if self.contradictions else 1
+            self.sent += messages_per_pair * len(self.prices) * self._forwarding.copies
+
+    @property
+    def _is_honest(self) -> NDArray[np.bool_]:
+        """Whether each trader tells the truth in its messages, (n,)."""
+        return self._forwarding.camp >= 0
 
     @property
     def heard(self) -> list[tuple[int, int, float, float]]:
         """The bids that honest traders heard: the bidder, its unit, and the lowest and the highest price."""
-        bids = self._bids[:, self._forwarding.camp >= 0]
+        bids = self._bids[:, self._is_honest]
         low = np.fmin.reduce(bids, axis=1, initial=np.nan)
         high = np.fmax.reduce(bids, axis=1, initial=np.nan)
         is_heard = ~np.isnan(low)
@@ -156,24 +172,26 @@ class PriceSearch:
     @property
     def connected(self) -> bool:
         """Whether all honest traders hear each other."""
-        return int(self._forwarding.camp.max()) <= 0
+        return int(self._forwarding.camp.max()) <= 0  # there is at most the camp 0
 
     @property
     def silent(self) -> list[int]:
         """The liars that told no honest trader any bid."""
-        honest = self._forwarding.camp >= 0
-        heard_bidders = self._bid_owners[~np.isnan(self._bids[:, honest]).all(axis=1)]
+        is_unheard = np.isnan(self._bids[:, self._is_honest]).all(axis=1)
+        heard_bidders = self._bid_owners[~is_unheard]
         return sorted(set(self._forwarding.liars.tolist()) - set(heard_bidders.tolist()))
 
     @property
     def stated(self) -> Values:
         """The `prices`, with the mean of what honest traders last heard from each liar; NaN is silence."""
-        quotes = self._liar_prices[:, self._forwarding.camp >= 0]
-        return average_quotes(self.prices, np.repeat(self._forwarding.liars, quotes.shape[1]), quotes.ravel())
+        quotes = self._liar_prices[:, self._is_honest]  # (liar, honest listener)
+        speakers = np.repeat(self._forwarding.liars, quotes.shape[1])
+        return average_quotes(self.prices, speakers, quotes.ravel())
 
     def run(self, excluded: Collection[int]) -> None:
         """Find a price for this period. Some traders can be excluded; their bids and prices then do not count."""
         excluded = frozenset(excluded)
+        # Start again from the bids only if other traders are excluded. Otherwise, go on averaging the last prices.
         if self._excluded != excluded:
             self._excluded = excluded
             self.prices = self._compute_clearing_prices(excluded)
@@ -181,15 +199,15 @@ class PriceSearch:
         self.misquoting = set()
         for _ in range(ROUNDS):
             self.rounds += 1
-            heard = self._forwarding.heard(self.rounds, self.prices, self._opening)
+            heard = self._forwarding.heard(self.rounds, self.prices, self._opening)  # (speaker, listener)
             liars = self._forwarding.liars
-            honest = self._forwarding.camp >= 0
             self._liar_prices = heard[liars]
             heard[list(excluded)] = np.nan
             if len(liars):
-                errors = np.abs(heard[liars][:, honest] - self.prices[liars, None])
-                self.misquoting.update(liars[(errors > 0).any(axis=1)].tolist())  # silence is no false price
-            np.fill_diagonal(heard, np.nan)
+                errors = np.abs(heard[liars][:, self._is_honest] - self.prices[liars, None])
+                has_misquoted = (errors > 0).any(axis=1)  # silence is NaN, and counts as no false price
+                self.misquoting.update(liars[has_misquoted].tolist())
+            np.fill_diagonal(heard, np.nan)  # the rule gets each trader's own price separately
             averages = self._table.apply_rule(self.prices, heard, self._weights)
             self.prices = np.clip(averages, *self._price_range)
             self.sent += len(self.prices) * self._forwarding.copies
@@ -205,8 +223,8 @@ class PriceSearch:
         worst_bids = np.where(is_buyer_bid, low, high)[:, None]
         bids = np.where(np.isnan(heard_bids), worst_bids, heard_bids)
 
-        # Each trader sorts its bids, and puts the ends of the price range before and after them. As many bids are
-        # below the price as units are wanted.
+        # Each trader sorts its bids, (bid, trader), and puts the ends of the price range before and after them. The
+        # market clears if the number of bids below the price equals the number of units that buyers want.
         ranked = np.pad(np.sort(bids, axis=0), ((1, 1), (0, 0)), constant_values=((low, high), (low, high)))
         n_wanted = int(is_buyer_bid.sum())
         prices: Values = (ranked[n_wanted] + ranked[n_wanted + 1]) / 2

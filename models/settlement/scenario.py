@@ -44,12 +44,15 @@ from ..stores.ledgers.scenario import ServersScenario
 
 __all__ = ["SettlementScenario"]
 
-_FEW_TICKS = 5  # the module's docstring has the measurements behind this limit
+# A warning appears if the values and costs span fewer ticks than this. The module's docstring has the measurements.
+_FEW_TICKS = 5
 
 
 class SettlementScenario(DealingScenario, FittedScenario):
     """Parameters of `Settlement`."""
 
+    # `valuations`, `rules` and so on are catalogues of named entries. A field with their `choice` accepts a text such
+    # as "smith", and `option` declares its default and its description.
     valuation: Annotated[Valuation, *valuations.choice] = valuations.option(
         "smith", "values of the buyers' units and costs of the sellers' units"
     )
@@ -112,9 +115,10 @@ class SettlementScenario(DealingScenario, FittedScenario):
     )
     parties: Parties = declare_parties_field()
 
+    # These flags configure the base classes `DealingScenario` and `FittedScenario`, which explain them.
     ignores_weights: ClassVar[bool] = True
     keeps_directions: ClassVar[bool | None] = False
-    fitted: ClassVar[str] = "valuation"
+    fitted: ClassVar[str] = "valuation"  # the default valuation adapts to the size of the network
     sorts_nodes: ClassVar[bool] = True
     has_buyers_and_sellers: ClassVar[bool] = True
     of_traitors: ClassVar[tuple[str, ...]] = (
@@ -140,12 +144,14 @@ class SettlementScenario(DealingScenario, FittedScenario):
         return super().accepts(parameter, entry)
 
     def _fit_default(self, nodes: int) -> Valuation:
+        """Return the default valuation for a network with this many nodes. Half of the traders are sellers."""
         return Smith(buyers=nodes - nodes // 2, sellers=nodes // 2)
 
     def _needed_nodes(self) -> int:
         return self.valuation.count_traders()
 
     def limited_sizes(self) -> Sizes:
+        # The keys of the result are limits, and its values are the sizes that must stay within them.
         traders, units = self.valuation.traders_and_units
         if self.network is None:
             pairs: float = traders * (traders - 1) // 2
@@ -178,6 +184,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 f"valuation={self.valuation} draws new values in each period, but here values never change; use the "
                 "model market, or omit redraw"
             )
+        # The schedules are the values and costs of all units. One draw with a fixed seed stands for all runs.
         schedules = build(self.valuation, np.random.default_rng(0))
         if schedules.shocks or schedules.signals:
             raise InputError(
@@ -194,7 +201,8 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 f"tick={self.tick:g} allows fewer than two prices from {schedules.low:g} to {schedules.high:g}; use "
                 f"tick <= {schedules.high - schedules.low:g}"
             )
-        most_ticks_paid = schedules.high / self.tick * sum(map(len, schedules.values))
+        n_wanted_units = sum(map(len, schedules.values))
+        most_ticks_paid = schedules.high / self.tick * n_wanted_units
         if most_ticks_paid > 2.0**52:  # floating-point numbers count exactly only up to 2^53
             raise InputError(
                 f"tick={self.tick:g} is too small to count the money of all traders exactly; use a larger tick"
@@ -213,9 +221,11 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
     def list_called_hooks(self) -> Calls:
         """Return the methods of the conducts of traders and servers that the model can call."""
+        calls_of_traders = super().list_called_hooks()
         if self.quorum or not self.voting.traitors:
-            return super().list_called_hooks() + self.voting.list_called_hooks()
-        return super().list_called_hooks() + conduct_calls(self.server_conduct, "check")
+            return calls_of_traders + self.voting.list_called_hooks()
+        # Without a quorum, the servers send no votes, so only the method `check` of their conduct is called.
+        return calls_of_traders + conduct_calls(self.server_conduct, "check")
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct of traders or servers that cannot act."""
@@ -224,8 +234,9 @@ class SettlementScenario(DealingScenario, FittedScenario):
         if not self.voting.traitors or not conduct.lies:
             return sentences
         if self.quorum:
-            for single in conduct.singles:
-                sentences += misread("server_conduct", single, self.voting)
+            # A conduct can combine several single ones. `misread` warns of lies that no message can contain.
+            for single_conduct in conduct.singles:
+                sentences += misread("server_conduct", single_conduct, self.voting)
         elif conduct.adaptive or conduct.faults is not Faults.BYZANTINE:
             sentences.append(
                 Caution.idle(
@@ -239,21 +250,24 @@ class SettlementScenario(DealingScenario, FittedScenario):
     def cautions(self) -> list[str]:
         """Also warn if a control run has lying servers, and if the price range or the tick size does not suit."""
         sentences = super().cautions()
-        faulty = self.voting.traitors
+        n_faulty = self.voting.traitors
         only_servers_lie = self.server_conduct.lies and not self.conduct.lies
-        if faulty and self.faulty_servers is None and only_servers_lie:
+        if n_faulty and self.faulty_servers is None and only_servers_lie:
             sentences.append(
-                f"servers still lie with conduct=honest, because traitors={self.traitors} also makes {faulty} of "
+                f"servers still lie with conduct=honest, because traitors={self.traitors} also makes {n_faulty} of "
                 f"{self.servers} servers faulty; set faulty_servers, such as faulty_servers=0, or also use "
                 "server_conduct=honest"
             )
 
+        # `spreads` has one entry for each stage of a valuation, and here there is only one stage. `span` is the
+        # highest value minus the lowest cost, while `low` and `high` are the ends of the permitted prices.
         (spread,) = spreads(self.valuation)
         if 0 < spread.span < _FEW_TICKS * self.tick:
             sentences.append(
                 f"{spread.text} span few ticks, so rounding can decide the results; use tick={spread.span / 100:.1g}"
             )
-        if self.traitors and self.conduct.lies and 0 < spread.span < LEAST_SHARE * (spread.high - spread.low):
+        fills_little_of_range = 0 < spread.span < LEAST_SHARE * (spread.high - spread.low)
+        if self.traitors and self.conduct.lies and fills_little_of_range:
             sentences.append(
                 f"{spread.text} fill little of the price range from {spread.low:g} to {spread.high:g}, on which "
                 "lies and the tolerance depend; give the valuation a narrower range with low and high"
@@ -275,22 +289,22 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
     def traitors_by_kind(self) -> list[Traitors]:
         """Return the lying traders and the faulty servers. By default, the traders determine how many are faulty."""
-        faulty = self.voting.traitors
+        n_faulty = self.voting.traitors
         conduct = str(self.server_conduct)
         if self.faulty_servers is None:
-            servers = Traitors("server", conduct, "server_conduct", implied=faulty)
+            servers = Traitors("server", conduct, "server_conduct", implied=n_faulty)
         else:
             servers = Traitors("faulty server", conduct, "server_conduct")
         kinds = list(super().traitors_by_kind())
-        if faulty:
+        if n_faulty:
             kinds.append(servers)
         return kinds
 
     def largest_ring(self) -> float:
         """Return the greatest number of units that the traitors can have."""
         schedules = build(self.valuation, np.random.default_rng(0))
-        units = sorted(map(len, (*schedules.values, *schedules.costs)), reverse=True)
-        return sum(units[: self.traitors])
+        unit_counts = sorted(map(len, (*schedules.values, *schedules.costs)), reverse=True)
+        return sum(unit_counts[: self.traitors])
 
     def seat(
         self, schedules: Schedules, links: np.random.Generator, order: np.random.Generator
@@ -307,9 +321,11 @@ class SettlementScenario(DealingScenario, FittedScenario):
             If the network does not have one node for each trader, the names differ, or it is not connected. Also if
             `ranked` would replace other names.
         """
+        # `links` draws the network, and `order` draws the traders' nodes. `schedules.names` has only the names that
+        # the user gave. `schedules.labels` also has automatic ones, such as "buyer 1".
         n = schedules.n
         names = schedules.names
-        source = f"valuation={self.valuation}"
+        valuation_text = f"valuation={self.valuation}"  # for error messages
         if self.network is None:
             network: Network = Everybody(n, f"complete(n={n})")
             names = schedules.labels
@@ -323,24 +339,26 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
         if self.ranked:
             if schedules.names or network.labels is not None:
-                owner = source if schedules.names else f"network={network.name}"
+                owner = valuation_text if schedules.names else f"network={network.name}"
                 raise InputError(
                     f"ranked=True names the traders by rank, but {owner} already has names; omit ranked"
                 )
             names = _name_by_rank(schedules)
+        # A table of parties can use the automatic names. Each trader then gets the node with its name.
         if self.parties is not None and set(network.node_labels) == set(schedules.labels or ()):
-            names = tuple(schedules.labels or ())  # such as "buyer 1"
+            names = tuple(schedules.labels or ())
 
         if names and network.labels is not None:
-            return with_names(network, names, source), np.arange(n)
+            # `with_names` sorts the nodes like the traders, so trader k is at node k.
+            return with_names(network, names, valuation_text), np.arange(n)
         if network.n != n:
             raise InputError(
-                f"network={network.name} has {network.n} nodes, but {source} has {n} traders; use a network of {n} "
-                f"nodes, such as network='complete(n={n})'"
+                f"network={network.name} has {network.n} nodes, but {valuation_text} has {n} traders; use a network "
+                f"of {n} nodes, such as network='complete(n={n})'"
             )
         traders = order.permutation(n)
         names_by_node = [names[trader] for trader in traders] if names else ()
-        return with_names(network, names_by_node, source), traders
+        return with_names(network, names_by_node, valuation_text), traders
 
     def _cast(self) -> tuple[Network, Sequence[str]]:
         """Return the network of one run with a fixed seed, and whether each node is a buyer or a seller."""
@@ -352,14 +370,15 @@ class SettlementScenario(DealingScenario, FittedScenario):
     @cached_property
     def voting(self) -> ServersScenario:
         """The scenario of the model `servers` in which the servers vote on blocks."""
-        faulty = self.faulty_servers
-        if faulty is None:
-            traders = build(self.valuation, np.random.default_rng(0)).n
-            faulty = min(self.traitors * self.servers // traders, self.servers - 1)
+        n_faulty = self.faulty_servers
+        if n_faulty is None:  # the same share as among the traders, but at least one server stays honest
+            n_traders = build(self.valuation, np.random.default_rng(0)).n
+            n_faulty = min(self.traitors * self.servers // n_traders, self.servers - 1)
+        # One client submits the block of each period as a command.
         return ServersScenario(
             network=f"complete(n={self.servers})",
             protocol=self.protocol,
-            traitors=faulty,
+            traitors=n_faulty,
             conduct=self.server_conduct,
             placement=self.server_placement,
             clients=1,
@@ -373,14 +392,16 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
 
 def _name_by_rank(schedules: Schedules) -> tuple[str, ...]:
-    """Return a name for each trader that has its rank on its side. The best unit decides first.
+    """Return a name for each trader that has its rank among the buyers or the sellers.
+
+    Buyers are ranked from the highest value, and sellers from the lowest cost. Further units break ties.
 
     >>> _name_by_rank(Schedules(values=((6,), (8,)), costs=((5,), (3, 9), (4,)), low=0, high=10))
     ('buyer 2', 'buyer 1', 'seller 3', 'seller 1', 'seller 2')
     """
-    names = list[str]()
+    names: list[str] = []
     for side, units in (("buyer", schedules.values), ("seller", schedules.costs)):
-        order = sorted(range(len(units)), key=units.__getitem__, reverse=side == "buyer")
+        order = sorted(range(len(units)), key=units.__getitem__, reverse=(side == "buyer"))
         # `order` has the trader at each rank, so its inverse has the rank of each trader.
         names += [f"{side} {rank + 1}" for rank in np.argsort(order)]
     return tuple(names)

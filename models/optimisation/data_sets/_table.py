@@ -38,7 +38,11 @@ Standardise = Annotated[
 
 
 class _Content(NamedTuple):
-    """The content of a table. `parties` has only the column of the parties, or no column."""
+    """The content of a table of samples.
+
+    `parties` is a table, so that errors can name its lines. It has only the column that says which party owns each
+    sample, or no column if the user's table lacks one.
+    """
 
     features: NDArray[np.float64]
     targets: NDArray[np.float64]
@@ -49,6 +53,7 @@ class _Content(NamedTuple):
 class Tabulated(FromTable, DataSet):
     """Base of the data sets that read a table. A subclass declares the fields `target`, `party` and `standardise`."""
 
+    # These members are declared only for the type checker. Subclasses provide them.
     if TYPE_CHECKING:
         target: str = "target"
         party: str = PARTY
@@ -58,14 +63,15 @@ class Tabulated(FromTable, DataSet):
 
     @model_validator(mode="after")
     def _can_be_read(self) -> Self:
+        """Read the table during the validation, so that its mistakes are reported before a run."""
         if is_complete():
-            with self.reading("data"):
-                self._content()
+            with self.reading("data"):  # if a sheet is refused, the error names the other sheets
+                self._get_content()
         return self
 
     def samples(self, network: Network, rng: np.random.Generator) -> Samples:
         """Return the samples, in the order of the rows."""
-        content = self._content()
+        content = self._get_content()
         features = content.features
         if self.standardise:
             spread = features.std(axis=0)
@@ -74,16 +80,15 @@ class Tabulated(FromTable, DataSet):
 
     @property
     def notes(self) -> tuple[str, ...]:
-        return self._content().notes
+        return self._get_content().notes
 
     @property
     def summary(self) -> str:
-        samples, features = self._content().features.shape
-        return ", ".join(
-            [f"{self.title}: {count(samples, 'sample')}", count(features, "feature"), *self.notes]
-        )
+        n_samples, n_features = self._get_content().features.shape
+        sizes = [f"{self.title}: {count(n_samples, 'sample')}", count(n_features, "feature")]
+        return ", ".join([*sizes, *self.notes])
 
-    def _content(self) -> _Content:
+    def _get_content(self) -> _Content:
         return _read_content(Same(self))
 
 
@@ -96,14 +101,15 @@ def _find_owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | Non
     node_by_label |= {label: node for node, label in enumerate(network.node_labels)}
 
     names = table.entries(table.columns[0])
-    # a table can write one party in several ways, such as 3 and 3.0
+    # A table can write one party in several ways, such as 3 and 3.0. `spelled_like` finds the spelling of the network.
     node_by_name = {}
     for name in set(names):
         spelling = name if name in node_by_label else spelled_like([name], node_by_label)[0]
-        node_by_name[name] = node_by_label.get(spelling, -1)
+        if spelling in node_by_label:
+            node_by_name[name] = node_by_label[spelling]
 
     for row, name in enumerate(names):
-        if node_by_name[name] < 0:
+        if name not in node_by_name:
             raise table.fault(
                 row,
                 f"{network.name} has no party {quote_value(name)}; use the names of its nodes, or the numbers "
@@ -116,45 +122,61 @@ def _find_owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | Non
 def _read_content(cache_key: Same) -> _Content:
     """Return the content of a data set's table. `Same` wraps the data set, so that it can be a key of the cache."""
     data_set: Tabulated = cache_key.part
-    target, party = data_set.target, data_set.party
-    table = data_set.spreadsheet((target, party))
-    required = {"target": target}
-    if party != PARTY:
-        required["party"] = party
-    for field, column in required.items():
-        if column not in table.columns:
-            unknown = UnknownNameError("column", column, table.columns, most=80)
-            raise InputError(f"{table.file}: {unknown}; choose the column with data.{field}=COLUMN")
+    target_column, party_column = data_set.target, data_set.party
+    table = data_set.spreadsheet((target_column, party_column))
+    _require_column(table, target_column, parameter="target")
+    if party_column != PARTY:  # only the default column of the parties may be missing
+        _require_column(table, party_column, parameter="party")
     if not table.rows:
         raise InputError(f"{table.file}: the table has no samples; add a line for each sample")
 
-    feature_columns = [column for column in table.columns if column not in (target, party)]
-    # `tested` has the columns that the condition `where` names. Such a column, for example wave or split, is no feature
-    # if it has only one value or no numbers.
-    for column in {*feature_columns} & {*table.tested}:
-        entries = {*table.entries(column)}
-        if len(entries) == 1 or not any(map(is_amount, entries)):
-            feature_columns.remove(column)
+    other_columns = [column for column in table.columns if column not in (target_column, party_column)]
+    possible_features = [column for column in other_columns if not _only_selects_rows(table, column)]
 
-    index_columns = [column for column in feature_columns if _may_number_rows(table, column)]
+    # A column that seems to number the rows is left out if a program has named it. Otherwise, it gets a note.
+    index_columns = [column for column in possible_features if _may_number_rows(table, column)]
     unused_columns = [column for column in index_columns if _is_automatic_name(column)]
-    features = [_parse_numbers(table, column) for column in feature_columns if column not in unused_columns]
-    doubts = (
+    doubts = [
         f"the column {column} counts as a feature; delete it if it only numbers the rows"
         for column in index_columns
         if column not in unused_columns
-    )
+    ]
 
-    party_columns = [party] if party in table.columns else []
-    party_rows = [[entry] for name in party_columns for entry in table.entries(name)]
+    features = [_parse_numbers(table, column) for column in possible_features if column not in unused_columns]
     no_features = np.empty((len(table.rows), 0))  # `column_stack` needs at least one array
     return _Content(
         features=np.column_stack([no_features, *features]),
-        targets=_parse_numbers(table, target),
-        parties=Spreadsheet(
-            table.file, table.first, party_columns, table.lines, party_rows, labels=table.labels
-        ),
+        targets=_parse_numbers(table, target_column),
+        parties=_extract_column(table, party_column),
         notes=(*table.notes_with(unused_columns), *doubts),
+    )
+
+
+def _require_column(table: Spreadsheet, column: str, *, parameter: str) -> None:
+    """Raise an InputError if the table lacks the column that a parameter of the data set names."""
+    if column not in table.columns:
+        unknown = UnknownNameError("column", column, table.columns, most=80)
+        raise InputError(f"{table.file}: {unknown}; choose the column with data.{parameter}=COLUMN")
+
+
+def _only_selects_rows(table: Spreadsheet, column: str) -> bool:
+    """Return whether the user's condition `where` names a column, such as wave, that has one value or no numbers."""
+    if column not in table.tested:
+        return False
+    entries = set(table.entries(column))
+    return len(entries) == 1 or not any(map(is_amount, entries))
+
+
+def _extract_column(table: Spreadsheet, column: str) -> Spreadsheet:
+    """Return a table with only this column; one without columns and rows if there is no such column."""
+    has_column = column in table.columns
+    return Spreadsheet(
+        file=table.file,
+        first=table.first,
+        columns=[column] if has_column else [],
+        lines=table.lines,
+        rows=[[entry] for entry in table.entries(column)] if has_column else [],
+        labels=table.labels,
     )
 
 
@@ -164,7 +186,7 @@ def _may_number_rows(table: Spreadsheet, column: str) -> bool:
 
 
 def _is_automatic_name(column: str) -> bool:
-    """Return whether programs give this name to a column of row numbers."""
+    """Return whether programs, such as pandas and R, give this name to a column of row numbers."""
     return column in ("index", "#", "...1") or column.startswith("Unnamed: ")
 
 
