@@ -40,16 +40,17 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
     """
     runs = parties.drop_duplicates("run")
     epsilons = [getattr(rule, "epsilon", None) for rule in read_field_values(runs, "rule")]
-    # a rule with one bound for each party is left out too
+    # NaN marks the runs to leave out: their rule has no bound, or a separate bound for each party
     bounds = np.array([bound if isinstance(bound, float) else np.nan for bound in epsilons], dtype=float)
     if np.isnan(bounds).all():
         raise InputError(
             "figure clusters needs a rule with a confidence bound; sweep rule=hegselmann-krause or rule=deffuant"
         )
-    # this adds the number of `large` clusters of each run, and the number that `theory` expects
-    runs = with_clusters(runs.assign(epsilon=bounds).dropna(subset="epsilon"), parties)
+    runs = runs.assign(epsilon=bounds).dropna(subset="epsilon")
+    # add the columns `large`, the number of large clusters, and `theory`, the number that is expected
+    runs = with_clusters(runs, parties)
 
-    rule_names = runs["rule"].str.partition("(")[0]  # without their parameters
+    rule_names = runs["rule"].str.partition("(")[0]  # "deffuant(epsilon=0.2)" becomes "deffuant"
     for (colour, marker), (name, label) in zip(_LOOKS, level_labels(rule_names).items(), strict=False):
         means = runs[rule_names == name].groupby("epsilon")["large"].mean()
         ax.plot(means.index, means, color=colour, marker=marker, markersize=3.6, linewidth=1.0, label=label)

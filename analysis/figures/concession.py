@@ -33,7 +33,8 @@ def _select_runs(result: Result) -> DataFrame:
     """Return the runs twice, once for each row of panels."""
     runs = require_finished_runs(result, ("tactic", "rivals"), "figure concession")
     require_two_sides(runs, "the figure concession")
-    runs = runs[_read_betas(runs).notna().all(axis=1)]
+    are_both_time_dependent = _read_betas(runs).notna().all(axis=1)
+    runs = runs[are_both_time_dependent]
     runs = runs.assign(deadline=runs["deadline"].astype(float)).sort_values("deadline", kind="stable")
     rows = [runs.assign(quantity=quantity, shown=title) for quantity, title in _ROW_TITLES.items()]
     return concat(rows, ignore_index=True)
@@ -42,9 +43,9 @@ def _select_runs(result: Result) -> DataFrame:
 def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar, and explain the hatched cells if there are any."""
     bar = page.colorbar(drawn[0].collections[0], ax=list(drawn), shrink=0.9, aspect=30, pad=0.03)
-    # the label of a panel's mesh says of what its values are shares, such as "the runs"
-    wholes = dict.fromkeys(str(ax.collections[0].get_label()) for ax in drawn)
-    bar.set_label(f"Share of {' or of '.join(wholes)}")
+    # the label of each panel's mesh is the denominator of its shares, such as "the runs" or "the surplus"
+    denominators = dict.fromkeys(str(ax.collections[0].get_label()) for ax in drawn)
+    bar.set_label(f"Share of {' or of '.join(denominators)}")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1))
     bar.outline.set_visible(False)
 
@@ -83,16 +84,18 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "deals"
     settled = read_outcome(runs, "settled")
-    deals, _ = settled.compute_range()  # at the lower end, a run that was cut has no deal
-    shown, whole = {
+    is_cut = settled.gaps["inconclusive"]  # the run hit the step limit before a deal
+    deals, _ = settled.compute_range()  # the lower end of the range counts these runs as runs without a deal
+    shares_by_quantity = {
         "deals": (deals, "the runs"),
         "share-of-the-first": (runs["share"], "the surplus"),
         "time-of-the-deal": ((runs["round"] + 1) / runs["deadline"].astype(float), "the deadline"),
-    }[quantity]
-    is_cut = settled.gaps["inconclusive"]
-    table = _tabulate_by_betas(runs, shown)
-    agreed = _tabulate_by_betas(runs, deals)
-    undecided = _tabulate_by_betas(runs, is_cut)
+    }
+    shares, denominator = shares_by_quantity[quantity]
+
+    table = _tabulate_by_betas(runs, shares)
+    deal_shares = _tabulate_by_betas(runs, deals)
+    cut_shares = _tabulate_by_betas(runs, is_cut)
     first_betas = np.asarray(table.index, dtype=float)
     second_betas = np.asarray(table.columns, dtype=float)
 
@@ -105,20 +108,21 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
         vmax=1,
         edgecolors="white",
         linewidth=0.4,
-        label=whole,
+        label=denominator,  # `_add_key` reads this
     )
-    for row, column in np.argwhere(table.isna() & (agreed == 0)):
+    is_empty_without_deal = table.isna() & (deal_shares == 0)
+    for row, column in np.argwhere(is_empty_without_deal):
         corner = column - 0.5, row - 0.5
         ax.add_patch(
             Rectangle(corner, 1, 1, fill=False, hatch="/////", edgecolor=GREY, linewidth=0, label=_NO_DEAL)
         )
-    cover_cells(ax, undecided.to_numpy(dtype=float), -0.5, -0.5)
+    cover_cells(ax, cut_shares.to_numpy(dtype=float), left=-0.5, lowest=-0.5)
     if is_cut.any():
         note(ax, f"Pink: {is_cut.sum():,} of {plural(len(runs), 'run')} cut before a deal")
 
     stride = ceil(len(second_betas) / _MAX_COLUMN_LABELS) or 1
-    labelled = range(stride - 1, len(second_betas), stride)
-    ax.set_xticks(labelled, [f"{second_betas[column]:g}" for column in labelled])
+    labelled_columns = range(stride - 1, len(second_betas), stride)
+    ax.set_xticks(labelled_columns, [f"{second_betas[column]:g}" for column in labelled_columns])
     ax.set_yticks(range(len(first_betas)), [f"{beta:g}" for beta in first_betas])
     ax.minorticks_off()
     ax.tick_params(length=2)
@@ -134,7 +138,7 @@ def _tabulate_by_betas(runs: DataFrame, values: "Series[Any]") -> DataFrame:
 
 
 def _read_betas(runs: DataFrame) -> DataFrame:
-    """Return the beta of each party, as `own` and `other`; NaN for tactics that are not time-dependent."""
+    """Return the beta of each party, as `own` (first party) and `other`; NaN unless it is time-dependent."""
     sides = {}
     for side, field in (("own", "tactic"), ("other", "rivals")):
         tactics = read_field_values(runs, field)

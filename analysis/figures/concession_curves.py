@@ -42,6 +42,7 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
     table, names = session_of(runs.iloc[0].to_dict())
     for seat, (colour, name) in enumerate(zip(_COLOURS, names, strict=True)):
         profile = table.profiles[seat]
+        # `worth(profile)` is the utility of each offer for this party; the axis counts rounds from 1
         made = bids(table, seat)
         received = bids(table, 1 - seat)
         ax.plot(
@@ -58,7 +59,8 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
         )
         aspiration = _compute_aspiration_levels(table, seat)
         if aspiration is not None:
-            ax.plot(*aspiration, "--", color=colour, linewidth=0.8, zorder=1)
+            rounds, levels = aspiration
+            ax.plot(rounds, levels, "--", color=colour, linewidth=0.8, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.8, label="Aspiration level (theory)")
 
     deal = table.deal
@@ -94,6 +96,7 @@ def _compute_aspiration_levels(table: Table, seat: int) -> tuple[np.ndarray, np.
     curve = polynomial if tactic.form == "polynomial" else exponential
     # `conceded` is the share of the way from the party's best utility to the lowest one that it accepts
     conceded = curve(rounds, tactic.beta, k=tactic.k, deadline=deadline)
+    # with discounting, the lowest utility that the party accepts can depend on the round
     floors = np.array([tactic.lowest(table.in_round(profile, time)) for time in rounds.tolist()])
     wanted = profile.best - conceded * (profile.best - floors)
     return rounds + 1, np.where(floors <= profile.best, wanted, np.nan)

@@ -21,11 +21,14 @@ __all__ = ["connectivity_threshold"]
 
 _LOOKS = ((BLUE, "o"), (VERMILION, "s"), (GREEN, "^"), (ORANGE, "D"), (PURPLE, "v"), (BLACK, "X"))
 _MARK_DISTANCE = 0.11  # horizontal distance between the marks of two protocols
+_POINT_COLUMNS = ("protocol", "connectivity")  # the figure has a point for each combination of these
 
 
 def _select_relayed_runs(result: Result) -> DataFrame:
     runs = require_finished_runs(result)
-    return runs[runs["relay"].astype(bool)] if "relay" in runs.columns else runs[:0]
+    if "relay" not in runs.columns:
+        return runs[:0]  # no runs
+    return runs[runs["relay"].astype(bool)]
 
 
 @figure(
@@ -54,17 +57,23 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         `protocol`, `relay`, `connectivity`, `traitors` and the verdict of runs with relayed messages. Each protocol has
         its own marks.
     """
-    runs = described(runs)
+    runs = described(runs)  # adds a column for every setting
     # `f` is the number of traitors that a protocol is set up to tolerate; without it, use their actual number
     faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
-    point_columns = ["protocol", "connectivity"]
-    by = [*point_columns, *(name for name in ADVERSE_FACTORS if name in runs.columns)]
-    attacks = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})
-    points = [attacks[name] for name in point_columns]
-    if "solved_upper" in attacks.columns:  # another attack can be the worst if its inconclusive runs succeed
+    # an attack is one combination of the `ADVERSE_FACTORS`, such as the conduct and the placement
+    attack_columns = [name for name in ADVERSE_FACTORS if name in runs.columns]
+    attacks = summarise(
+        runs, [*_POINT_COLUMNS, *attack_columns], shares={"solved": read_outcome(runs, "solved")}
+    )
+    points = [attacks[name] for name in _POINT_COLUMNS]
+
+    # `solved_upper` is the share if inconclusive runs count as solved. Another attack can then be the worst one,
+    # so this share has its own minimum at each point.
+    if "solved_upper" in attacks.columns:
         attacks["solved_upper"] = attacks["solved_upper"].groupby(points).transform("min")
-    # at each point, take the attack with the smallest share; one without a share comes last
-    worst_rows = attacks["solved"].fillna(np.inf).groupby(points, sort=False).idxmin()
+    # an attack without a share is the worst only if none has a share
+    shares = attacks["solved"].fillna(np.inf)
+    worst_rows = shares.groupby(points, sort=False).idxmin()
     worst = attacks.loc[worst_rows]
 
     labels = level_labels(runs["protocol"])
@@ -73,15 +82,15 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         of_protocol = worst[worst["protocol"] == protocol]
         solved = of_protocol["solved"].to_numpy(dtype=float)
         errors = np.abs(of_protocol[["solved_low", "solved_high"]].to_numpy().T - solved)
-        x = of_protocol["connectivity"].to_numpy(dtype=float) + _MARK_DISTANCE * (
-            index - (len(labels) - 1) / 2
-        )
+        shift = _MARK_DISTANCE * (index - (len(labels) - 1) / 2)
+        x = of_protocol["connectivity"].to_numpy(dtype=float) + shift
         ax.plot(x, solved, marker, color=colour, markersize=3.8, label=label, zorder=3)
-        mark_undecided(ax, x, solved, False, marker, colour)
+        mark_undecided(ax, x, solved, is_open=False, marker=marker, colour=colour)  # "?" for missing shares
         mark_range(ax, x, of_protocol, "solved", colour)
         ax.errorbar(x, solved, errors, color=colour, elinewidth=0.7, linestyle="none", alpha=0.6, zorder=2)
 
     left, right = runs["connectivity"].min() - 0.5, runs["connectivity"].max() + 0.5
+    # `.of` computes the bound of each run from its columns `protocol` and `faulty`
     bounds = needed_connectivity.of(runs.assign(faulty=faulty)).astype(int)
     for needed in sorted(set(bounds)):
         ax.axvspan(min(needed - 0.5, right), right, color=GREY, alpha=0.13, linewidth=0, zorder=0)

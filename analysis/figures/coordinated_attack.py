@@ -11,7 +11,7 @@ from ..statistics.tallies import judge_awaited_event
 from ..styles.levels import log_axis
 from ..styles.style import BLACK, BLUE, VERMILION
 from ..styles.undecided import mark_range, note
-from ..subjects.two_generals import attack as predicted
+from ..subjects.two_generals import attack as attack_probabilities
 from . import Overview, figure
 
 __all__ = ["coordinated_attack"]
@@ -19,7 +19,6 @@ __all__ = ["coordinated_attack"]
 _SHADES = (1.0, 0.6, 0.35)  # opacity of the marks for few, more and many copies
 _MARKERS = "osD"
 _MARK_DISTANCE = 1.06  # between marks with equal rounds; a factor, because the axis is logarithmic
-# in the order of the two probabilities that the theory returns
 _QUANTITIES = {"together": (BLUE, "Both attack"), "alone": (VERMILION, "One attacks alone")}
 
 
@@ -45,27 +44,37 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
         `rounds`, `copies` and `attackers` of runs with one `strategy`, one `loss` and one `cut`.
     """
     runs = runs.assign(attackers=to_numeric(runs["attackers"]))
-    note(ax, describe_gaps(summarise(runs, ["rounds"], outcomes=["both_attack"]), "both_attack"))
+    # a note says how many runs have no result, and why
+    summary = summarise(runs, ["rounds"], outcomes=["both_attack"])
+    note(ax, describe_gaps(summary, "both_attack"))
+
     copy_counts = sorted(set(runs["copies"]))
     for index, copies in enumerate(copy_counts):
         with_copies = runs[runs["copies"] == copies].sort_values("rounds")
+        # a run that hit its limit before the event is inconclusive, and does not count as a "no"
         shares = {
             "together": judge_awaited_event(with_copies, with_copies["attackers"] == 2),
             "alone": judge_awaited_event(with_copies, with_copies["attackers"] == 1),
         }
         points = summarise(with_copies, ["rounds"], shares=shares, is_known_random=True)
-        expected = predicted.of(with_copies.drop_duplicates("rounds"))
-        shade = _SHADES[index % len(_SHADES)]
-        x = points["rounds"].astype(float) * _MARK_DISTANCE ** (index - (len(copy_counts) - 1) / 2)
+        predictions = attack_probabilities.of(with_copies.drop_duplicates("rounds"))  # one for each point
+        theory = {
+            "together": [prediction.both for prediction in predictions],
+            "alone": [prediction.alone for prediction in predictions],
+        }
 
-        for quantity_index, (name, (colour, label)) in enumerate(_QUANTITIES.items()):
+        shade = _SHADES[index % len(_SHADES)]
+        marker = _MARKERS[index % len(_MARKERS)]
+        shift = _MARK_DISTANCE ** (index - (len(copy_counts) - 1) / 2)
+        x = points["rounds"].astype(float) * shift
+
+        for name, (colour, event) in _QUANTITIES.items():
             look: dict[str, Any] = {"color": colour, "alpha": shade}
             ax.vlines(x, points[f"{name}_low"], points[f"{name}_high"], linewidth=1.4, **look)
             mark_range(ax, x, points, name, colour)
-            label = label if len(copy_counts) == 1 else f"{label}, r = {copies}"
-            marker = _MARKERS[index % len(_MARKERS)]
+            label = event if len(copy_counts) == 1 else f"{event}, r = {copies}"
             ax.plot(x, points[name], marker, markersize=3.5, label=label, **look)
-            ax.plot(x, [attack[quantity_index] for attack in expected], "--", linewidth=0.9, zorder=1, **look)
+            ax.plot(x, theory[name], "--", linewidth=0.9, zorder=1, **look)
 
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     log_axis(ax, runs["rounds"])

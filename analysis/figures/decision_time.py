@@ -29,9 +29,14 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
     The column `waits` marks the runs in which some honest party had not decided. They have no `last_decision`.
     """
     runs = runs.assign(stable=[stability.since for stability in find_stability.of(runs)])
-    waits = runs["termination"] != "held" if "termination" in runs.columns else runs["last_decision"].isna()
-    runs = runs.assign(waits=waits, last_decision=runs["last_decision"].astype(float).mask(waits))
-    runs = runs[np.isfinite(runs["stable"]) & (runs["last_decision"].notna() | runs["waits"])]
+    has_verdict = "termination" in runs.columns
+    waits = (runs["termination"] != "held") if has_verdict else runs["last_decision"].isna()
+    last_decision = runs["last_decision"].astype(float).mask(waits)
+    runs = runs.assign(waits=waits, last_decision=last_decision)
+
+    stabilises = np.isfinite(runs["stable"])
+    has_decided_or_waits = runs["last_decision"].notna() | runs["waits"]
+    runs = runs[stabilises & has_decided_or_waits]
     if runs.empty:
         raise InputError(
             "figure decision-time needs runs in which an honest party decided, on a network that stabilises; "
@@ -71,10 +76,10 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
         left out.
     """
     runs = _select_stabilising_runs(runs)
-    times = np.sort(runs["stable"].unique())
+    stable_times = np.sort(runs["stable"].unique())
     # the distance between neighbouring marks is at most 16 % of the smallest gap between times, and 2 % of their range
-    smallest_gap = np.diff(times).min(initial=np.inf)
-    mark_distance = min(0.16 * smallest_gap, 0.02 * (np.ptp(times) or 1.0))
+    smallest_gap = np.diff(stable_times).min(initial=np.inf)
+    mark_distance = min(0.16 * smallest_gap, 0.02 * (np.ptp(stable_times) or 1.0))
 
     # the `case` of a run is its label in the legend
     runs = runs.assign(case=_label_runs(runs))
@@ -89,7 +94,8 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
             mean = summarise(at_point.assign(after=after), ["case"], means=["after"]).iloc[0]
             ax.plot([x, x], mean[["after_low", "after_high"]], color=colour, linewidth=1.6, zorder=2)
             ax.plot(x, mean["after"], marker_of(index), color=colour, markersize=3.5, zorder=3)
-            mark_undecided(ax, [x], [mean["after"]], [at_point["waits"].any()], marker_of(index), colour)
+            is_lower_bound = at_point["waits"].any()
+            mark_undecided(ax, [x], [mean["after"]], [is_lower_bound], marker_of(index), colour)
         ax.plot([], [], marker_of(index), color=colour, markersize=3.5, label=case)
 
     ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
@@ -107,7 +113,7 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
     if waiting_count:
         note(ax, f"Some party had not decided in {waiting_count:,} of {plural(len(runs), 'run')}.")
 
-    ax.set_xticks(times)
+    ax.set_xticks(stable_times)
     ax.set_xlabel("Stabilisation time (rounds)")
     ax.set_ylabel("Last decision after stabilisation (rounds)")
 
@@ -134,10 +140,13 @@ def _predict_faultless_time(runs: DataFrame) -> float | None:
         return None
     settings = runs.drop_duplicates(["protocol", "nodes", "f", "traitors", "channel"])
     points = settings[["protocol", "nodes", "f", "traitors"]].itertuples(index=False)
-    times = []
+    durations = []
     for (protocol, n, f, traitors), stability in zip(points, find_stability.of(settings), strict=True):
-        delay_count = delays(protocol, int(n), int(traitors if isna(f) else f))
+        # `f` is the number of traitors that the protocol is set up for
+        tolerated = traitors if isna(f) else f
+        # the number of message delays until all parties have decided; None if no formula is known
+        delay_count = delays(protocol, int(n), int(tolerated))
         if delay_count is not None:
-            times.append(delay_count * stability.bound)
-    longest = max(times, default=None)
+            durations.append(delay_count * stability.bound)
+    longest = max(durations, default=None)
     return None if longest == float("inf") else longest

@@ -21,7 +21,7 @@ from . import figure
 
 __all__ = ["disagreement"]
 
-_POINTS = 250  # a line has at most 2 * _POINTS points; more points would not be visible
+_POINTS = 250  # a long line is thinned to at most twice this many points; more would not be visible
 
 
 def _select_runs(result: Result) -> DataFrame:
@@ -30,21 +30,29 @@ def _select_runs(result: Result) -> DataFrame:
     if "rule" in runs.columns and (runs["rule"] == "linear").any():
         runs = runs[runs["rule"] == "linear"]
     if "traitors" in runs.columns:
-        runs = runs[runs["traitors"].isin(sorted(set(runs["traitors"]))[:2])]
+        smallest_counts = sorted(set(runs["traitors"]))[:2]
+        runs = runs[runs["traitors"].isin(smallest_counts)]
     return runs
 
 
 def _read_steps(result: Result, runs: DataFrame) -> DataFrame:
     """Return the steps of the runs with their settings. Millions of rows are usual, so the settings are categories."""
-    settings = runs[list_origin_columns(runs.columns, find_model_class(runs))].set_index("run")
+    # these columns identify a run, or are needed to repeat it
+    setting_names = list_origin_columns(runs.columns, find_model_class(runs))
+    settings = runs[setting_names].set_index("run")
     steps = result.only(runs["run"]).steps_with(["disagreement", *settings.columns])
     if "disagreement" not in steps.columns:
-        return join_run_settings(result, "steps", runs)  # the error then lists all columns
-    settings_rows = settings.index.get_indexer(Index(steps["run"]))
-    added = [name for name in settings.columns if name not in steps.columns]
+        # the figure will refuse this frame; return all columns, so that its error can list them
+        return join_run_settings(result, "steps", runs)
+
+    absent_names = [name for name in settings.columns if name not in steps.columns]
     # with missing values, categories would turn integers into floats
-    settings = settings[added].astype({name: "category" for name in added if not settings[name].hasnans})
-    settings_by_step = settings.reset_index(drop=True).take(settings_rows).set_axis(steps.index)
+    dtypes = {name: "category" for name in absent_names if not settings[name].hasnans}
+    settings = settings[absent_names].astype(dtypes)
+
+    # repeat the settings of each run for each of its steps
+    row_of_each_step = settings.index.get_indexer(Index(steps["run"]))
+    settings_by_step = settings.reset_index(drop=True).take(row_of_each_step).set_axis(steps.index)
     return concat([steps, settings_by_step], axis=1)
 
 
@@ -76,11 +84,10 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
     groups = _split_by_traitors(steps)
     _, with_fewest_traitors = groups[0]
     last_step = min(int(steps["step"].max()), 3 * int(with_fewest_traitors["step"].max()))
+    stride = max(1, last_step // _POINTS)
     for index, (traitors, group) in enumerate(groups):
-        stride = max(1, last_step // _POINTS)
-        is_visible = (group["step"] <= last_step) & (
-            group["disagreement"] > 0
-        )  # the vertical axis is logarithmic
+        is_positive = group["disagreement"] > 0  # the vertical axis is logarithmic
+        is_visible = (group["step"] <= last_step) & is_positive
         shown = group.loc[is_visible, ["run", "step", "disagreement"]]
         shown = shown[shown["step"] % stride == 0]
         run_count = group["run"].nunique()
@@ -102,24 +109,24 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
             label = f"Spectral {'bound' if are_bounds else 'rate'}, slowest run"
             ax.plot(grid, slowest, "--", color=colour_of(index), linewidth=0.9, zorder=3)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label=label)
-            top = max(top, 2 * slowest[0])
+            top = max(top, 2 * slowest[0])  # leaves room above the start of the dashed line
     ax.set_ylim(bottom, top)
 
     ax.set_xlabel("Step")
     model_class = find_model_class(steps)
-    column = None if model_class is None else model_class.step_outcomes.get("disagreement")
-    ax.set_ylabel(axis_label("Disagreement", column.unit if column else "1"))
+    declaration = None if model_class is None else model_class.step_outcomes.get("disagreement")
+    ax.set_ylabel(axis_label("Disagreement", declaration.unit if declaration else "1"))  # "1": no unit
 
 
 def _split_by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:
-    """Return each number of traitors with its steps, in ascending order."""
+    """Return each number of traitors with its steps, in ascending order. Without this column, the number is None."""
     if "traitors" not in steps.columns:
         return [(None, steps)]
-    counts = sorted(steps["traitors"].dropna().unique())
-    return [
-        (count, select_marked_rows(steps, (steps["traitors"] == count).to_numpy(dtype=bool, na_value=False)))
-        for count in counts
-    ]
+    groups = []
+    for count in sorted(steps["traitors"].dropna().unique()):
+        has_count = (steps["traitors"] == count).to_numpy(dtype=bool, na_value=False)
+        groups.append((count, select_marked_rows(steps, has_count)))
+    return groups
 
 
 def _split_into_lines(steps: DataFrame) -> list[NDArray[np.float64]]:
@@ -144,5 +151,6 @@ def _predict_decays(steps: DataFrame) -> list[Decay]:
     can_be_repeated = {"seed", "replicate"} <= set(steps.columns)
     if model_class is None or Theory.SPECTRUM not in model_class.theory or not can_be_repeated:
         return []
-    predictions = map(decay, generate_starts(steps.drop_duplicates("run")))
+    initial_states = generate_starts(steps.drop_duplicates("run"))
+    predictions = map(decay, initial_states)
     return [prediction for prediction in predictions if prediction is not None]

@@ -35,6 +35,7 @@ def _select_examples(result: Result) -> DataFrame:
     last rule on the last network.
     """
     runs = require_finished_runs(result, ("excess_cost", "replicate"), "figure dispatch-rounds")
+    # for each number of traitors, rule and network, keep one level of every other setting except those of the attack
     runs, _ = select_unmixed_runs(runs, runs[["traitors", "rule", "network"]], ATTACK_FACTORS)
     honest = runs[runs["traitors"] == 0]
     attacked = runs[runs["traitors"] > 0]
@@ -48,8 +49,8 @@ def _select_examples(result: Result) -> DataFrame:
     if len(attacked):
         rules = list(dict.fromkeys(attacked["rule"]))
         networks = list(dict.fromkeys(attacked["network"]))
-        pairs = dict.fromkeys([(networks[0], rules[0]), (networks[0], rules[-1]), (networks[-1], rules[-1])])
-        for network, rule in pairs:
+        pairs = [(networks[0], rules[0]), (networks[0], rules[-1]), (networks[-1], rules[-1])]
+        for network, rule in dict.fromkeys(pairs):  # without duplicates
             picked.append(attacked[(attacked["network"] == network) & (attacked["rule"] == rule)].head(1))
 
     examples: DataFrame = concat(picked)
@@ -90,13 +91,16 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
         model.run()
     values = np.array(model.prices if shown == "price" else model.powers)
 
-    # Each event starts a new situation with its own optimum. The last optimum is repeated at the end of the run.
+    # `model.course` lists the situations of the run: each event starts a new one, with its own optimum. The last round
+    # is added so that the dashed lines reach the end of the run.
     starts = [*(situation.start for situation in model.course), model.clock]
     field = "price" if shown == "price" else "powers"
     optima = np.array([getattr(model.optima[start], field) for start in starts])
 
     dashed: dict[str, Any] = {"linestyle": "--", "drawstyle": "steps-post"}
-    power_ranks = np.argsort(np.argsort(model.best.powers, kind="stable"))
+    # the colour of a unit shows its rank by power in the last optimum, `model.best`
+    nodes_by_power = np.argsort(model.best.powers, kind="stable")
+    power_ranks = np.argsort(nodes_by_power)
     colours = colormaps[VALUES](0.95 * power_ranks / max(len(power_ranks) - 1, 1))
     for node in range(model.network.n):
         if node in model.traitors:

@@ -16,11 +16,13 @@ from . import Overview, figure
 
 __all__ = ["efficiency_liars"]
 
+# `due` is the benchmark: the gain of the same parties in theory if no party lies. Liars are the traitors of a run.
 _GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
-# for each group of parties, the weights of the honest parties and of the liars in its gain
+# for each group of parties, whether it includes the honest parties and whether it includes the liars, as 1 or 0
 _GROUP_WEIGHTS = {"all": (1, 1), "honest": (1, 0), "liars": (0, 1)}
 _COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE, "#56B4E9", GREY)
 _MARKERS = "osD^vPX"
+_MARK_DISTANCE = 0.012  # between the marks of two conducts, as a fraction of the greatest share of liars
 _MAX_LINEAR_GAIN = 2  # the scale is logarithmic if a gain or loss exceeds this multiple of the benchmark
 _INSTITUTIONS = ("institution", "matching", "procedure", "payment", "exchange", "protocol")
 """Fields that define how deals are made. The figure uses the first of these fields that the model has."""
@@ -28,23 +30,22 @@ _INSTITUTIONS = ("institution", "matching", "procedure", "payment", "exchange", 
 
 def _add_group_gains(result: Result) -> DataFrame:
     """Return the runs three times: with `gain` and `due` of all parties, of the honest parties, and of the liars."""
-    runs = spell_out_objects(
-        require_finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
-    )
+    runs = require_finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
+    runs = spell_out_objects(runs)  # the text of a level then shows every parameter that varies
     field = next((name for name in _INSTITUTIONS if name in runs.columns), None)
     runs = runs[runs["honest_due"].notna()].assign(institution=runs[field] if field else "")
 
     liar_count = runs["traitors"]
     honest_count = runs["nodes"] - liar_count
     groups = []
-    # The columns are means for one party, so multiply them by the numbers of parties. `due` is the benchmark.
     for who, (honest_weight, liar_weight) in _GROUP_WEIGHTS.items():
-        gain, due = (
-            honest_weight * honest_count * runs[f"honest_{kind}"]
-            + (liar_weight * liar_count * runs[f"traitor_{kind}"]).fillna(0)
-            for kind in ("gain", "due")
-        )
-        groups.append(runs.assign(who=who, gain=gain, due=due))
+        totals = {}
+        for quantity in ("gain", "due"):
+            # the columns are means for one party, and those of the liars are missing in a run without liars
+            honest_total = honest_weight * honest_count * runs[f"honest_{quantity}"]
+            liar_total = liar_weight * liar_count * runs[f"traitor_{quantity}"]
+            totals[quantity] = honest_total + liar_total.fillna(0)
+        groups.append(runs.assign(who=who, gain=totals["gain"], due=totals["due"]))
 
     cases = concat(groups, ignore_index=True)
     cases = cases[cases["due"] > 0]
@@ -83,10 +84,10 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
         `conduct`, `traitors`, `nodes`, and the gains and benchmarks (`due`) of honest parties and of liars. The figure
         shows the gains of honest parties, or the columns `gain` and `due` if the frame has them.
     """
-    gainers = ""
+    whose_gain = ""
     if "due" not in runs.columns:
         runs = runs.assign(gain=runs["honest_gain"], due=runs["honest_due"])
-        gainers = " of honest parties"
+        whose_gain = " of honest parties"
     runs = runs.assign(share=runs["traitors"] / runs["nodes"])
 
     conducts = level_labels(runs["conduct"])
@@ -97,11 +98,14 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
         marker = _MARKERS[index % len(_MARKERS)]
         if conduct == "honest":
             colour, marker, label = BLACK, "x", "Control: the same parties without lies"
-        # the marks of the conducts are side by side, except at the share 0
-        shift = 0.012 * greatest_share * (index - (len(conducts) - 1) / 2)
+
         of_conduct = runs[runs["conduct"] == conduct].sort_values("share", kind="stable")
+        # at each share, the mean of these terms is mean(gain) / mean(due), and their spread gives its interval
         terms = compute_ratio_terms(of_conduct["gain"], of_conduct["due"], [of_conduct["share"]])
         points = summarise(of_conduct, ["share"], means={"gain": terms})
+
+        # the marks of the conducts are side by side, except at the share 0
+        shift = _MARK_DISTANCE * greatest_share * (index - (len(conducts) - 1) / 2)
         x = points["share"].mask(points["share"] > 0, points["share"] + shift)
         ax.vlines(x, points["gain_low"], points["gain_high"], color=colour, linewidth=1.2)
         ax.plot(x, points["gain"], marker=marker, color=colour, markersize=3, linewidth=0.9, label=label)
@@ -115,4 +119,4 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
     ax.set_xlabel("Share of liars")
-    ax.set_ylabel(f"Gain{gainers}, share of benchmark")
+    ax.set_ylabel(f"Gain{whose_gain}, share of benchmark")

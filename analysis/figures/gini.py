@@ -44,6 +44,7 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `gini`, `exchange`, `debt`, `nodes` and `mean_wealth`, one row for each step. Theory also uses
         the other settings of the runs.
     """
+    # an economy has the rows with one rule of exchange and one debt limit
     for index, (label, economy) in enumerate(economies(steps)):
         by_run = tabulate_steps(economy, "gini")  # a row for each step, and a column for each run
         colour = colour_of(index)
@@ -51,14 +52,14 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
         low, high = by_run.quantile([0.1, 0.9], axis=1).to_numpy()
         ax.fill_between(by_run.index, low, high, color=colour, alpha=0.2, linewidth=0)
 
-        predictions = wealth.of(economy.drop_duplicates("run"))
+        predictions = wealth.of(economy.drop_duplicates("run"))  # the theory for each run
         theory = float(np.mean([prediction.gini for prediction in predictions]))
-        if not np.isnan(theory):
+        if not np.isnan(theory):  # NaN means that no theory applies
             ax.plot([0, by_run.index[-1]], [theory, theory], "--", color=colour, linewidth=0.9)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory, long run")
 
     ax.set_xscale("symlog", linthresh=1, linscale=0.3)
     ax.margins(x=0)
-    ax.update_datalim([(0, 0)])
+    ax.update_datalim([(0, 0)])  # both axes include 0
     ax.set_xlabel("Step")
     ax.set_ylabel("Gini coefficient")

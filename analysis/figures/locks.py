@@ -6,7 +6,7 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import heading, level_labels
-from ..measures.locks import locks as measured
+from ..measures.locks import locks as locks_measure
 from ..runs.scenarios import require_finished_runs
 from ..styles.levels import log_axis
 from ..styles.style import colour_of, marker_of
@@ -16,7 +16,8 @@ __all__ = ["locks"]
 
 _VARIANCE = "variance_of_waiting_time"
 _TRAFFIC = "transfers_or_messages_per_turn"
-# Locks with equal results would hide each other. Their distance is a factor, because the axis is logarithmic.
+# The marks of different locks are side by side, so that equal results do not hide each other. Their distance is a
+# factor, because the axis is logarithmic.
 _MARK_DISTANCE = 1.07
 
 
@@ -28,7 +29,7 @@ def _repeat_for_panels(result: Result) -> DataFrame:
 
 @figure(
     theory=("locks",),
-    needs=("threads", *measured.needs),
+    needs=("threads", *locks_measure.needs),
     cases=_repeat_for_panels,
     columns="shown",
     separates=("lock", "threads"),
@@ -48,7 +49,7 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
         traffic.
     """
     shown = str(runs["shown"].iloc[0]) if "shown" in runs.columns else _VARIANCE
-    table = measured(runs)
+    table = locks_measure(runs)
     table = table.assign(traffic=table["transfers"] + table["messages"])
     column = "variance_wait" if shown == _VARIANCE else "traffic"
 

@@ -4,7 +4,7 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ...models.deals.inequality import lorenz as curve_of
+from ...models.deals.inequality import lorenz as lorenz_curve
 from ..labels import level_labels
 from ..runs.frames import select_last_steps
 from ..styles.style import BLACK, GREY, colour_of
@@ -40,13 +40,14 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `wealth`, `exchange`, `endowment`, `traitors` and `conduct`, one row for each party. Only the
         last step of each run is used.
     """
-    cases = list(select_last_steps(parties).groupby(["exchange", "endowment"], sort=False))
-    exchange_labels = level_labels([exchange for (exchange, _), _ in cases])
-    endowment_labels = level_labels([endowment for (_, endowment), _ in cases])
-    debt = float(parties["debt"].max()) if "debt" in parties.columns else 0.0
+    # an economy has the parties of all runs with one rule of exchange and one endowment
+    economies = list(select_last_steps(parties).groupby(["exchange", "endowment"], sort=False))
+    exchange_labels = level_labels([exchange for (exchange, _), _ in economies])
+    endowment_labels = level_labels([endowment for (_, endowment), _ in economies])
+    debt_limit = float(parties["debt"].max()) if "debt" in parties.columns else 0.0
 
     ax.plot([0, 1], [0, 1], color=GREY, linewidth=0.5, label="Equal wealth")
-    for index, ((exchange, endowment), economy) in enumerate(cases):
+    for index, ((exchange, endowment), economy) in enumerate(economies):
         words = []
         if len(exchange_labels) > 1:
             words.append(exchange_labels[exchange])
@@ -55,25 +56,33 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
 
         colour = colour_of(index)
         wealth_by_run = [run["wealth"].to_numpy(dtype=float) for _, run in economy.groupby("run", sort=False)]
-        curves = [
-            np.interp(_SHARES, np.linspace(0, 1, len(wealth) + 1), curve_of(wealth))
-            for wealth in wealth_by_run
-        ]
+        curves = [_interpolate_curve(wealth) for wealth in wealth_by_run]
         ax.plot(_SHARES, np.mean(curves, axis=0), color=colour, label=", ".join(words) or "Runs")
 
-        # the probability that a traitor pays a coin; None if the theory does not apply
+        # the probability that a traitor pays a coin, in the run with most traitors; None if the theory does not apply
         probability = pays.of(economy.nlargest(1, "traitors")).iloc[0]
         if probability is not None:
             mean_party_count = float(np.mean([len(wealth) for wealth in wealth_by_run]))
             traitor_share = float(economy["traitors"].mean()) / mean_party_count
-            mean = float(economy["wealth"].mean())
-            theory = geometric_lorenz(mean + debt, _SHARES, defaulters=traitor_share, pays=probability)
-            theory += debt / mean * (theory - _SHARES)  # subtract the debt limit from each party's wealth
+            mean_wealth = float(economy["wealth"].mean())
+            # the theory counts wealth from the debt limit
+            theory = geometric_lorenz(
+                mean_wealth + debt_limit, _SHARES, defaulters=traitor_share, pays=probability
+            )
+            # this is the curve after the debt limit is subtracted again from each party's wealth
+            theory += debt_limit / mean_wealth * (theory - _SHARES)
             ax.plot(_SHARES, theory, "--", color=colour, linewidth=0.9)
 
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     ax.set_xlim(0, 1)
-    if not debt:
+    if not debt_limit:
         ax.set_ylim(0, 1)
     ax.set_xlabel("Share of parties, poorest first")
     ax.set_ylabel("Share of all wealth")
+
+
+def _interpolate_curve(wealth: np.ndarray) -> np.ndarray:
+    """Return the Lorenz curve of one run at `_SHARES`, so that runs of different sizes can be averaged."""
+    party_shares = np.linspace(0, 1, len(wealth) + 1)
+    wealth_shares: np.ndarray = np.interp(_SHARES, party_shares, lorenz_curve(wealth))
+    return wealth_shares

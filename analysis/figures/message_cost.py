@@ -2,8 +2,7 @@
 
 from collections.abc import Sequence
 from math import log
-from operator import itemgetter
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -28,9 +27,20 @@ _TICK_WIDTH = 0.07  # width of a tick label, as a share of the axes' width
 _LABEL_DISTANCE = 0.042  # distance between the labels of two lines, as a share of the axes' height
 
 
+class _LineEnd(NamedTuple):
+    """The last point of a protocol's line, with the label and the colour of the line."""
+
+    n: float
+    messages: float
+    label: str
+    colour: str
+
+
 def _select_faultless_runs(result: Result) -> DataFrame:
     runs = require_finished_runs(result)
-    return runs[(runs["traitors"] == 0) & (runs["undecided"] == 0)] if "undecided" in runs.columns else runs
+    if "undecided" not in runs.columns:
+        return runs
+    return runs[(runs["traitors"] == 0) & (runs["undecided"] == 0)]
 
 
 def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
@@ -61,12 +71,13 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
         `protocol`, `nodes` and `messages`, one row for each run. The formulas also need `f`.
     """
     labels = level_labels(runs["protocol"])
+    # colours repeat, so take the protocols in order of cost, which keeps lines of the same colour far apart
     costs = runs.groupby("protocol", sort=False)["messages"].max().sort_values(ascending=False, kind="stable")
     line_ends = []
-    for index, protocol in enumerate(costs.index):  # this order keeps lines of the same colour far apart
+    for index, protocol in enumerate(costs.index):
         of_protocol = runs[runs["protocol"] == protocol]
-        f = of_protocol["f"].fillna(0) if "f" in of_protocol.columns else 0
-        means = of_protocol.assign(f=f).groupby(["nodes", "f"], as_index=False)["messages"].mean()
+        tolerated = of_protocol["f"].fillna(0) if "f" in of_protocol.columns else 0
+        means = of_protocol.assign(f=tolerated).groupby(["nodes", "f"], as_index=False)["messages"].mean()
         colour = _COLOURS[index % len(_COLOURS)]
         ax.plot(
             means["nodes"],
@@ -80,10 +91,10 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
         formula: Any = [
             messages(protocol, int(n), int(f)) for n, f in zip(means["nodes"], means["f"], strict=True)
         ]
-        if None not in formula:
+        if None not in formula:  # None means that no formula is known
             ax.plot(means["nodes"], formula, "--", color=colour, linewidth=0.9, zorder=1)
         last = means.iloc[-1]
-        line_ends.append((float(last["nodes"]), float(last["messages"]), labels[protocol], colour))
+        line_ends.append(_LineEnd(float(last["nodes"]), float(last["messages"]), labels[protocol], colour))
 
     ax.set_xscale("log")
     ax.set_yscale("log")
@@ -100,38 +111,40 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
 def _choose_ticks(party_counts: list[int]) -> list[int]:
     """Return those numbers whose labels do not overlap on a logarithmic axis. They include the greatest number."""
     ticks = party_counts[-1:]
-    for n in party_counts[::-1]:
-        if log(ticks[-1] / n) > _TICK_WIDTH * log(party_counts[-1] / party_counts[0]):
+    for n in reversed(party_counts):
+        distance_to_last_tick = log(ticks[-1] / n)
+        if distance_to_last_tick > _TICK_WIDTH * log(party_counts[-1] / party_counts[0]):
             ticks.append(n)
     return ticks[::-1]
 
 
-def _label_lines(ax: Axes, ends: list[tuple[float, float, str, Any]]) -> None:
-    """Write the name of each protocol at the end of its line. Names at the greatest n do not overlap.
+def _label_lines(ax: Axes, ends: list[_LineEnd]) -> None:
+    """Write the name of each protocol at the end of its line.
 
-    Each of the `ends` has the n and the number of messages of a line's last point, and its label and colour.
+    Lines that reach the greatest n have their names to the right of the axes, where they do not overlap.
     """
     low, high = np.log(ax.get_ylim())
-    greatest_n = max(n for n, *_ in ends)
-    for last_n in {n for n, *_ in ends}:
-        at_last_n = [(n, count, label, colour) for n, count, label, colour in ends if n == last_n]
-        group = sorted(at_last_n, key=itemgetter(1))  # by the number of messages
-        heights = [(np.log(count) - low) / (high - low) for _, count, _, _ in group]
+    greatest_n = max(end.n for end in ends)
+    font: dict[str, Any] = {"fontsize": 6.5}
+    for n in {end.n for end in ends}:
+        ends_at_n = sorted((end for end in ends if end.n == n), key=lambda end: end.messages)
+        # heights are shares of the axes' height, on the logarithmic scale
+        heights = [(np.log(end.messages) - low) / (high - low) for end in ends_at_n]
         label_heights = spread_apart(heights, _LABEL_DISTANCE)
-        for (n, count, label, colour), height in zip(group, label_heights, strict=True):
-            font: dict[str, Any] = {"fontsize": 6.5}
+        for end, height in zip(ends_at_n, label_heights, strict=True):
+            point = (end.n, end.messages)
             if n == greatest_n:
                 pointer = {
                     "arrowstyle": "-",
-                    "color": colour,
+                    "color": end.colour,
                     "linewidth": 0.4,
                     "shrinkB": 2,
                     "relpos": (0, 0.5),
                 }
                 beside_axes = (1.03, height)
                 ax.annotate(
-                    label,
-                    (n, count),
+                    end.label,
+                    point,
                     beside_axes,
                     textcoords="axes fraction",
                     va="center",
@@ -139,4 +152,4 @@ def _label_lines(ax: Axes, ends: list[tuple[float, float, str, Any]]) -> None:
                     **font,
                 )
             else:
-                ax.annotate(label, (n, count), (-2, 4), textcoords="offset points", ha="right", **font)
+                ax.annotate(end.label, point, (-2, 4), textcoords="offset points", ha="right", **font)

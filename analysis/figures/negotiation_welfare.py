@@ -18,7 +18,7 @@ from . import Overview, figure
 
 __all__ = ["negotiation_welfare"]
 
-_MAX_REACH = 0.3  # how far below its mean an interval can extend the axis
+_MAX_REACH = 0.3  # the axis is extended for an interval only down to this distance below its mean
 
 
 def _select_runs(result: Result) -> DataFrame:
@@ -28,13 +28,14 @@ def _select_runs(result: Result) -> DataFrame:
     )
     require_two_sides(runs, "the figure negotiation-welfare")
     runs = runs[runs["tactic"] == runs["rivals"]]
-    return runs[_compute_coordinates(runs)["issues"] > 0]
+    has_random_domain = _compute_coordinates(runs)["issues"] > 0
+    return runs[has_random_domain]
 
 
 def _compute_coordinates(runs: DataFrame) -> DataFrame:
     """Return the number of issues and the opposition of each run's random domain.
 
-    Any other domain has 0 issues, and its text instead of an opposition.
+    A domain that is not random gets 0 issues as a marker. Its text replaces the opposition, to tell such domains apart.
     """
     domains = zip(read_field_values(runs, "domain"), runs["domain"], strict=True)
     points = []
@@ -44,13 +45,15 @@ def _compute_coordinates(runs: DataFrame) -> DataFrame:
 
 
 def _draw_intervals(ax: Axes, x: "Series[float]", points: DataFrame, colour: str) -> None:
-    """Draw the intervals. One that rests on a few deals can reach 0, so it may run off the axis."""
+    """Draw the intervals. An interval from only a few deals can reach down to 0, and may then run off the axis."""
     low, high = points["efficiency_low"], points["efficiency_high"]
-    shown_low = low.clip(lower=points["efficiency"] - _MAX_REACH)
-    bars = ax.vlines(x, shown_low, high, color=colour, linewidth=0.9)
 
-    # lengthening the bars afterwards leaves the limits of the axis as they are
-    bars.set_segments([[(at, start), (at, end)] for at, start, end in zip(x, low, high, strict=True)])
+    # The limits of the axis follow the bars as they are first drawn. So draw short bars, and lengthen them afterwards.
+    clipped_low = low.clip(lower=points["efficiency"] - _MAX_REACH)
+    bars = ax.vlines(x, clipped_low, high, color=colour, linewidth=0.9)
+    bars.set_segments(
+        [[(bar_x, bottom), (bar_x, top)] for bar_x, bottom, top in zip(x, low, high, strict=True)]
+    )
 
 
 @figure(
@@ -78,10 +81,8 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
     for index, issues in enumerate(issue_counts):
         colour = colour_of(index)
         with_issues = runs[runs["issues"] == issues]
-        points = summarise(with_issues, ["domain"], means=["opposition", "efficiency"]).dropna(
-            subset="efficiency"
-        )
-        points = points.sort_values("opposition", kind="stable")
+        points = summarise(with_issues, ["domain"], means=["opposition", "efficiency"])
+        points = points.dropna(subset="efficiency").sort_values("opposition", kind="stable")
         shift = 0.004 * (index - (len(issue_counts) - 1) / 2)  # puts the intervals of the lines side by side
         x = points["opposition"] + shift
         _draw_intervals(ax, x, points, colour)

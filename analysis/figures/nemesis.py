@@ -59,6 +59,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
         `quantity` contains "throughput" or "reigns", the figure shows the column with this name instead of the latency.
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "latency"
+    # `nemeses` names the faults of each run
     runs = runs.assign(nemesis=nemeses(runs), unsafe=is_unsafe(runs))
     nemesis_names = list(dict.fromkeys(runs["nemesis"]))
     labels = level_labels(runs["protocol"])
@@ -91,7 +92,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
     for row in range(1, len(nemesis_names)):
         ax.axhline(row - 0.5, color=GREY, linewidth=0.3, zorder=0)
     ax.set_yticks(range(len(nemesis_names)), nemesis_names)
-    ax.set_ylim(len(nemesis_names) - 0.5, -0.5)
+    ax.set_ylim(len(nemesis_names) - 0.5, -0.5)  # the first nemesis is at the top
     if quantity != "throughput" and (runs[quantity] > 0).any():
         ax.set_xscale("log")
         ax.xaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))

@@ -59,6 +59,7 @@ def network_gains(parties: DataFrame, *, ax: Axes, network: Network | None = Non
     network
         The network of the run. By default it is built from the run's `seed`, `replicate` and settings.
     """
+    # `last_step` has a row for each party at the end of the run
     network, _, last_step = ends_of_run(parties, network, "figure network-gains")
     positions = draw_links(network, ax)
     size = node_size(network)

@@ -70,6 +70,7 @@ def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = N
     network
         The network of the run. By default it is built from the run's `seed`, `replicate` and settings.
     """
+    # `first_step` and `last_step` have a row for each party, at the start and at the end of the run
     network, first_step, last_step = ends_of_run(parties, network, "figure opinion-network")
     is_honest = (last_step["role"] != "traitor").to_numpy()
     positions = draw_links(network, ax)
@@ -78,7 +79,7 @@ def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = N
 
     colours = colormaps[VALUES].with_extremes(under=PURPLE, over=PURPLE)
     initial_opinions = first_step.loc[first_step["role"] != "traitor", "opinion"].to_numpy()
-    low, high = hull(initial_opinions) or (0.0, 1.0)
+    low, high = hull(initial_opinions) or (0.0, 1.0)  # `hull` is their range, or None if all are missing
     slack = rounding(low, high)  # a rounding error must not make a party purple
     scale = Normalize(low - slack, high + slack)
 

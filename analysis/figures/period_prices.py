@@ -18,7 +18,7 @@ __all__ = ["period_prices"]
     needs=("step", "price", "equilibrium_price"),
     rows="valuation",
     columns="institution",
-    separates=LINES,
+    separates=LINES,  # the strategies and interventions, whose levels have their own lines
 )
 def period_prices(steps: DataFrame, *, ax: Axes) -> None:
     """Mean price of the deals in each period, with a band that contains 90 % of the runs.
@@ -31,14 +31,16 @@ def period_prices(steps: DataFrame, *, ax: Axes) -> None:
     steps
         `step`, `price` and `equilibrium_price`. Each level of the strategies and of the interventions has a line.
     """
-    lines = period_bands(steps, "price", ax)  # the colour and the steps of each line
-    equilibria = [of_line.groupby("step")["equilibrium_price"].mean() for _, of_line in lines]
+    # this draws the prices, and returns the colour and the rows of `steps` of each line
+    lines = period_bands(steps, "price", ax)
+    equilibria = [line_steps.groupby("step")["equilibrium_price"].mean() for _, line_steps in lines]
     is_shared = all(equilibrium.equals(equilibria[0]) for equilibrium in equilibria)
     if is_shared:  # one grey line then shows the equilibrium of all
         lines = lines[:1]
     for (colour, _), equilibrium in zip(lines, equilibria, strict=False):
         # the price of period k is a horizontal line from k - 0.5 to k + 0.5
-        edges = np.add.outer(equilibrium.index.to_numpy(), [-0.5, 0.5]).ravel()
+        periods = equilibrium.index.to_numpy()
+        edges = np.column_stack([periods - 0.5, periods + 0.5]).ravel()
         ax.plot(
             edges, equilibrium.repeat(2), "--", color=GREY if is_shared else colour, linewidth=0.9, zorder=1
         )

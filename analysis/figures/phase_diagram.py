@@ -89,15 +89,17 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         needed.
     """
     outcome = read_outcome(runs, "solved")
-    lower, upper = outcome.compute_range()
+    lower, upper = outcome.compute_range()  # inconclusive runs fail in `lower`, and succeed in `upper`
     runs = runs.assign(solved=lower, at_best=upper, unsafe=is_unsafe(runs))
     party_counts = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)
     traitor_counts = np.arange(runs["traitors"].min(), runs["traitors"].max() + 1)
 
-    # Compute the shares for each attack. Then keep the worst share of each cell, in tables with a row for each f.
+    # An attack is one combination of conduct and placement. Compute its shares, then keep the worst ones of each cell.
     cell_columns = ["traitors", "nodes"]
-    attacks = runs.groupby([*cell_columns, *(name for name in ATTACK_FACTORS if name in runs.columns)])
-    cells = attacks[["solved", "at_best", "unsafe"]].mean().groupby(cell_columns)
+    attack_columns = [name for name in ATTACK_FACTORS if name in runs.columns]
+    shares_by_attack = runs.groupby([*cell_columns, *attack_columns])[["solved", "at_best", "unsafe"]].mean()
+    cells = shares_by_attack.groupby(cell_columns)
+    # each of these tables has a row for each number of traitors, and a column for each number of parties
     solved, at_best, unsafe = (
         shares.unstack("nodes").reindex(index=traitor_counts, columns=party_counts)
         for shares in (cells["solved"].min(), cells["at_best"].min(), cells["unsafe"].max())
@@ -107,10 +109,12 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         party_counts, traitor_counts, np.ma.masked_invalid(solved.to_numpy(dtype=float)),
         vmin=0, vmax=1, cmap=_COLOUR_MAP, shading="nearest", edgecolors="white", linewidth=0.5,
     )  # fmt: skip
-    # `unsafe` is missing only in cells without runs; `solved` is also missing if no run was tested
-    undecided = (at_best - solved).mask(solved.isna() & unsafe.notna(), 1.0)
+
+    has_runs = unsafe.notna()
+    is_untested = has_runs & solved.isna()
+    undecided = (at_best - solved).mask(is_untested, 1.0)  # the pink part of each cell
     cover_cells(ax, undecided.to_numpy(dtype=float), party_counts[0] - 0.5, traitor_counts[0] - 0.5)
-    for row, column in np.argwhere(unsafe.isna().to_numpy()):
+    for row, column in np.argwhere(~has_runs.to_numpy()):
         f, n = traitor_counts[row], party_counts[column]
         reason = "Not run" if f <= n - 2 else "Fewer than two honest parties"
         ax.add_patch(Rectangle((n - 0.5, f - 0.5), 1, 1, label=reason, **_EMPTY_CELL_LOOKS[reason]))
@@ -132,6 +136,7 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
 
 def _draw_bound(ax: Axes, run: DataFrame, traitor_counts: NDArray[np.int64]) -> None:
     """Draw the proven bound: the edge of the cells in which the protocol is proven to tolerate the traitors."""
+    # for each f, the smallest n for which the protocol of the run is proven; NaN if there is no such bound
     least_parties = np.array([proven_bound.of(run.assign(faulty=int(f))).iloc[0] for f in traitor_counts])
     if np.isnan(least_parties).any():
         return
@@ -140,5 +145,5 @@ def _draw_bound(ax: Axes, run: DataFrame, traitor_counts: NDArray[np.int64]) -> 
     # the part beyond the largest n.
     row_edges = np.append(traitor_counts, traitor_counts[-1] + 1) - 0.5
     x = np.repeat(least_parties - 0.5, 2)
-    y = np.repeat(row_edges, 2)[1:-1]
+    y = np.repeat(row_edges, 2)[1:-1]  # the lower and the upper edge of each row
     ax.plot(x, y, zorder=3, **_BOUND_LOOK)

@@ -12,13 +12,13 @@ from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.levels import log_axis
 from ..styles.style import BLACK, colour_of, marker_of
-from ..subjects.bargaining import proposer_share as predicted
+from ..subjects.bargaining import proposer_share as equilibrium_share
 from . import Overview, figure
 
 __all__ = ["proposer_share"]
 
 _MAX_PANELS = 4  # largest number of quotas, and of discount factors, that have their own panels
-_ALL = "all"
+_ALL = "all"  # replaces the levels of a setting that has too many of them for panels
 _SYMBOLS = {"discount": "d", "nodes": "n", "needed": "q"}
 _MARK_DISTANCE = 1.08  # between marks with the same n; a factor, because the axis is logarithmic
 
@@ -44,20 +44,27 @@ def _restore_discounts(runs: DataFrame) -> DataFrame:
 
 
 def _has_many_discounts(runs: DataFrame) -> bool:
+    """Return whether there are too many discount factors for panels, also after `_select_runs` has replaced them."""
     return "true_discount" in runs.columns or runs["discount"].nunique() > _MAX_PANELS
 
 
 def _has_many_quotas(runs: DataFrame) -> bool:
+    """Return whether there are too many quotas for panels, also after `_select_runs` has replaced them."""
     return bool(runs["quota"].nunique() > _MAX_PANELS or runs["quota"].isin([_ALL]).any())
 
 
 def _compute_coordinates(runs: DataFrame) -> DataFrame:
+    """Return the settings that a panel tells apart, by its horizontal axis or by its lines."""
     quota = ["needed"] if _has_many_quotas(runs) else []
     return _restore_discounts(runs)[["recognition", "discount", "nodes", *quota]]
 
 
 def _choose_axis(runs: DataFrame) -> str:
-    """Return the column for the horizontal axis: of those that have too many levels for panels, the one with most."""
+    """Return the column for the horizontal axis.
+
+    This is `nodes`, unless the quota or the discount factor has too many levels for panels. If both have, it is the one
+    with more levels.
+    """
     candidates = []
     if _has_many_quotas(runs):
         candidates.append("needed")
@@ -90,7 +97,7 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
     """
     runs = _restore_discounts(runs)
     axis = _choose_axis(runs)
-    rule_labels = level_labels(runs["recognition"])
+    rule_labels = level_labels(runs["recognition"])  # the rule of recognition selects the proposer
     by_members = axis == "nodes"
 
     # each combination of a rule and the other varied settings has its own line
@@ -106,7 +113,7 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
         marker = marker_of(index)
         first_run = line.iloc[0]
         words = [f"{_SYMBOLS[name]} = {number(first_run[name])}" for name in varied]
-        # long labels of many lines would cover the marks
+        # with many lines, long labels would cover the marks, so a rule that all lines share is left out
         if len(rule_labels) > 1 or len(lines) <= _MAX_PANELS:
             words.insert(0, f"{rule_labels[first_run['recognition']]} proposer")
         label = ", ".join(words)
@@ -123,7 +130,7 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
 
         points = line.drop_duplicates(axis).sort_values(axis)
         # without a proposer, the theory returns the mean over all proposers
-        theory = predicted.of(points.assign(proposer=nan)).astype(float)
+        theory = equilibrium_share.of(points.assign(proposer=nan)).astype(float)
         ax.plot(
             points[axis].to_numpy(dtype=float) * shift, theory, "--", color=colour, linewidth=0.9, zorder=1
         )
@@ -133,10 +140,9 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylabel("Proposer's share")
     if axis == "discount":
         ax.set_xlabel("Discount factor d")
-        return
-    if axis == "needed":
+    elif axis == "needed":
         ax.xaxis.set_major_locator(MaxNLocator("auto", integer=True))
         ax.set_xlabel("Quota q (votes)")
-        return
-    log_axis(ax, runs["nodes"].astype(int))
-    ax.set_xlabel("Members n")
+    else:
+        log_axis(ax, runs["nodes"].astype(int))
+        ax.set_xlabel("Members n")

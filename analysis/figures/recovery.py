@@ -11,17 +11,20 @@ from ..statistics.tallies import count_gaps
 from ..styles.levels import draw_means, log_axis
 from ..styles.style import colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
-from ..subjects.deadlock import end as predicted
+from ..subjects.deadlock import end as predicted_end
 from . import Overview, figure
 
 __all__ = ["recovery"]
 
-# between marks with the same number of processes; a factor, because the axis is logarithmic
+# The distance between marks with the same number of processes is a factor, because the axis is logarithmic.
 _MARK_DISTANCE = 1.05
 
 
 def _find_greatest_failure_share(runs: DataFrame) -> float:
-    """Return the greatest share of failed recoveries for any number of processes. A cut run has not failed."""
+    """Return the greatest share of failed recoveries for any number of processes.
+
+    A run that was cut, that is, stopped at its limit, does not count as a failure.
+    """
     has_failed = runs["recovery_time"].isna() & ~is_cut(runs)
     return float(has_failed.groupby(runs["processes"]).mean().max())
 
@@ -59,14 +62,16 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
                 label += f": fails in up to {100 * failure_share:.3g} %"
 
         draw_means(ax, x, points, "recovery_time", index, label)
-        is_open = (count_gaps(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
-        mark_undecided(ax, x[is_open], points["recovery_time"][is_open], True, marker, colour)
-        expected = np.array(
-            [prediction.rounds for prediction in predicted.of(of_recovery.drop_duplicates("processes"))]
+        has_unfinished_runs = count_gaps(points, "recovery_time", "unfinished") > 0
+        is_open = has_unfinished_runs & points["recovery_time"].notna()
+        mark_undecided(
+            ax, x[is_open], points["recovery_time"][is_open], is_open=True, marker=marker, colour=colour
         )
-        ax.plot(
-            x, np.where(np.isfinite(expected), expected, np.nan), "--", linewidth=0.9, zorder=1, color=colour
-        )
+
+        predictions = predicted_end.of(of_recovery.drop_duplicates("processes"))  # one for each point
+        expected = np.array([prediction.rounds for prediction in predictions])
+        finite_expected = np.where(np.isfinite(expected), expected, np.nan)
+        ax.plot(x, finite_expected, "--", linewidth=0.9, zorder=1, color=colour)
 
     log_axis(ax, runs["processes"])
     ax.set_ylim(0, 2 * ax.get_ylim()[1])  # the upper half has room for the legend

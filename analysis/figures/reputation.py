@@ -19,7 +19,7 @@ from . import Overview, figure
 __all__ = ["reputation"]
 
 _BASELINE_COLOURS = {"No memory": GREY, "Own experience": BLUE, "Own experience, with escrow": BLACK}
-_INDIGO = "#5e3c99"  # the baselines use the other colours of the palette
+_INDIGO = "#5e3c99"  # a fifth colour for rules, because the baselines take three colours of the palette
 _LOWEST_GAIN = -0.25  # losses can be several times the gains, and would flatten all other lines
 _LABEL_DISTANCE = 0.1  # least distance between two labels, as a share of the height
 
@@ -28,19 +28,31 @@ def _select_first_market(result: Result) -> DataFrame:
     """Return the runs of the first market."""
     runs = select_finished_runs(result.runs)
     require_rows_and_columns(runs, ("honest_gain", "honest_due"), "figure reputation")
-    runs = with_rules(runs)
-    return runs[runs["market"].isin(runs["market"].iloc[:1])]
+    runs = with_rules(runs)  # adds the columns `rule` and `market`, which describe each run in words
+    first_market = runs["market"].iloc[:1]  # empty if there are no runs
+    return runs[runs["market"].isin(first_market)]
 
 
 def _format_gain(gain: float) -> str:
     return share(gain, short=True).replace("-", "\N{MINUS SIGN}")
 
 
+def _choose_axis_limits(points: DataFrame) -> tuple[float, float]:
+    """Return the bottom and the top of the axis. It covers 0 to 100 % and all points, except for very large losses."""
+    gains = [0, 1, *points["gain"]]
+    margin = 0.04
+    # the axis goes below `_LOWEST_GAIN` only if it would otherwise show no point
+    lowest_bottom = min(_LOWEST_GAIN, points["gain"].max() - margin)
+    bottom = max(min(gains) - margin, lowest_bottom)
+    top = max(gains) + margin
+    return bottom, top
+
+
 def _write_title(points: DataFrame) -> str:
-    """Return the greatest gain against the greatest number of traitors, and its rule if there are several."""
-    last = points[points["traitors"] == points["traitors"].max()]
-    best = last.sort_values("gain").iloc[-1]
-    rule = f"\nBest rule tried: {best['rule']}" if len(last) > 1 else ""
+    """Return a title with the best gain against the most traitors. If several rules were tried, it names the best."""
+    with_most_traitors = points[points["traitors"] == points["traitors"].max()]
+    best = with_most_traitors.sort_values("gain").iloc[-1]
+    rule = f"\nBest rule tried: {best['rule']}" if len(with_most_traitors) > 1 else ""
     traitors = plural(best["traitors"], "traitor")
     gain = _format_gain(best["gain"])
     return f"Against {traitors}, honest traders keep at most {gain} of their gains{rule}"
@@ -71,13 +83,11 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
         `reputation`, `escrow`, `traitors`, `honest_gain` and `honest_due`.
     """
     by = ["rule", "traitors", *(name for name in ATTACK_FACTORS if name in runs.columns)]
-    points = worst(kept_gains(runs.assign(rule=rule_names(runs)), by))
-    gains = [0, 1, *points["gain"]]
-    margin = 0.04
-    # the axis goes below `_LOWEST_GAIN` only if it would otherwise show no point
-    lowest_bottom = min(_LOWEST_GAIN, points["gain"].max() - margin)
-    bottom = max(min(gains) - margin, lowest_bottom)
-    top = max(gains) + margin
+    runs_with_rules = runs.assign(rule=rule_names(runs))
+    # the column `gain` is the mean of `honest_gain` divided by the mean of `honest_due`, its benchmark
+    gains_by_attack = kept_gains(runs_with_rules, by)
+    points = worst(gains_by_attack)  # the most harmful attack for each rule and number of traitors
+    bottom, top = _choose_axis_limits(points)
 
     colours = cycle((GREEN, VERMILION, PURPLE, ORANGE, _INDIGO))
     line_ends = []
@@ -97,6 +107,7 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
         )
         line_ends.append((rows["gain"].iloc[-1], str(rule), colour))
 
+    # label each line to the right of the axes, at about the height of its last gain
     line_ends.sort()
     heights = spread_apart([max(gain, bottom) for gain, _, _ in line_ends], _LABEL_DISTANCE * (top - bottom))
     for (gain, rule, colour), height in zip(line_ends, heights, strict=True):

@@ -8,7 +8,7 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import heading, level_labels
-from ..measures.scaling import scaling as measured
+from ..measures.scaling import scaling as scaling_measure
 from ..runs.scenarios import require_finished_runs
 from ..statistics.ending_notes import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
@@ -45,7 +45,7 @@ def _repeat_for_panels(result: Result) -> DataFrame:
 
 @figure(
     theory=("scaling",),
-    needs=measured.needs,
+    needs=scaling_measure.needs,
     cases=_repeat_for_panels,
     columns="quality",
     separates=("ledger", "nodes"),
@@ -65,9 +65,9 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
         The columns that the measure `scaling` reads. The figure shows the throughput, unless the column `quality` names
         another quantity.
     """
-    panel_name = str(runs["quality"].iloc[0]) if "quality" in runs.columns else next(iter(_PANEL_COLUMNS))
+    panel_name = str(runs["quality"].iloc[0]) if "quality" in runs.columns else "transactions_per_round"
     column = _PANEL_COLUMNS[panel_name]
-    table = measured(runs)
+    table = scaling_measure(runs)
     for name, label in level_labels(table["ledger"]).items():
         of_ledger = table[table["ledger"] == name].sort_values("nodes")
         colour, marker = _LOOKS[name]

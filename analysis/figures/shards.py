@@ -5,7 +5,7 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import plural
-from ..measures.shards import shards as measured
+from ..measures.shards import shards as shards_measure
 from ..runs.scenarios import require_finished_runs
 from ..styles.style import colour_of, marker_of
 from . import Overview, figure
@@ -25,7 +25,7 @@ def _repeat_for_panels(result: Result) -> DataFrame:
 
 @figure(
     theory=("shards",),
-    needs=("shards", "traitors", *measured.needs),
+    needs=("shards", "traitors", *shards_measure.needs),
     cases=_repeat_for_panels,
     columns="against",
     separates=("shards", "traitors"),
@@ -45,7 +45,7 @@ def shards(runs: DataFrame, *, ax: Axes) -> None:
         unless the column `against` names the risk.
     """
     is_by_risk = "against" in runs.columns and runs["against"].iloc[0] == _BY_RISK
-    table = measured(runs)
+    table = shards_measure(runs)
     for index, liars in enumerate(sorted(set(table["traitors"]))):
         rows = table[table["traitors"] == liars].sort_values("shards")
         x = rows["any_unsafe_theory"].clip(lower=_LEAST_RISK) if is_by_risk else rows["shards"]

@@ -57,24 +57,28 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
     model: Market
     with repeat_run(runs.iloc[0].to_dict()) as model:
         model.run()
-    _, prices, is_honoured, closes = DealPrices.of(model)
-    ends = [0, *(closes or ())]  # the deals of period k have the indices from ends[k - 1] up to ends[k]
+    deals = DealPrices.of(model)
+    prices, is_honoured = deals.prices, deals.kept
+    # `closes` has the number of deals so far at the end of each period, so period k has the deals ends[k - 1]:ends[k]
+    ends = [0, *(deals.closes or ())]
     deal_count = ends[-1]
 
     schedules = model.schedules
-    markets = [(1, schedules)]  # supply and demand in the first period, and after each shock so far
+    # pairs of a period and its supply and demand: for the first period, and for each shock that has happened
+    markets = [(1, schedules)]
     for period, _ in schedules.shocks:
         if period <= model.clock:
             markets.append((period, schedules.at(period)))
     for period, market in markets:
         curves(ax, market, model.scenario.tax, later=period > 1)
-    units = max(len(side) for _, market in markets for side in (market.demand, market.supply))
+    # the left part is as wide as the longest curve
+    unit_count = max(len(side) for _, market in markets for side in (market.demand, market.supply))
 
     # Both parts share one horizontal axis, which counts units. The right part has the same width for any number of
     # deals.
-    deal_width = _DEALS_WIDTH * units / max(deal_count, 1)
-    deals_start = units * (1 + _GAP)
-    axis_end = deals_start + _DEALS_WIDTH * units
+    deal_width = _DEALS_WIDTH * unit_count / max(deal_count, 1)
+    deals_start = unit_count * (1 + _GAP)
+    axis_end = deals_start + _DEALS_WIDTH * unit_count
     x = deals_start + deal_width * (np.arange(deal_count) + 0.5)
     for first, last in pairwise(ends):
         honoured = np.arange(first, last)[is_honoured[first:last]]
@@ -86,31 +90,37 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
             x[~is_honoured], prices[~is_honoured], "x", color=VERMILION, markersize=4, label="Broken deal"
         )
 
+    # a new band of equilibrium prices begins in each period in which supply and demand can change
     band_periods = range(1, model.clock + 1) if schedules.redrawn else [period for period, _ in markets]
-    # The edges of the bands are shares of the axis. The first band also crosses the curves.
+    # The edges are shares of the axis' width. The first band begins at 0, so that it also lies behind the curves.
     inner_edges = [(deals_start + deal_width * ends[period - 1]) / axis_end for period in band_periods[1:]]
     edges = [0, *inner_edges, 1]
     for period, (left, right) in zip(band_periods, pairwise(edges), strict=True):
         band(ax, schedules, model.predictions[period - 1].equilibrium, left, right)
-    controls(ax, model.scenario.interventions)
+    controls(ax, model.scenario.interventions)  # draws the ceiling, the floor and the reserve price
 
+    period_middles = [deals_start + deal_width * (first + last) / 2 for first, last in pairwise(ends)]
+    _number_periods(ax, period_middles)
+
+    quantities = MaxNLocator(4, integer=True).tick_values(0, unit_count)
+    ax.set_xticks([tick for tick in quantities if 0 <= tick <= unit_count])
+    ax.set_xlim(0, axis_end)
+    ax.set_xlabel("Units, then deals by period")
+    ax.set_ylabel("Price")
+
+
+def _number_periods(ax: Axes, middles: list[float]) -> None:
+    """Write the numbers of the periods at the top of the panel. `middles` has the position of each period."""
     low, high = ax.get_ylim()
-    ax.set_ylim(low, high + 0.08 * (high - low))  # room for the numbers of the periods
-    stride = ceil((len(ends) - 1) / _MAX_NUMBERED_PERIODS)
-    for number, (first, last) in enumerate(pairwise(ends), 1):
-        if (number - 1) % stride == 0:
-            middle = deals_start + deal_width * (first + last) / 2
+    ax.set_ylim(low, high + 0.08 * (high - low))  # room for the numbers
+    stride = ceil(len(middles) / _MAX_NUMBERED_PERIODS)
+    for index, middle in enumerate(middles):
+        if index % stride == 0:
             ax.annotate(
-                str(number),
+                str(index + 1),
                 (middle, 0.96),
                 xycoords=("data", "axes fraction"),
                 fontsize=6,
                 ha="center",
                 bbox={"facecolor": "white", "edgecolor": "none", "pad": 0.6},
             )
-
-    quantities = MaxNLocator(4, integer=True).tick_values(0, units)
-    ax.set_xticks([tick for tick in quantities if 0 <= tick <= units])
-    ax.set_xlim(0, axis_end)
-    ax.set_xlabel("Units, then deals by period")
-    ax.set_ylabel("Price")

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 __all__ = ["supply_demand_periods"]
 
-_MAX_PANELS = 12  # largest number of panels
+_MAX_PANELS = 12
 
 
 def _repeat_for_periods(result: Result) -> DataFrame:
@@ -68,6 +68,7 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
             raise InputError(f"the run has no period {period}; use a period from 1 to {model.run().clock}")
 
     schedules = model.schedules.at(period)
+    # the model has stopped at the end of the period, so the deals of this period are the last ones so far
     so_far = DealPrices.of(model)
     earlier_count = len(so_far.deals) - len(model.period(period))
     prices = so_far.prices[earlier_count:]
@@ -89,7 +90,7 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
             x[~is_honoured], prices[~is_honoured], "x", color=VERMILION, markersize=4, label="Broken deal"
         )
     band(ax, schedules, model.equilibrium)
-    controls(ax, model.scenario.interventions)
+    controls(ax, model.scenario.interventions)  # draws the ceiling, the floor and the reserve price
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))
     ax.set_xlabel("Units, and deals in order")
     ax.set_ylabel("Price")

@@ -58,6 +58,7 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `tactic`, `rivals`, `utility`, `rival_utility`, `deals` and `tables`, one row for each run.
     """
+    # `game.entries` are the tactics, and `game.mean[i, j]` is the mean utility of tactic i against tactic j
     game = payoffs(encounters(runs))
     means = DataFrame(game.mean).mean(axis=1).to_numpy()
     ranking = np.argsort(-means, kind="stable")
@@ -65,12 +66,13 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
     labels = level_labels(game.entries)
     tactic_count = len(ranking)
 
-    table = np.column_stack([means[ranking], game.mean[np.ix_(ranking, ranking)]])
+    by_rank = np.ix_(ranking, ranking)  # an index that sorts both the rows and the columns of a matrix
+    table = np.column_stack([means[ranking], game.mean[by_rank]])
     heat_map(table, ax, numbers=table if tactic_count <= _MAX_NUMBERED_TACTICS else None, form=".2f")
     ax.axvline(1, color="white", linewidth=5, zorder=1.5)  # separates the means over all opponents
 
-    is_best_response = game.best[np.ix_(ranking, ranking)]
-    is_equilibrium = game.equilibria[np.ix_(ranking, ranking)]
+    is_best_response = game.best[by_rank]
+    is_equilibrium = game.equilibria[by_rank]
     for row, column in np.argwhere(is_best_response).tolist():
         colour, width = (VERMILION, 1.8) if is_equilibrium[row, column] else (BLACK, 0.9)
         # the frame lies just inside its cell; the first column of the map has the means
@@ -88,7 +90,7 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
         )
 
     ranks = [str(rank) for rank in range(1, tactic_count + 1)]
-    ax.set_xticks(np.r_[0.5, np.arange(tactic_count) + 1.5], ["All", *ranks])
+    ax.set_xticks(np.arange(tactic_count + 1) + 0.5, ["All", *ranks])
     ax.set_yticks(
         np.arange(tactic_count) + 0.5,
         [f"{labels[name]}  {rank}" for name, rank in zip(names, ranks, strict=True)],

@@ -38,6 +38,7 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `wealth`, `exchange` and `debt`, one row for each party. Only the last step of each run is used.
         Theory also uses the other settings of the runs.
     """
+    # an economy has the rows with one rule of exchange and one debt limit, `debt`
     for index, (label, economy) in enumerate(economies(select_last_steps(parties))):
         colour = colour_of(index)
         sorted_wealth = np.sort((economy["wealth"] + economy["debt"]).to_numpy(dtype=float))
@@ -47,13 +48,12 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
             spaced = np.geomspace(levels[0], levels[-1], _MAX_POINTS)
             indices = np.searchsorted(levels, spaced).clip(max=len(levels) - 1)
             levels = levels[np.unique(indices)]
-        shares = 1 - np.searchsorted(sorted_wealth, levels) / len(sorted_wealth)
+        poorer_counts = np.searchsorted(sorted_wealth, levels)  # parties with less wealth than each level
+        shares = 1 - poorer_counts / len(sorted_wealth)
         draw_curve(ax, levels, shares, index, label, marks_all=len(levels) == 1)
 
-        sizes = economy.groupby("run")["wealth"].agg(nodes="size", mean_wealth="mean")
-        runs = economy.drop_duplicates("run").drop(columns=[*sizes], errors="ignore").join(sizes, on="run")
         # for each run, a function that returns the share with at least each wealth; None if no theory applies
-        tails = tail.of(runs).tolist()
+        tails = tail.of(_tabulate_runs(economy)).tolist()
         if all(tails):
             theory = np.mean([share_above(levels) for share_above in tails], axis=0)
             is_visible = theory >= 0.5 / len(sorted_wealth)  # the runs cannot show smaller shares
@@ -64,3 +64,10 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
     ax.set_yscale("log")
     ax.set_xlabel("Wealth + debt limit" if parties["debt"].any() else "Wealth")
     ax.set_ylabel("Share with at least this wealth")
+
+
+def _tabulate_runs(parties: DataFrame) -> DataFrame:
+    """Return a row for each run with its settings, and with `nodes` and `mean_wealth` computed from its parties."""
+    computed = parties.groupby("run")["wealth"].agg(nodes="size", mean_wealth="mean")
+    settings = parties.drop_duplicates("run").drop(columns=["nodes", "mean_wealth"], errors="ignore")
+    return settings.join(computed, on="run")

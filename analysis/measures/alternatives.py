@@ -36,21 +36,19 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
         settings that vary. `gain`, `change`, `deals` and `caught` are means with intervals. The measure uses
         negotiations in which exactly one party has the role `seller`.
     """
+    # keep the runs with one seller, and add the columns `buyers` and `seller_gain`
     runs = with_seller(described(runs), parties, "measure alternatives")
     by = factors(runs, "buyers", "rival_offers", "conduct", "traitors", named=("network",))
 
-    # compare each run with the runs without lies that have the same replicate and differ only in the attack
-    same_replicate = [runs[name] for name in (*by, "replicate") if name not in ATTACK_FACTORS]
+    # Compare each run with the runs without lies that have the same replicate and differ only in the attack.
+    comparison_keys = [runs[name] for name in (*by, "replicate") if name not in ATTACK_FACTORS]
     is_honest = (runs["traitors"] == 0) | (runs["conduct"] == "honest")
-    gain_without_lies = (
-        runs["seller_gain"].where(is_honest).groupby(same_replicate, dropna=False).transform("mean")
-    )
+    gain_if_honest = runs["seller_gain"].where(is_honest)  # NaN in runs with lies, which the mean ignores
+    gain_without_lies = gain_if_honest.groupby(comparison_keys, dropna=False).transform("mean")
     runs = runs.assign(change=runs["seller_gain"] - gain_without_lies)
 
     stable_ends = [name for name in ("least_stable", "most_stable") if name in runs.columns]
-    return summarise(
-        runs,
-        by,
-        means={"gain": "seller_gain", **{name: name for name in ("change", "deals", "caught", *stable_ends)}},
-        ranges={"deals": (0, inf), "caught": (0, inf)},
-    )
+    # the name of each mean, and the column that it averages
+    means = {"gain": "seller_gain", "change": "change", "deals": "deals", "caught": "caught"}
+    means |= {name: name for name in stable_ends}
+    return summarise(runs, by, means=means, ranges={"deals": (0, inf), "caught": (0, inf)})
