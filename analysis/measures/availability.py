@@ -22,6 +22,7 @@ __all__ = ["availability"]
 
 Counts = NDArray[Any]
 
+# The values of p, the probability that a server is down.
 _PROBABILITIES = (0.01, 0.05, *(tenths / 10 for tenths in range(1, 10)))
 
 
@@ -64,6 +65,7 @@ def availability(runs: DataFrame) -> DataFrame:
     # each traitor is a server that is down, and a stratum has the runs with one number of such servers
     strata = summarise(runs, [*by, "traitors"], shares=shares)
 
+    # A point is one combination of the settings in `by`. It has a stratum for each number of down servers.
     points = []
     for levels, strata_of_point in strata.groupby(by, sort=False, dropna=False):
         settings = dict(zip(by, levels, strict=True))
@@ -71,7 +73,8 @@ def availability(runs: DataFrame) -> DataFrame:
 
     def tabulate_estimates(confidence: float) -> DataFrame:
         estimates = []
-        for settings, (totals, answered, trials) in points:
+        for settings, counts in points:
+            totals, answered, trials = counts
             for p in _PROBABILITIES:
                 estimate = _estimate_availability(totals, answered, trials, p, confidence)
                 estimates.append({**settings, "p": p, **estimate})
@@ -83,20 +86,27 @@ def availability(runs: DataFrame) -> DataFrame:
         [quorums.available(protocol, n, None if isna(f) else int(f), p) for protocol, n, f, p in rows],
         dtype=float,
     )
-    # the test looks for the interval in the columns `available_low` and `available_high`
-    differs = mark_significant_rows(
-        lambda level: tabulate_estimates(level).add_prefix("available_"), "available", formula, formula
-    )
+
+    def tabulate_intervals(confidence: float) -> DataFrame:
+        # the test of significance reads the interval from the columns `available_low` and `available_high`
+        return tabulate_estimates(confidence).add_prefix("available_")
+
+    differs = mark_significant_rows(tabulate_intervals, "available", least=formula, greatest=formula)
     return table.assign(formula=formula, within=~differs)
 
 
 def _count_runs(strata: DataFrame) -> tuple[dict[str, int], Counts, Counts]:
-    """Return the total numbers of runs. For each number of down servers, also count the answered runs and all runs."""
+    """Return `totals`, `answered` and `trials` for the strata of one point.
+
+    `totals` has the numbers of finished, failed and cut runs in all strata. A cut run was stopped by its limit.
+    With k servers down, `trials[k]` runs finished, and in `answered[k]` of them all commands were answered.
+    """
     n = int(strata["nodes"].iloc[0])
     strata = strata.set_index("traitors")
     totals = {name: int(strata[name].sum()) for name in ("runs", "failed", "cut") if name in strata.columns}
     trials = strata["runs"].reindex(range(n), fill_value=0).to_numpy()
-    answered = (strata["answered"].reindex(range(n)).fillna(0.0) * trials).round().to_numpy()
+    answered_shares = strata["answered"].reindex(range(n)).fillna(0.0)
+    answered = (answered_shares * trials).round().to_numpy()
     return totals, answered, trials
 
 
@@ -104,9 +114,8 @@ def _estimate_availability(
     totals: dict[str, int], answered: Counts, trials: Counts, p: float, confidence: float
 ) -> dict[str, float]:
     """Return the numbers of runs, the availability and its interval."""
-    available, low, high = combine_strata(
-        answered, trials, _compute_down_probabilities(len(trials), p), confidence
-    )
+    weights = _compute_down_probabilities(len(trials), p)
+    available, low, high = combine_strata(answered, trials, weights, confidence)
     return {**totals, "available": available, "low": low, "high": high}
 
 

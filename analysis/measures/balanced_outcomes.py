@@ -48,21 +48,25 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     alternatives. This outcome is the theory of the model `matching`, and not an equilibrium of the negotiation.
     """
     runs = described(runs)
-    settings = zip(*(read_field_values(runs, name) for name in ("domain", "capacity", "roles")), strict=True)
-    runs = runs.assign(pie=[_find_pie_size(*setting) for setting in settings]).dropna(subset="pie")
+    domains = read_field_values(runs, "domain")
+    capacities = read_field_values(runs, "capacity")
+    roles = read_field_values(runs, "roles")
+    pie_sizes = [_find_pie_size(*settings) for settings in zip(domains, capacities, roles, strict=True)]
+    runs = runs.assign(pie=pie_sizes).dropna(subset="pie")
     if runs.empty:
         raise InputError(
             "measure balanced-outcomes needs runs in which each party can divide one pie; use domain=pie and "
             "capacity=1, without roles, powers and reservation values"
         )
 
+    final_rows = select_last_steps(parties[parties["run"].isin(runs["run"])])
     gains = {}
     shares = {}
-    for run, rows in select_last_steps(parties[parties["run"].isin(runs["run"])]).groupby("run"):
+    for run, rows in final_rows.groupby("run"):
         # Each link is one session (`table`) with a row for each of its two parties. After sorting, each pair of
         # successive nodes is therefore a link.
         nodes = rows.sort_values("table", kind="stable")["party"].to_numpy(dtype=np.intp)
-        central = int(np.bincount(nodes).argmax())
+        central = int(np.bincount(nodes).argmax())  # the party with most links
         gains[run] = rows["gain"][rows["party"] == central].sum()
         links = np.sort(nodes.reshape(-1, 2))
         shares[run] = _compute_balanced_share(links.tobytes(), central)
@@ -86,7 +90,8 @@ def _compute_balanced_share(links: bytes, node: int) -> float:
     `links` has the pairs of linked nodes, each with the smaller node first. They are bytes, because the cache
     cannot hash an array.
     """
-    lows, highs = np.frombuffer(links, np.intp).reshape(-1, 2).T
-    network = Given(network=Network.from_edges(int(highs.max()) + 1, lows, highs), connected="any")
+    smaller_nodes, larger_nodes = np.frombuffer(links, np.intp).reshape(-1, 2).T
+    node_count = int(larger_nodes.max()) + 1
+    topology = Given(network=Network.from_edges(node_count, smaller_nodes, larger_nodes), connected="any")
     # `dues` returns the theoretical gain of each party
-    return float(Matching(network=network, matching="leaving", rng=0).dues()[node])
+    return float(Matching(network=topology, matching="leaving", rng=0).dues()[node])

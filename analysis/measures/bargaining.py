@@ -36,10 +36,12 @@ _RANGES = {"efficiency": (-inf, 1.0), **dict.fromkeys(_NOT_NEGATIVE, (0.0, inf))
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
+    """Return the share of agreements, the utilities and the efficiency, for a selection of the rows."""
     for setting in ("tactic", "rivals", "domain"):
         table = split_into_parameters(table, setting)
     rows = select_representative_rows(drop_implied_settings(table, "rivals"))
     shown = drop_intervals(rows, "agreed", "utility", "rival_utility")
+    # the pattern also renames `efficiency_low` and `efficiency_high`, the ends of the interval
     shown = shown.rename(columns=lambda name: re.sub(r"^efficiency", "efficiency_of_deals", name))
     return build_digest(shown, "agreed", "utility", "rival_utility", "efficiency_of_deals")
 

@@ -31,7 +31,7 @@ _MEANS = ["traitor_gain", "truth", "excess_cost"]
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    # the parties stop when they almost agree, so the results are not exact
+    # The parties stop as soon as they almost agree, which leaves small errors. Rounding hides them.
     shown = table.round({"more": 6, "excess_cost": 6})
     return build_digest(shown, "factor", "gain", "truth", "more", "excess_cost")
 
@@ -75,7 +75,7 @@ def best_lies(runs: DataFrame) -> DataFrame:
         )
 
     by = factors(runs, "payment", "placement", pooled=["conduct"])
-    is_run_cut = is_cut(runs)
+    is_run_cut = is_cut(runs)  # stopped by a limit of steps or events
     rows = []
     for levels, group in runs.groupby(by, sort=False, dropna=False):
         finished = select_finished_runs(group)
@@ -97,12 +97,13 @@ def _find_best_lie(runs: DataFrame) -> dict[str, float]:
     means = runs.groupby("factor")[_MEANS].mean()
     best_row = int(means["traitor_gain"].to_numpy().argmax())
     factor = float(means.index[best_row])
-    gain, truth, excess_cost = means.iloc[best_row]
+    gain, truth, excess_cost = means.iloc[best_row]  # in the order of `_MEANS`
 
     models: Iterator[Dispatch] = rebuild_models(runs[runs["factor"] == factor])
-    theoretical_gains = [
-        lie(model.units, int(model.traitors[0]), factor, model.scenario.payment).gain for model in models
-    ]
+    theoretical_gains = []
+    for model in models:
+        liar = int(model.traitors[0])
+        theoretical_gains.append(lie(model.units, liar, factor, model.scenario.payment).gain)
     return {
         "factor": factor,
         "gain": gain,

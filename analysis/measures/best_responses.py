@@ -53,13 +53,13 @@ def best_responses(runs: DataFrame) -> DataFrame:
 
 def _pair_tactics(encounters: DataFrame) -> DataFrame:
     """Return the pairs of tactics in a game. `encounters` has two rows for each run, one for each side."""
-    if not have_two_roles(encounters):
+    if not have_two_roles(encounters):  # one matrix of payoffs serves both sides
         game = payoffs(encounters)
         return _pair_tactics_in_role(encounters, game, game)
 
     # side 0 speaks first, and side 1 second
     by_side = [encounters[encounters["side"] == side] for side in (0, 1)]
-    games = [payoffs(of_side) for of_side in by_side]
+    games = [payoffs(side_encounters) for side_encounters in by_side]
     tables = []
     for side, role in enumerate(_ROLES):
         table = _pair_tactics_in_role(by_side[side], games[side], games[1 - side])
@@ -67,20 +67,26 @@ def _pair_tactics(encounters: DataFrame) -> DataFrame:
     return concat(tables, ignore_index=True)
 
 
-def _pair_tactics_in_role(encounters: DataFrame, game: Payoffs, other: Payoffs) -> DataFrame:
-    """Return the pairs of tactics from the encounters in one role. `other` has the payoffs of the opponents' role."""
+def _pair_tactics_in_role(encounters: DataFrame, game: Payoffs, opponent_game: Payoffs) -> DataFrame:
+    """Return the pairs of tactics from the encounters in one role.
+
+    `game` has the payoffs of this role, and `opponent_game` those of the other role. In their matrices, the row is the
+    tactic that gets the payoff, and the column is the tactic that it plays against.
+    """
     pairs = [(entry, opponent) for entry in game.entries for opponent in game.entries]
     by = ["entry", "opponent"]
     finished = select_finished_runs(encounters)
     run_counts = encounters.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
     finished_counts = finished.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
 
-    utilities = game.samples.reshape(len(game.samples), -1)  # a column for each pair
+    # a row for each sample (a replicate or a domain), and a column for each pair; NaN if the two did not meet
+    utilities = game.samples.reshape(len(game.samples), -1)
     intervals = np.array([mean_interval(samples[~np.isnan(samples)]) for samples in utilities.T])
 
-    # `other` can list the tactics in another order, and its rows are the opponents of this role
-    order = [other.entries.index(entry) for entry in game.entries]
-    is_opponent_best = other.best[order][:, order].T
+    # Bring the opponents' matrix into the order of `game`. After transposing, its cell [entry, opponent] says whether
+    # the opponent is a best response to the entry.
+    order = [opponent_game.entries.index(entry) for entry in game.entries]
+    is_opponent_best = opponent_game.best[np.ix_(order, order)].T
 
     table = DataFrame(pairs, columns=by).assign(
         runs=finished_counts,

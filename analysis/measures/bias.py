@@ -43,8 +43,8 @@ def bias(runs: DataFrame) -> DataFrame:
     runs = described(runs)
     by = factors(runs, "controller", "kind")
     finished = select_finished_runs(runs)
-    predictions = [*map(final_disagreement, rebuild_models(finished))]  # in theory
-    expected = Series(predictions, index=finished.index, dtype=float)
+    predictions = [final_disagreement(model) for model in rebuild_models(finished)]
+    theory_by_run = Series(predictions, index=finished.index, dtype=float)
     table = summarise(
         runs,
         by,
@@ -53,5 +53,5 @@ def bias(runs: DataFrame) -> DataFrame:
     )
 
     groups = [runs[name] for name in by]
-    theory = expected.reindex(runs.index).groupby(groups, sort=False, dropna=False).mean()
+    theory = theory_by_run.reindex(runs.index).groupby(groups, sort=False, dropna=False).mean()
     return table.assign(theory=theory.to_numpy())

@@ -13,13 +13,19 @@ from . import measure
 
 __all__ = ["clusters"]
 
+# The parameter `epsilon` in the text of a rule.
+_EPSILON_PATTERN = (
+    r"\(epsilon=[^,]*\)"  # the only parameter, with its brackets
+    r"|, epsilon=[^,)]*"  # after another parameter
+    r"|epsilon=[^,]*, "  # the first of several parameters
+)
+
 
 def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the large clusters with a row for each confidence bound, and a column for each rule."""
-    if table["epsilon"].isna().any():
+    if table["epsilon"].isna().any():  # some rule has no confidence bound, so each rule keeps its own row
         return build_digest(table, "large", "clusters")
-    # remove `epsilon` from the text of each rule, whether it is the only parameter, a later one or the first
-    rules = table["rule"].str.replace(r"\(epsilon=[^,]*\)|, epsilon=[^,)]*|epsilon=[^,]*, ", "", regex=True)
+    rules = table["rule"].str.replace(_EPSILON_PATTERN, "", regex=True)
     with_epsilon_first = table.assign(rule=rules).set_index("epsilon").reset_index()
     return build_digest(with_epsilon_first, "large", across="rule")
 
@@ -46,7 +52,7 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
         of clusters in the Hegselmann-Krause model with many parties on a complete network. It is missing for other
         rules. `epsilon` is the confidence bound of the rule, if it has one.
     """
-    runs = with_clusters(described(runs), parties)
+    runs = with_clusters(described(runs), parties)  # adds the columns `clusters`, `large` and `theory`
     by = factors(runs, "rule")
     table = summarise(
         runs,
@@ -56,5 +62,6 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     )
 
     theory = runs["theory"].groupby([runs[name] for name in by], sort=False, dropna=False).mean()
-    bounds = [getattr(rule, "epsilon", nan) for rule in read_field_values(runs.drop_duplicates(by), "rule")]
-    return table.assign(theory=theory.to_numpy(), epsilon=bounds)
+    rules = read_field_values(runs.drop_duplicates(by), "rule")  # one for each row of the table
+    epsilons = [getattr(rule, "epsilon", nan) for rule in rules]
+    return table.assign(theory=theory.to_numpy(), epsilon=epsilons)

@@ -25,7 +25,8 @@ _COSTS = {"messages": "messages", "bytes": "bytes", "delays": "waited"}
 
 def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the costs with columns for each protocol. `f` is left out if it follows from the other settings."""
-    needs_f = table.duplicated([name for name in list_key_columns(table) if name != "f"]).any()
+    other_settings = [name for name in list_key_columns(table) if name != "f"]
+    needs_f = table.duplicated(other_settings).any()
     return by_protocol(table if needs_f else table.drop(columns="f"), "messages", "delays")
 
 
@@ -33,7 +34,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
     features=("store",),
     needs=("protocol", "nodes", "asked", "answered", "latency", "messages", "bytes", "replicate"),
     digest=_build_main_table,
-    # elections, heartbeats and checkpoints can add messages that the formulas leave out
+    # Only too few messages contradict a formula, because it leaves out elections, heartbeats and checkpoints.
     check=lambda table: table["formula_applies"] & (table["messages"] < table["formula"]),
 )
 def command_cost(runs: DataFrame) -> DataFrame:
@@ -73,38 +74,50 @@ def command_cost(runs: DataFrame) -> DataFrame:
         waited=runs["latency"] * runs["answered"],
     )
     by = factors(runs, "protocol", "nodes", "f", pooled=["commands", *ATTACK_FACTORS])
-    replicate_keys = [*by, "replicate"]
+    marginal = _tabulate_replicates(runs, has_unanswered, [*by, "replicate"])
+    marginal = _add_formulas(marginal)
 
-    # A replicate has no costs only if each of its runs left a command unanswered. It then gets a row without costs,
-    # which is marked in the column `waits`.
-    is_replicate_unanswered = has_unanswered.groupby(number_groups(runs, replicate_keys)).transform("all")
-    unanswered = runs[has_unanswered & is_replicate_unanswered].drop_duplicates(replicate_keys)
-    without_costs = unanswered.filter([*replicate_keys, "status", "termination", "ended"]).assign(waits=True)
-    with_costs = _compute_marginal_costs(runs[~has_unanswered], replicate_keys).assign(waits=False)
-    marginal = concat([with_costs, without_costs], ignore_index=True)
-
-    protocol_names = marginal["protocol"].str.partition("(")[0]
-    points = [*zip(protocol_names, marginal["nodes"], marginal["f"], strict=True)]
-    marginal["formula"] = [_replace_none(messages(*point)) for point in points]
-    marginal["formula_delays"] = [_replace_none(delays(*point)) for point in points]
-    same_messages = np.isclose(marginal["messages"], marginal["formula"])
-    same_delays = np.isclose(marginal["waited"], marginal["formula_delays"])
-    is_exact = same_messages & same_delays
-
-    waits = marginal["waits"]
-    exact = Outcome(
-        Series(is_exact, dtype=float).mask(waits), is_share=True, gaps={"inconclusive": waits}, bounds=(0, 1)
-    )
-    table = summarise(
-        marginal,
-        by,
-        shares={"exact": exact},
-        means={name: build_duration(marginal[column], waits, least=None) for name, column in _COSTS.items()},
-    )
+    # `build_duration` notes the replicates that are still waiting. With `least=None`, intervals can extend below 0.
+    costs = {
+        name: build_duration(marginal[column], marginal["waits"], least=None)
+        for name, column in _COSTS.items()
+    }
+    table = summarise(marginal, by, shares={"exact": _judge_exactness(marginal)}, means=costs)
     table = table.merge(marginal[[*by, "formula", "formula_delays"]].drop_duplicates(), on=by)
 
     applies = runs[by].assign(formula_applies=is_lockstep(runs, clients=1, reads=0))
     return table.merge(applies.drop_duplicates(by), on=by)
+
+
+def _tabulate_replicates(runs: DataFrame, has_unanswered: "Series[bool]", keys: list[str]) -> DataFrame:
+    """Return a row for each replicate, with the costs of one more command. The columns `keys` identify a replicate.
+
+    If every run of a replicate left a command unanswered, its row has no costs, and its column `waits` is true.
+    """
+    is_replicate_unanswered = has_unanswered.groupby(number_groups(runs, keys)).transform("all")
+    unanswered = runs[has_unanswered & is_replicate_unanswered].drop_duplicates(keys)
+    without_costs = unanswered.filter([*keys, "status", "termination", "ended"]).assign(waits=True)
+    with_costs = _compute_marginal_costs(runs[~has_unanswered], keys).assign(waits=False)
+    return concat([with_costs, without_costs], ignore_index=True)
+
+
+def _add_formulas(marginal: DataFrame) -> DataFrame:
+    """Add the theoretical numbers of messages (`formula`) and of message delays; NaN if there is no formula."""
+    protocol_names = marginal["protocol"].str.partition("(")[0]  # without the parameters
+    points = list(zip(protocol_names, marginal["nodes"], marginal["f"], strict=True))
+    return marginal.assign(
+        formula=[_replace_none(messages(protocol, n, f)) for protocol, n, f in points],
+        formula_delays=[_replace_none(delays(protocol, n, f)) for protocol, n, f in points],
+    )
+
+
+def _judge_exactness(marginal: DataFrame) -> Outcome:
+    """Return whether the costs of each replicate equal the formulas. A replicate without costs is inconclusive."""
+    same_messages = np.isclose(marginal["messages"], marginal["formula"])
+    same_delays = np.isclose(marginal["waited"], marginal["formula_delays"])
+    is_exact = Series(same_messages & same_delays, dtype=float)
+    waits = marginal["waits"]
+    return Outcome(is_exact.mask(waits), is_share=True, gaps={"inconclusive": waits}, bounds=(0, 1))
 
 
 def _compute_marginal_costs(runs: DataFrame, keys: list[str]) -> DataFrame:
@@ -114,14 +127,13 @@ def _compute_marginal_costs(runs: DataFrame, keys: list[str]) -> DataFrame:
     most = ordered[~ordered.duplicated(keys, keep="last")].set_index(keys)
     most = most.loc[fewest.index]
 
-    counted = ["asked", *_COSTS.values()]
+    counted = ["asked", *_COSTS.values()]  # `asked` is the number of commands that the clients sent
     # if a group has only one number of commands, nothing is subtracted
     baseline = fewest[counted].astype(float).where(fewest["commands"] < most["commands"], 0.0)
-    marginal = most[counted].astype(float) - baseline
-    is_ok = (
-        marginal["asked"].notna() & (fewest.get("status", "ok") == "ok") & (most.get("status", "ok") == "ok")
-    )
-    marginal = marginal.div(marginal["asked"], axis="index").reset_index()
+    increase = most[counted].astype(float) - baseline
+    have_both_finished = (fewest.get("status", "ok") == "ok") & (most.get("status", "ok") == "ok")
+    is_ok = increase["asked"].notna() & have_both_finished
+    marginal = increase.div(increase["asked"], axis="index").reset_index()
     return marginal.assign(status=np.where(is_ok.to_numpy(), "ok", "failed"))
 
 

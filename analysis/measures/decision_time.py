@@ -20,7 +20,10 @@ __all__ = ["decision_time"]
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    """Return the worst results of any scheduler and stabilisation time. Networks that never stabilise have a column."""
+    """Return the worst results of any scheduler and stabilisation time.
+
+    The share of decided runs in networks that never stabilise gets its own column, `decided_if_never_stable`.
+    """
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     by = [name for name in list_key_columns(table) if name not in ("stable_from", "scheduler")]
     groups = number_groups(table, by)
@@ -30,17 +33,20 @@ def _build_main_table(table: DataFrame) -> DataFrame:
     safety = table.filter(["safe", "safe_upper"])
     decisions = table.filter(["decided", "decided_upper"])
     if_stable = decisions.where(is_stable)
-    if_never_stable = decisions.mask(is_stable).rename(
+    if_never_stable = decisions.where(~is_stable).rename(
         columns=lambda name: name.replace("decided", "decided_if_never_stable")
     )
-    shares = safety.join(if_stable).join(if_never_stable).groupby(groups).min()
+    shares = safety.join(if_stable).join(if_never_stable)
+    worst_shares = shares.groupby(groups).min()
 
     settings = table[by].groupby(groups).first()
-    worst = settings.join(shares).assign(
+    worst = settings.join(worst_shares).assign(
         latest=table["latest"].groupby(groups).max(),
+        # the number of runs that were still waiting for a decision
         latest_unfinished=count_gaps(table, "after", "unfinished").groupby(groups).sum(),
     )
-    return worst.drop(columns=[name for name in ("nodes", "conduct") if table[name].nunique() == 1])
+    constant_settings = [name for name in ("nodes", "conduct") if table[name].nunique() == 1]
+    return worst.drop(columns=constant_settings)
 
 
 @measure(
@@ -73,16 +79,15 @@ def decision_time(runs: DataFrame) -> DataFrame:
     runs = runs.assign(after=quantities["after"].of(runs))
 
     by = factors(runs, "protocol", "nodes", "traitors", "conduct", "stable_from", named=["channel"])
+    last_decision = build_duration(runs["last_decision"].mask(is_undecided), unfinished=is_undecided)
+    # A time after stabilisation exists only if the network stabilises. It can be negative, so it has no least value.
+    is_stable = np.isfinite(runs["stable_from"])
+    after = build_duration(runs["after"], unfinished=is_undecided & is_stable, least=None)
     table = summarise(
         runs,
         by,
         shares={"safe": judge_safety(runs), "decided": judge_termination(runs)},
-        means={
-            "last_decision": build_duration(runs["last_decision"].mask(is_undecided), is_undecided),
-            "after": build_duration(
-                runs["after"], is_undecided & np.isfinite(runs["stable_from"]), least=None
-            ),
-        },
+        means={"last_decision": last_decision, "after": after},
     )
     latest = runs.groupby(by, sort=False, dropna=False)["after"].max().to_numpy()
     return table.assign(latest=latest, **guarantee_counts(runs, by))

@@ -23,13 +23,14 @@ def _compute_lost_gains(runs: DataFrame, gains: "Series[float]", by: Sequence[st
     present = [name for name in (*by, "replicate") if name in runs.columns]
     keys = [name for name in present if name != "defences"]
     has_all_defences = runs["defences"] == "all defences"
-    best = runs.loc[has_all_defences, keys].assign(best=gains[has_all_defences]).drop_duplicates(keys)
-    matched = runs[keys].merge(best, how="left", on=keys)
-    return matched["best"].set_axis(runs.index) - gains
+    defended = runs.loc[has_all_defences, keys].assign(defended_gain=gains[has_all_defences])
+    matched = runs[keys].merge(defended.drop_duplicates(keys), how="left", on=keys)
+    return matched["defended_gain"].set_axis(runs.index) - gains
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the gain under the most harmful attack at each point with liars, by kind of averaging."""
+    # A key such as "conduct.value" is a parameter of the setting before the dot.
     by = [key for key in list_key_columns(table) if key.partition(".")[0] not in _ATTACK_SETTINGS]
     lying_servers = table.get("faulty", 0 * table["runs"])  # a column of zeros if the table lacks `faulty`
     has_liars = (table["traitors"] > 0) | (lying_servers > 0)
@@ -38,21 +39,29 @@ def _build_main_table(table: DataFrame) -> DataFrame:
     # split the name of each set of defences into the columns `averaging`, `quorum` and `proofs`
     defence_columns = DataFrame([BY_NAME[name] for name in worst["defences"]], index=worst.index)
     rows = worst.assign(**defence_columns, lying_servers=lying_servers)
+    return _spread_gains(_arrange_rows(rows, by, have_servers_lied=bool(lying_servers.any())))
 
+
+def _arrange_rows(rows: DataFrame, by: Sequence[str], *, have_servers_lied: bool) -> DataFrame:
+    """Sort the rows of the main table, and select its columns. `by` has the settings that tell the rows apart."""
     # a defence gets a column only if some row lacks it
     sometimes_missing = [name for name in ("quorum", "proofs") if not rows[name].all()]
     settings = [key for key in by if key not in ("defences", "traitors", *sometimes_missing)]
-    if "faulty_servers" not in by and lying_servers.any():
-        settings.append("lying_servers")  # by default, their number follows from that of the traitors
-    # honest servers and complete defences come first
+    # Unless the setting `faulty_servers` gives the number of lying servers, it follows from that of the traitors.
+    if "faulty_servers" not in by and have_servers_lied:
+        settings.append("lying_servers")
+
+    # Rows with fewer lying servers come first. Among them, rows with a defence come before rows without it.
     sort_keys = ["faulty_servers", *sometimes_missing] if "faulty_servers" in by else sometimes_missing
-    ascending = [name not in sometimes_missing for name in sort_keys]
+    ascending = [name == "faulty_servers" for name in sort_keys]
     rows = rows.sort_values(sort_keys, ascending=ascending, kind="stable")
-    rows = rows[
+    return rows[
         [*settings, *sometimes_missing, "traitors", "averaging", "runs", "gain", "gain_low", "gain_high"]
     ]
 
-    # each kind of averaging gets a column such as "averaging=trimmed", and two for the ends of its interval
+
+def _spread_gains(rows: DataFrame) -> DataFrame:
+    """Give each kind of averaging a column of gains, such as "averaging=trimmed", and two for their interval."""
     gains = spread_levels(rows, "averaging", "gain")
     for end in ("_low", "_high"):
         interval_ends = spread_levels(rows, "averaging", f"gain{end}").filter(like="averaging=")
@@ -63,6 +72,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
 @measure(
     needs=(*DEFENCES, "traitors", "honest_gain", "surplus", "price_bias", "stolen", "hashes", "messages"),
     digest=_build_main_table,
+    # `0 * table["runs"]` is a column of zeros, for results of earlier versions, which lack `beyond`
     check=lambda table: table.get("beyond", 0 * table["runs"]) > 0,
 )
 def defences(runs: DataFrame) -> DataFrame:
@@ -93,6 +103,7 @@ def defences(runs: DataFrame) -> DataFrame:
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)
     groups = [runs[name] for name in by]
+    # Each harm is a ratio of two means. Every run gets a term, and the mean of the terms in a group is this ratio.
     shares = {
         name: compute_ratio_terms(numerator, denominator, groups)
         for name, (numerator, denominator) in harms(runs).items()
@@ -109,7 +120,11 @@ def defences(runs: DataFrame) -> DataFrame:
         },
         ranges=dict.fromkeys(("price_error", "stolen", "imbalance", "disagreement"), (0.0, inf)),
     )
+    return table.join(_summarise_attacks(runs, by))
 
+
+def _summarise_attacks(runs: DataFrame, by: list[str]) -> DataFrame:
+    """Return the column `chosen` of the table, and `faulty`, `covered` and `beyond` if the runs have their data."""
     marked_runs = runs.assign(chosen=runs["placement"] != "random")
     aggregations = {"chosen": "any"}
     if "faulty" in runs.columns:
@@ -120,4 +135,4 @@ def defences(runs: DataFrame) -> DataFrame:
         marked_runs = marked_runs.assign(covered=covered, beyond=beyond)
         aggregations |= {"covered": "sum", "beyond": "sum"}
     counts = marked_runs.groupby(by, sort=False, dropna=False, observed=True).agg(aggregations)
-    return table.join(counts.reset_index(drop=True))
+    return counts.reset_index(drop=True)

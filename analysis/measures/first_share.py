@@ -14,9 +14,13 @@ from . import measure
 
 __all__ = ["first_share"]
 
+_FLOAT_TOLERANCE = 1e-12
+
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    shown = drop_intervals(select_representative_rows(drop_implied_settings(table, "domain")))
+    rows = select_representative_rows(drop_implied_settings(table, "domain"))
+    shown = drop_intervals(rows)
+    # `number` formats a value, and returns an empty text if it is missing
     deadlines = [number(deadline) or "none" for deadline in shown["deadline"]]
     return build_digest(shown.assign(deadline=deadlines), "share", "theory", "within", keep="second")
 
@@ -47,18 +51,23 @@ def first_share(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     runs = runs[is_equilibrium.of(runs).astype(bool)]
+    # the theoretical division of each run's pie; None if the theory does not apply
     divisions = division.of(runs)
     runs = runs[divisions.notna()]
     divisions = divisions[divisions.notna()]
     require_rows_and_columns(runs, (), "measure first-share (runs in which a pie is divided in equilibrium)")
-    runs = runs.assign(first=[pie.discounts[0] for pie in divisions])
-    runs = runs.assign(second=[pie.discounts[1] for pie in divisions])
-    runs = runs.assign(theory=[pie.share for pie in divisions], error=[pie.error for pie in divisions])
+    runs = runs.assign(
+        first=[predicted.discounts[0] for predicted in divisions],
+        second=[predicted.discounts[1] for predicted in divisions],
+        theory=[predicted.share for predicted in divisions],
+        error=[predicted.error for predicted in divisions],
+    )
 
     # `theory` and `error` follow from the settings; grouping by them carries them into the table
     by = [*factors(runs, "first", "second", "deadline", "domain"), "theory", "error"]
     table = summarise(runs, by, means=("share", "round"))
-    deals = runs["share"].notna().groupby([runs[name] for name in by], sort=False, dropna=False).sum()
+    has_deal = runs["share"].notna()
+    deals = has_deal.groupby([runs[name] for name in by], sort=False, dropna=False).sum()
     table.insert(len(by) + 2, "deals", deals.to_numpy())  # after the keys, `runs` and `failed`
 
     difference = table["share"] - table["theory"]
@@ -68,5 +77,5 @@ def first_share(runs: DataFrame) -> DataFrame:
         theory=table["theory"],
         difference=difference,
         error=table["error"],
-        within=np.abs(difference) <= table["error"] + 1e-12,
+        within=np.abs(difference) <= table["error"] + _FLOAT_TOLERANCE,
     )

@@ -16,13 +16,14 @@ from . import measure
 
 __all__ = ["language_models"]
 
-_ROUNDING = 1e-9
+_ROUNDING = 1e-9  # a smaller loss is a rounding error
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    """Return the deals and gains, and the counts of runs that the model ended. A script is marked as such."""
+    """Return the deals and gains. Bad deals and unusable answers get their columns only if some occurred."""
     # shorten "language-model(model=NAME, ...)" to "NAME, ..."
     speakers = table["speaker"].str.replace(r"^language-model\((?:model=)?(.*)\)$", r"\1", regex=True)
+    # the name "scripted" stands for a script that answers in place of a language model
     speakers = speakers.str.replace(r"^scripted(?=,|$)", "script, no language model", regex=True)
     shown = drop_implied_settings(table.assign(speaker=speakers), "deadline")
     occurred = [name for name in ("below_reservation", "invalid", "refused", "filtered") if table[name].any()]
@@ -82,16 +83,21 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
         ranges={"texts_agree": (0.0, 1.0), **dict.fromkeys(distances, (0.0, inf))},
     )
 
-    moves = _select_model_moves(runs, offers)
-    # for invalid, refused and filtered answers, mark the rows in which the model gave such an answer
-    stops = {}
-    for ending in UNANSWERED:
-        stopped_rows = moves.index[moves["move"] == ending.value]
-        stops[ending.value] = runs.index.isin(stopped_rows)
-    counts = runs[by].assign(**stops).groupby(by, sort=False, dropna=False).sum()
-    for name in stops:
-        table.insert(len(by) + 2, name, counts[name].to_numpy(dtype=int))  # after `runs` and `failed`
+    unanswered_counts = _count_unanswered_runs(runs, offers, by)
+    for name in unanswered_counts.columns:
+        counts = unanswered_counts[name].to_numpy(dtype=int)
+        table.insert(len(by) + 2, name, counts)  # after the settings, `runs` and `failed`
     return table
+
+
+def _count_unanswered_runs(runs: DataFrame, offers: DataFrame, by: list[str]) -> DataFrame:
+    """Count the runs of each group in which the model's answer was invalid, refused or filtered, in three columns."""
+    moves = _select_model_moves(runs, offers)
+    has_ended_with = {}
+    for ending in UNANSWERED:
+        ended_rows = moves.index[moves["move"] == ending.value]
+        has_ended_with[ending.value] = runs.index.isin(ended_rows)
+    return runs[by].assign(**has_ended_with).groupby(by, sort=False, dropna=False).sum()
 
 
 def _select_model_moves(runs: DataFrame, offers: DataFrame) -> DataFrame:
@@ -101,11 +107,10 @@ def _select_model_moves(runs: DataFrame, offers: DataFrame) -> DataFrame:
 
 def _find_offered_shares(runs: DataFrame, offers: DataFrame) -> "Series[float]":
     """Return the share that a responder in an ultimatum game was offered; NaN for other rows."""
-    first_offers = offers[offers["move"] == "offer"].drop_duplicates("run").set_index("run")["outcome"]
+    first_offers = offers[offers["move"] == "offer"].drop_duplicates("run")
+    first_outcomes = runs["run"].map(first_offers.set_index("run")["outcome"])
     domains = read_field_values(runs, "domain")
-    shares = Series(
-        map(_compute_second_share, domains, runs["run"].map(first_offers)), index=runs.index, dtype=float
-    )
+    shares = Series(map(_compute_second_share, domains, first_outcomes), index=runs.index, dtype=float)
     is_ultimatum = runs["deadline"].astype(str) == "1"
     is_responder = runs["seat"] == SEATS[1]
     return shares.where(is_ultimatum & is_responder)
@@ -118,15 +123,18 @@ def _compute_second_share(domain: object, outcome: object) -> float | None:
     """
     if not (isinstance(domain, Pie) and isinstance(outcome, str)):
         return None
-    return round(domain.size - float(outcome.removeprefix("share=")), 9)
+    first_share = float(outcome.removeprefix("share="))
+    return round(domain.size - first_share, 9)
 
 
 def _compute_text_agreement(runs: DataFrame, offers: DataFrame) -> "Series[float]":
     """Return for each row the share of the model's offers that agree with their texts; NaN if no text states one."""
-    offered = _select_model_moves(runs, offers).query("move == 'offer'")
+    model_offers = _select_model_moves(runs, offers).query("move == 'offer'")
     domains = list(read_field_values(runs, "domain"))
+    # A verdict is 1, 0, or NaN if the text proposes no number. A text may also name the second party's share of a pie.
     verdicts = [
         agrees(text, outcome, _compute_second_share(domains[row], outcome))
-        for row, text, outcome in offered[["text", "outcome"]].itertuples()
+        for row, text, outcome in model_offers[["text", "outcome"]].itertuples()
     ]
-    return Series(verdicts, index=offered.index, dtype=float).groupby(level=0).mean().reindex(runs.index)
+    verdicts_by_row = Series(verdicts, index=model_offers.index, dtype=float)
+    return verdicts_by_row.groupby(level=0).mean().reindex(runs.index)

@@ -35,16 +35,23 @@ def _build_main_table(table: DataFrame) -> DataFrame:
         wanted = ("traitor_gain", "traitor_due", "honest_gain", "honest_due")
     columns = [name for name in wanted if name in table.columns]
     caught = ("caught",) if "caught" in table.columns else ()
+    main_column, *other_columns = columns
 
-    rows = drop_implied_settings(split_into_parameters(lies if len(lies) else table, "valuation"), "trader")
-    rows = rows.sort_values(columns[0], ascending=False, kind="stable")
+    rows = lies if len(lies) else table
+    rows = drop_implied_settings(split_into_parameters(rows, "valuation"), "trader")
+    rows = rows.sort_values(main_column, ascending=False, kind="stable")
     if len(rows) > _MAX_ROWS:
-        # Take evenly spaced rows among those with a value, which come first. Then add a row for each missing level.
-        ranked_count = rows[columns[0]].count() or len(rows)
-        positions = np.linspace(0, ranked_count - 1, min(ranked_count, _MAX_ROWS)).round().astype(int)
-        spaced = rows.iloc[positions]
-        rows = rows.loc[rows.index.isin(add_missing_levels(rows, spaced).index)]
-    return build_digest(drop_intervals(rows, *columns[1:], *caught), *columns, *caught, keep="traitors")
+        rows = _thin_out_rows(rows, main_column)
+    return build_digest(drop_intervals(rows, *other_columns, *caught), *columns, *caught, keep="traitors")
+
+
+def _thin_out_rows(rows: DataFrame, sorted_by: str) -> DataFrame:
+    """Return evenly spaced rows of a sorted table, and a row for each level of a setting that they lack."""
+    # Rows without a value come last. They count only if no row has a value.
+    ranked_count = rows[sorted_by].count() or len(rows)
+    positions = np.linspace(0, ranked_count - 1, min(ranked_count, _MAX_ROWS)).round().astype(int)
+    selected = add_missing_levels(rows, rows.iloc[positions])
+    return rows.loc[rows.index.isin(selected.index)]  # in their original order
 
 
 @measure(
@@ -76,7 +83,7 @@ def liars(runs: DataFrame) -> DataFrame:
         `traitor_change_sure` are true, false or missing. Treaties lack `breached` and `caught_by`, because their liars
         are caught only if they vote twice. A `Society` also lacks the benchmarks, `surplus` and `caught`.
     """
-    runs = _add_changes(described(runs), own_changes=list_changes(runs))
+    runs = _add_changes(described(runs), recorded_changes=list_changes(runs))
     by = factors(runs, "conduct", "traitors")
     columns_by_name = {name: name for name in (*_GAINS, *_CHANGES)}
     columns_by_name |= {"surplus": "surplus_share", "breached": "breached"}
@@ -84,15 +91,18 @@ def liars(runs: DataFrame) -> DataFrame:
         name: column for name, column in columns_by_name.items() if column in runs.columns
     }
     if "caught_share" in runs.columns:
+        # the padding widens the interval, to allow for rare runs with the share 0 or 1
         means["caught"] = Outcome(runs["caught_share"].astype(float), bounds=(0, 1)).pad_as_fraction()
 
     table = summarise(runs, by, means=means, ranges={"breached": (0, inf)})
     # a change is significant only if it exceeds a millionth of the greatest mean gain
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
+
+    def summarise_changes(confidence: float) -> DataFrame:
+        return summarise(runs, by, means=_CHANGES, confidence=confidence)
+
     for change in _CHANGES:
-        is_sure = mark_significant_rows(
-            lambda level: summarise(runs, by, means=_CHANGES, confidence=level), change, -rounding, rounding
-        )
+        is_sure = mark_significant_rows(summarise_changes, change, least=-rounding, greatest=rounding)
         table[f"{change}_sure"] = Series(is_sure, dtype="boolean").mask(table[change].isna())
 
     if "caught_by" not in runs.columns:
@@ -102,28 +112,30 @@ def liars(runs: DataFrame) -> DataFrame:
     return table.merge(ways.reset_index(), on=by, how="left")
 
 
-def _add_changes(runs: DataFrame, own_changes: list[str]) -> DataFrame:
+def _add_changes(runs: DataFrame, recorded_changes: list[str]) -> DataFrame:
     """Add the surplus, the share of caught traitors, and the changes against the control runs.
 
-    Without control runs, the `own_changes` that accord has given the runs stay, and the other changes are NaN.
+    `recorded_changes` names the columns of changes that the runs already have, against `traitors=0`. Without control
+    runs, these columns stay, and the other changes are NaN.
     """
     liar_count = runs["traitors"]
     honest_count = runs["nodes"] - liar_count
     if "honest_due" in runs.columns:
-        gain, due = (
-            honest_count * runs[f"honest_{kind}"]
-            + (liar_count * runs[f"traitor_{kind}"].astype(float)).fillna(0)
-            for kind in ("gain", "due")
-        )
+        # The gains are means over a group. Those of the traitors are NaN if there are none.
+        gain_of_liars = (liar_count * runs["traitor_gain"].astype(float)).fillna(0)
+        due_of_liars = (liar_count * runs["traitor_due"].astype(float)).fillna(0)
+        gain = honest_count * runs["honest_gain"] + gain_of_liars
+        due = honest_count * runs["honest_due"] + due_of_liars
         runs = runs.assign(surplus_share=(gain / due).where(due > 0))
     if "caught" in runs.columns:
         runs = runs.assign(caught_share=(runs["caught"] / liar_count).where(liar_count > 0))
 
     if "control" not in runs.columns:
-        return runs.assign(**{change: nan for change in _CHANGES if change not in own_changes})
-    has_own_changes = set(own_changes).issuperset(_CHANGES)
-    if has_own_changes and _lacks_traitors_in_controls(runs):
-        return runs  # the mean gains of the controls are those of other parties
+        return runs.assign(**{change: nan for change in _CHANGES if change not in recorded_changes})
+    are_all_recorded = set(recorded_changes).issuperset(_CHANGES)
+    if are_all_recorded and _lacks_traitors_in_controls(runs):
+        # In such controls, `honest_gain` is the mean of all parties, so a difference would compare different parties.
+        return runs
     changes = subtract_control_runs(runs, ["honest_gain", "traitor_gain"])
     return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
 
@@ -135,4 +147,4 @@ def _lacks_traitors_in_controls(runs: DataFrame) -> bool:
 
 def _join_distinct_ways(ways: "Series[str]") -> str:
     """Return the ways in which traitors were caught in any run. Each text lists ways, separated by spaces."""
-    return " ".join(sorted({way for of_run in ways.dropna() for way in str(of_run).split()}))
+    return " ".join(sorted({way for text in ways.dropna() for way in str(text).split()}))

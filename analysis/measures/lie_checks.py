@@ -40,6 +40,7 @@ def lie_checks(runs: DataFrame) -> DataFrame:
     groups = [runs[name] for name in by]
     lies = runs["lies"].astype(float)
     count_columns = {"caught": "lies_caught", **{str(check): f"caught_{check}" for check in Check}}
+    # Each share is a ratio of two means. Every run gets a term, and the mean of the terms in a group is this ratio.
     shares = {
         name: compute_ratio_terms(runs[column].astype(float), lies, groups)
         for name, column in count_columns.items()

@@ -8,14 +8,14 @@ from ..statistics.endings import judge_properties
 from ..statistics.excerpts import add_missing_levels
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals
-from ..subjects.locks import variance as predicted
+from ..subjects.locks import variance as predicted_variance
 from . import measure
 
 __all__ = ["locks"]
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    """Return the rows with the most threads, followed by a row for each level that they lack."""
+    """Return the rows with the most threads, followed by a row for each level of a setting that they lack."""
     with_most_threads = table[table["threads"] == table["threads"].max()]
     shown = drop_intervals(add_missing_levels(table, with_most_threads))
     return build_digest(shown, "safe", "mean_wait", "variance_wait", "transfers", "messages", keep="threads")
@@ -54,5 +54,6 @@ def locks(runs: DataFrame) -> DataFrame:
     table = summarise(
         runs, by, shares={"safe": judge_properties(runs, "agreement")}, means={**means, **traffic}
     )
-    theory = predicted.of(runs.drop_duplicates(by)).astype(float)
+    first_runs = runs.drop_duplicates(by)  # one for each row of the table
+    theory = predicted_variance.of(first_runs).astype(float)
     return table.assign(variance_theory=theory.to_numpy())

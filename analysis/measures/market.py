@@ -21,7 +21,6 @@ _MEANS = (
 _NOT_NEGATIVE = ("alpha", "alpha_first", "alpha_last", "spread", "profit_dispersion", "trades", "shouts_made")
 _RANGES = {"efficiency": (-inf, 1.0), **dict.fromkeys(_NOT_NEGATIVE, (0.0, inf))}
 _LOSSES = ("tax_revenue", "realised_loss", "deadweight_loss")
-_POINT = ("valuation", "institution", "trader")
 
 
 def _is_auction(institution: str) -> bool:
@@ -71,6 +70,7 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
         auction with private values and equilibrium bids.
     """
     runs = described(runs)
+    # Each step after step 0 is one trading period. Its `disagreement` is the range of its prices.
     periods = steps[steps["step"] > 0].sort_values(["run", "step"]).groupby("run")
     runs = runs.assign(
         off_price=runs["price"] - runs["equilibrium_price"],
@@ -79,13 +79,12 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
         spread=runs["run"].map(periods["disagreement"].mean()),
     )
 
-    by = factors(runs, *_POINT)
-    money_columns = [
-        name for name in (*_LOSSES, "revenue") if name in runs.columns
-    ]  # earlier versions lack them
+    by = factors(runs, "valuation", "institution", "trader")
+    # results of earlier versions lack these columns
+    money_columns = [name for name in (*_LOSSES, "revenue") if name in runs.columns]
     table = summarise(runs, by, means=(*_MEANS, *money_columns), ranges=_RANGES)
 
-    theory = runs.drop_duplicates(by).copy()
+    theory = runs.drop_duplicates(by).copy()  # one run for each row of the table
     forecasts = forecast.of(theory)
     if "revenue" in money_columns:
         theory["revenue_theory"] = auction_revenue.of(theory).astype(float)

@@ -87,11 +87,11 @@ def message_cost(runs: DataFrame) -> DataFrame:
         "measure message-cost (runs without traitors in which all parties decided)",
     )
     runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
-    arguments = runs[["protocol", "nodes", "f"]]
-    formula = arguments.apply(lambda row: _predict_messages(*row), axis=1).astype(float)
-    runs = runs.assign(
-        formula=formula, formula_applies=formula.notna() & is_lockstep(runs, initial="bits(p=1.0)")
-    )
+    formula_arguments = runs[["protocol", "nodes", "f"]]
+    formula = formula_arguments.apply(lambda row: _predict_messages(*row), axis=1).astype(float)
+    # the formulas assume that each message takes one round, and that all inputs are 1
+    is_formula_case = is_lockstep(runs, initial="bits(p=1.0)")
+    runs = runs.assign(formula=formula, formula_applies=formula.notna() & is_formula_case)
 
     by = factors(runs, "protocol", "nodes", "f", pooled=ATTACK_FACTORS)
     is_exact = runs["messages"] == runs["formula"]
@@ -101,18 +101,16 @@ def message_cost(runs: DataFrame) -> DataFrame:
         gaps={"inconclusive": is_undecided},
         bounds=(0, 1),
     )
-    table = summarise(
-        runs,
-        by,
-        shares={"exact": exact},
-        means={
-            name: build_duration(runs[name].mask(is_undecided), is_undecided)
-            for name in ("messages", "bytes")
-        },
-    )
+    # Undecided runs have no final cost. `build_duration` notes them as unfinished, as it does for a waiting time.
+    costs = {
+        name: build_duration(runs[name].mask(is_undecided), unfinished=is_undecided)
+        for name in ("messages", "bytes")
+    }
+    table = summarise(runs, by, shares={"exact": exact}, means=costs)
     return table.merge(runs[[*by, "formula", "formula_applies"]].drop_duplicates(by), on=by)
 
 
 def _predict_messages(protocol: str, n: int, f: int) -> float:
+    """Return the number of messages by the formula of a protocol; NaN if it has none, or if n is 0."""
     count = messages(protocol, n, f) if n else None
     return np.nan if count is None else count

@@ -9,13 +9,12 @@ from ..runs.sizes import count_parties, separate_sizes
 from ..statistics.digests import build_digest, drop_implied_settings
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
-from ..subjects.bargaining import proposer_share as predicted
+from ..subjects.bargaining import proposer_share as predicted_share
 from . import measure
 
 __all__ = ["proposer_share"]
 
 _ROUNDING = 1e-9
-_POINT = ("recognition", "quota", "discount")
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
@@ -52,20 +51,19 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     runs = runs.assign(nodes=count_parties(runs), needed=_count_needed_votes(runs))
-    theory_for_proposer = predicted.of(runs).astype(float)
+    theory_for_proposer = predicted_share.of(runs).astype(float)
     # without a proposer, the theory returns the mean over all proposers
-    mean_theory = predicted.of(runs.assign(proposer=nan)).astype(float)
+    mean_theory = predicted_share.of(runs.assign(proposer=nan)).astype(float)
     runs = separate_sizes(runs.assign(theory=mean_theory))
 
-    by = factors(runs, *_POINT, "nodes", "needed")
+    by = factors(runs, "recognition", "quota", "discount", "nodes", "needed")
+    is_exact = (runs["proposer_share"] - theory_for_proposer).abs() < _ROUNDING
     table = summarise(
         runs,
         by,
         shares={
             "at_once": (runs["round"] == 0).fillna(False),
-            "exact": judge_awaited_event(
-                runs, (runs["proposer_share"] - theory_for_proposer).abs() < _ROUNDING
-            ),
+            "exact": judge_awaited_event(runs, is_exact),  # inconclusive if the step limit came first
         },
         means=("proposer_share", "partner_share", "coalition", "welfare"),
     )
@@ -75,7 +73,7 @@ def proposer_share(runs: DataFrame) -> DataFrame:
 def _count_needed_votes(runs: DataFrame) -> "Series[int]":
     """Return the number of votes that a proposal needs.
 
-    Failed runs get this number from runs with the same network and quota.
+    Failed runs get this number from runs with the same network and quota. It is 0 if all of these failed.
     """
     needed = runs["needed"].fillna(runs.groupby(["network", "quota"])["needed"].transform("first"))
     return needed.fillna(0).astype(int)

@@ -29,6 +29,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
     by = [name for name in list_key_columns(table) if name != "nodes"]
     largest = table.groupby(by, dropna=False)["nodes"].transform("max")
     never_solved = "> " + largest.map(number)
+    # `number` formats a value, and returns an empty text if it is missing
     observed = table["solved_from"].map(number).where(table["solved_from"].notna(), never_solved)
     proven = table["least"].map(number).replace("", "no proof")
     table = table.assign(
@@ -79,31 +80,36 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
 
     other_settings = [name for name in list_key_columns(table) if name != "nodes"]
     return table.assign(
-        solved_from=passed_from(table, other_settings, "nodes", 1 - table["solved"]),
-        safe_from=passed_from(table, other_settings, "nodes", table["unsafe"]),
+        solved_from=passed_from(table, other_settings, "nodes", failures=1 - table["solved"]),
+        safe_from=passed_from(table, other_settings, "nodes", failures=table["unsafe"]),
     )
 
 
 def _describe_point(point: DataFrame) -> dict[str, Any]:
-    """Return the other columns of a row: the worst attack, the proven bound and the violations."""
+    """Return the worst attack, the proven bound and the violations, given the runs of one row of the table."""
     first_run = point.head(1)
     # `f` is the number of traitors that the protocol is set up to tolerate; without it, use their actual number
     faulty = first_run["f"].astype("Int64").fillna(first_run["traitors"]).astype(int)
     finished = select_finished_runs(point)
     covered = finished[finished["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
+
+    # an attack is a pair of a conduct and a placement
     attacks = [finished[name] for name in ATTACK_FACTORS]
     solved_by_attack = finished["solved"].groupby(attacks, sort=False).mean()
     worst_attack = ""
     if (solved_by_attack < 1).any():
-        worst_attack = ", ".join(solved_by_attack.sort_values(kind="stable").index[0])
+        conduct, placement = solved_by_attack.sort_values(kind="stable").index[0]
+        worst_attack = f"{conduct}, {placement}"
+
+    unsafe_conducts = finished.loc[is_unsafe(finished), "conduct"].value_counts().index  # most frequent first
     return {
         "worst": solved_by_attack.min(),
         "worst_attack": worst_attack,
         "least": proven_bound.of(first_run.assign(faulty=faulty)).iloc[0],
         "open": (covered["termination"] == "inconclusive").sum(),
         "first_broken": broken["run"].min() if len(broken) else pd.NA,
-        "unsafe_by": _SEPARATOR.join(finished.loc[is_unsafe(finished), "conduct"].value_counts().index),
+        "unsafe_by": _SEPARATOR.join(unsafe_conducts),
     }
 
 

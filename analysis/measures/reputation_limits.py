@@ -11,23 +11,28 @@ __all__ = ["reputation_limits"]
 
 
 def _select_attacks_in_variants(table: DataFrame) -> DataFrame:
-    """Return the most harmful attacks in the markets after the first. `market` says how they differ from it."""
-    points = worst(table)
-    by = settings_of(table)
+    """Return the most harmful attacks in the variants, which are all markets except the first one.
+
+    The column `market` then says how a variant differs from the first market. Without variants, return the attacks in
+    the first market.
+    """
+    attacks = worst(table)  # the most harmful one for each market, rule and number of traitors
+    by = settings_of(table)  # `market`, followed by the other settings that vary
     columns = ["market", "rule", "traitors", "gain", "gain_low", "gain_high", "banned_honest"]
-    variant_numbers = points.groupby(by, sort=False, dropna=False, observed=True).ngroup()
-    variants = points[variant_numbers > 0]
+    market_numbers = attacks.groupby(by, sort=False, dropna=False, observed=True).ngroup()
+    variants = attacks[market_numbers > 0]
     if variants.empty:
-        return points[columns].reset_index(drop=True)
+        return attacks[columns].reset_index(drop=True)
 
     # A market is a text such as "5 buyers, 5 sellers, 10 periods". Its new name has the parts that the first market
-    # lacks, followed by the other settings that vary. These are `by[1:]`, because `by` begins with `market`.
-    first_market = points["market"].iloc[0].split(", ")
-    omitted = [name for name in table.columns if name not in by[1:]]
+    # lacks, followed by the other settings that vary.
+    first_market = attacks["market"].iloc[0].split(", ")
+    other_settings = by[1:]
+    omitted = [name for name in table.columns if name not in other_settings]
     variant_names = []
     for row in variants.to_dict("records"):
         differences = [setting for setting in row["market"].split(", ") if setting not in first_market]
-        variant_names.append(name_row(table, row, ", ".join(differences), omitted))
+        variant_names.append(name_row(table, row, start=", ".join(differences), omit=omitted))
     return variants.assign(market=variant_names)[columns].reset_index(drop=True)
 
 

@@ -11,18 +11,18 @@ from ..statistics.endings import Outcome, judge_properties
 from ..statistics.excerpts import add_missing_levels
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals
-from ..subjects.ledgers import messages as predicted
+from ..subjects.ledgers import messages as predicted_messages
 from . import measure
 
 __all__ = ["scaling"]
 
 _MEANS = ("throughput", "latency", "stale", "messages")
-# The property of the verdict that belongs to each share.
+# For each share of the table, the property whose verdict says whether a run has tested it.
 _JUDGED_AS = {"safe": "agreement", "live": "termination", "untied_live": "termination"}
 
 
 def _build_main_table(table: DataFrame) -> DataFrame:
-    """Return the rows with the fewest and the most nodes, followed by a row for each level that they lack."""
+    """Return the rows with the fewest and the most nodes, then a row for each level of a setting that they lack."""
     is_extreme = table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])
     shown = add_missing_levels(table, table[is_extreme])
     return build_digest(
@@ -52,16 +52,19 @@ def scaling(runs: DataFrame) -> DataFrame:
     runs = separate_sizes(described(runs))
     by = factors(runs, "ledger", "nodes")
     shares = {name: _judge_resistance(runs, name) for name in _JUDGED_AS if name in runs.columns}
-    means = (*_MEANS, *(name for name in ("tied_latency", "attack_success") if name in runs.columns))
-    theory = predicted.of(runs.drop_duplicates(by)).astype(float).to_numpy()
-    ranges = {name: (0, 1 if name in ("stale", "attack_success") else inf) for name in means}
+    newer_means = [name for name in ("tied_latency", "attack_success") if name in runs.columns]
+    means = (*_MEANS, *newer_means)
+    theory = predicted_messages.of(runs.drop_duplicates(by)).astype(float).to_numpy()
+    ranges = {name: (0, 1) if name in ("stale", "attack_success") else (0, inf) for name in means}
     return summarise(runs, by, means=means, shares=shares, ranges=ranges).assign(messages_theory=theory)
 
 
 def _judge_resistance(runs: DataFrame, name: str) -> Outcome:
     """Return whether the ledgers resisted their liars. A run without liars did not test this."""
-    values = runs[name].astype("boolean").astype(float)
-    if _JUDGED_AS[name] not in runs.columns:
-        return Outcome(values, is_share=True, bounds=(0, 1))
-    untested = judge_properties(runs, _JUDGED_AS[name]).gaps["untested"] & (values == 1)
-    return Outcome(values.mask(untested), is_share=True, gaps={"untested": untested}, bounds=(0, 1))
+    resisted = runs[name].astype("boolean").astype(float)  # 1, 0 or NaN
+    property_name = _JUDGED_AS[name]
+    if property_name not in runs.columns:
+        return Outcome(resisted, is_share=True, bounds=(0, 1))
+    # A success does not count if the run never tested the property. A failure always counts.
+    untested = judge_properties(runs, property_name).gaps["untested"] & (resisted == 1)
+    return Outcome(resisted.mask(untested), is_share=True, gaps={"untested": untested}, bounds=(0, 1))

@@ -6,7 +6,7 @@ from ..runs.scenarios import described
 from ..statistics.comparisons import mark_contradictions, mark_significant_rows
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
-from ..subjects.shards import division as predicted
+from ..subjects.shards import division as predicted_values
 from . import measure
 
 __all__ = ["shards"]
@@ -47,7 +47,10 @@ def shards(runs: DataFrame) -> DataFrame:
 
     # the theory returns its three values in the order of `_VALUES`
     columns = [f"{name}_theory" for name in _VALUES]
-    theory = DataFrame(predicted.of(runs.drop_duplicates(by)).tolist(), columns=columns)
-    expected = theory["unsafe_theory"]
+    first_runs = runs.drop_duplicates(by)  # one for each row of the table
+    theory = DataFrame(predicted_values.of(first_runs).tolist(), columns=columns)
     table = summarise_at(0.95).assign(**theory)
-    return table.assign(within=~mark_significant_rows(summarise_at, "unsafe", expected, expected))
+
+    expected = theory["unsafe_theory"]
+    differs = mark_significant_rows(summarise_at, "unsafe", least=expected, greatest=expected)
+    return table.assign(within=~differs)

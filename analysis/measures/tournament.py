@@ -41,18 +41,21 @@ def tournament(runs: DataFrame) -> DataFrame:
 
 def _rank_tactics(encounters: DataFrame) -> DataFrame:
     """Return the ranking of a game. `encounters` has two rows for each run, one for each side."""
+    # In the matrices of `game`, the row is the tactic that gets the payoff, and the column is its opponent. A payoff
+    # is NaN if the two did not meet. The means below are those of DataFrames, which skip NaN.
     game = payoffs(encounters)
     finished = select_finished_runs(encounters)
     run_counts = encounters.groupby("entry", sort=False).size()
     finished_counts = (
         finished.groupby("entry", sort=False).size().reindex(game.entries, fill_value=0).to_numpy()
     )
+    # side 0 speaks first, and side 1 second
     utility_by_side = finished.pivot_table(index="entry", columns="side", values="utility").reindex(
         index=game.entries, columns=[0, 1]
     )
 
     # for each tactic, its mean utility against all opponents in each sample (a replicate or a domain)
-    scores = [DataFrame(game.samples[:, entry]).mean(axis=1).dropna() for entry in range(len(game.entries))]
+    scores = [DataFrame(game.samples[:, row]).mean(axis=1).dropna() for row in range(len(game.entries))]
     intervals = np.array([mean_interval(samples) for samples in scores])
 
     table = DataFrame(

@@ -26,7 +26,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     for levels, group in table.groupby(by, sort=False, dropna=False):
         with_wrong_reads = group[group["wrong"] > 0]
-        covered = group[group["covered"] == group["runs"]]
+        covered = group[group["covered"] == group["runs"]]  # all their runs are within the proven bounds
         worst = group.iloc[int(group["wrong"].fillna(0).argmax())]
         row = {
             **dict(zip(by, levels, strict=True)),
@@ -37,7 +37,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
             "worst_conduct": worst["conduct"],
             "worst_traitors": worst["traitors"],
         }
-        if not len(with_wrong_reads):
+        if with_wrong_reads.empty:
             row.update(of_these_blank=np.nan, worst_conduct="", worst_traitors=np.nan)
         rows.append(row)
     return DataFrame(rows).sort_values("nodes", ascending=False, kind="stable", ignore_index=True)
@@ -85,23 +85,28 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     runs = separate_sizes(described(runs))
     is_finished = runs.index.isin(select_finished_runs(runs).index)
     count_columns = ["answered_reads", "wrong_reads", "blank_reads"]
+    # the reads of runs that did not finish do not count
     runs = runs.assign(**{name: runs[name].where(is_finished, 0).fillna(0) for name in count_columns})
 
     by = factors(runs, "protocol", "nodes", "traitors", "conduct")
     table = summarise(runs, by, shares={"spoilt": read_outcome(runs, "any_wrong")})
-    table = table.rename(columns={"reads": "read_share"})  # `reads` is also the number of answered reads
+    # the setting `reads` is renamed, because the number of answered reads gets this name below
+    table = table.rename(columns={"reads": "read_share"})
 
     sums = runs.groupby(by, sort=False, dropna=False)[count_columns].sum()
     reads, wrong, blank = (sums[name].to_numpy(dtype=int) for name in count_columns)
     divisor = np.where(reads > 0, reads, np.nan)
+    wrong_share = wrong / divisor
+
     # Reads in one run are not independent. The interval of the share of wrong reads therefore uses the number of runs
     # as its sample size.
     judged_runs = table["runs"] - count_gaps(table, "spoilt", "untested", "inconclusive", "missing")
-    sample_sizes = judged_runs.where((reads > 0) & table["spoilt_low"].notna(), 0)
-    low, high = share_interval(np.nan_to_num(wrong / divisor) * sample_sizes, sample_sizes)
+    has_interval = (reads > 0) & table["spoilt_low"].notna()
+    sample_sizes = judged_runs.where(has_interval, 0)
+    low, high = share_interval(np.nan_to_num(wrong_share) * sample_sizes, sample_sizes)
     return table.assign(
         reads=reads,
-        wrong=wrong / divisor,
+        wrong=wrong_share,
         wrong_low=np.where(sample_sizes > 0, low, np.nan),
         wrong_high=np.where(sample_sizes > 0, high, np.nan),
         blank=blank / divisor,

@@ -41,30 +41,18 @@ class OwnStatistics:
         if not callable(function):
             raise InputError(
                 f"statistics={quote_value(function)} must be a function that returns a DataFrame for a result; "
-                "to choose "
-                "among the columns of the data, use `columns` or `ignore`"
+                "to choose among the columns of the data, use `columns` or `ignore`"
             )
 
         # The runs record their steps, their parties, and the further frames that this model has, such as deals.
         frames = [Detail.TABLES] if issubclass(model, MesaModel) else model.frame_outcomes
         details = [detail for detail in Detail if detail in (Detail.STEPS, Detail.PARTIES, *frames)]
         statistics = cls(function, tuple(map(str, details)))
-        try:
-            (setting,) = settings_of(model, parameters, against=(), condition={})
-            middle = np.full((1, len(setting.free)), 0.5)
-            design = setting.design(model, middle, conditions=[{}])
-            trial = sweep(model, design, replicates=2, record=statistics.record, progress=False)
-        except InputError as error:
-            # The parameters may be valid only with a condition from the data, such as the rule. But the data cannot be
-            # read before the names of the statistics are known, so the trial uses the default parameters instead.
-            try:
-                trial = sweep(model, replicates=2, record=statistics.record, progress=False)
-            except InputError:
-                raise error from None
+        trial = _run_trial(model, parameters, statistics.record)
 
         statistics = replace(statistics, names=tuple(statistics.values(trial).columns))
-        # A result caches the frames that were read. A market has many offers, so they are recorded only if the user's
-        # function has read them.
+        # A market has many offers, so they are recorded only if the user's function has read them. A result keeps
+        # each frame that was read as an attribute, which `vars` shows.
         if issubclass(model, Market) and "offers" not in vars(trial):
             without_offers = tuple(name for name in statistics.record if name != Detail.OFFERS)
             return replace(statistics, record=without_offers)
@@ -83,6 +71,22 @@ class OwnStatistics:
         values = table.astype(float).rename(columns=str).reindex(runs.index)
         values.loc[runs["status"] != "ok"] = np.nan
         return values.reindex(columns=list(self.names)) if self.names else values
+
+
+def _run_trial(model: type[AgreementModel], parameters: Mapping[str, Any], record: tuple[str, ...]) -> Result:
+    """Return two runs in which each free parameter is in the middle of its range."""
+    try:
+        (setting,) = settings_of(model, parameters, against=(), condition={})
+        middle = np.full((1, len(setting.free)), 0.5)  # 0 and 1 stand for the ends of a range
+        design = setting.design(model, middle, conditions=[{}])
+        return sweep(model, design, replicates=2, record=record, progress=False)
+    except InputError as error:
+        # The parameters may be valid only with a condition from the data, such as the rule. But the data cannot be
+        # read before the names of the statistics are known, so the trial uses the default parameters instead.
+        try:
+            return sweep(model, replicates=2, record=record, progress=False)
+        except InputError:
+            raise error from None
 
 
 def _has_numbers_of_runs(table: object, runs: "pd.Index[Any]") -> bool:

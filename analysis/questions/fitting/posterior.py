@@ -17,9 +17,8 @@ from .surface import Floats
 __all__ = ["Posterior"]
 
 _PLACES = 1024  # number of places that each stage draws
-_MAX_PROPOSALS = (
-    16  # largest number of stages that draw from a normal distribution, which is called a proposal
-)
+# Each stage after the first draws from a normal distribution, which is called a proposal.
+_MAX_PROPOSALS = 16
 _WIDER = 2.0  # a proposal has this multiple of the variance of the places that it is made from
 
 
@@ -43,20 +42,18 @@ class Posterior(NamedTuple):
     @classmethod
     def of(cls, log: Callable[[Floats], Floats], size: int, enough: int, rng: np.random.Generator) -> Self:
         """Return the posterior of `size` parameters, with the precision of `enough` independent draws if possible."""
-        if not size:
+        # The function `log` returns the log likelihood of places.
+        if not size:  # without parameters, there is only one place, which has no coordinates
             return cls(np.zeros((1, 0)), log(np.zeros((1, 0))), np.zeros(1))
 
-        # The function `log` returns the log likelihood of places. The first stage covers the cube evenly.
+        # The first stage covers the cube evenly.
         places = qmc.Sobol(size, rng=rng).random(_PLACES)
         posterior = cls(places, log(places), np.full(_PLACES, np.log(_PLACES)))
         proposals: list[Any] = []
         while posterior.effective() < enough and len(proposals) < _MAX_PROPOSALS:
             centre, covariance = posterior._fit_proposal()
             proposals.append(multivariate_normal(centre, covariance, allow_singular=True))
-            # The inverse of the normal distribution function turns even places into standard normal ones.
-            normal = ndtri(qmc.Sobol(size, rng=rng).random(_PLACES).clip(1e-9, 1 - 1e-9))
-            new_places = centre + normal @ np.linalg.cholesky(covariance).T
-            new_places = new_places[((new_places > 0) & (new_places < 1)).all(axis=1)]
+            new_places = _draw_normal_places(centre, covariance, rng)
             places = np.vstack([posterior.places, new_places])
             # Add up the densities of all stages. That of the first stage is 1 everywhere, so its logarithm is 0.
             log_densities = [proposal.logpdf(places) for proposal in proposals]
@@ -88,7 +85,9 @@ class Posterior(NamedTuple):
     def draws(self, number: int, rng: np.random.Generator, power: float = 1) -> Floats:
         """Return equally weighted places in random order, by systematic resampling."""
         quantiles = (np.arange(number) + rng.random()) / number
-        indices = np.searchsorted(np.cumsum(self.weights(power))[:-1], quantiles)
+        # Each place owns a part of the interval from 0 to 1 that is as long as its weight.
+        boundaries = np.cumsum(self.weights(power))[:-1]
+        indices = np.searchsorted(boundaries, quantiles)
         drawn: Floats = self.places[rng.permutation(indices)]
         return drawn
 
@@ -102,7 +101,19 @@ class Posterior(NamedTuple):
         weights = self.weights(power)
         centre = weights @ self.places
         deviations = self.places - centre
-        covariance = _WIDER * (weights * deviations.T) @ deviations
-        return centre, covariance + 1e-12 * np.eye(
-            parameter_count
-        )  # the small term keeps the matrix positive definite
+        weighted_deviations = weights * deviations.T
+        covariance = (_WIDER * weighted_deviations) @ deviations
+        ridge = 1e-12 * np.eye(parameter_count)  # keeps the matrix positive definite
+        return centre, covariance + ridge
+
+
+def _draw_normal_places(centre: Floats, covariance: Floats, rng: np.random.Generator) -> Floats:
+    """Draw places from a normal distribution, and return those that lie inside the unit cube."""
+    # `ndtri`, the inverse of the normal distribution function, turns uniform numbers into standard normal ones. It is
+    # infinite at 0 and 1.
+    uniform = qmc.Sobol(len(centre), rng=rng).random(_PLACES).clip(1e-9, 1 - 1e-9)
+    standard_normal = ndtri(uniform)
+    places = centre + standard_normal @ np.linalg.cholesky(covariance).T
+    is_inside = ((places > 0) & (places < 1)).all(axis=1)
+    inside: Floats = places[is_inside]
+    return inside

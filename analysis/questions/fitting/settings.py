@@ -37,14 +37,16 @@ class Setting:
 
     def values(self, places: Floats) -> dict[str, list[Any]]:
         """Return the values of the free parameters at places of the unit cube."""
+        # `places` has a row for each place, and a column for each free parameter. In a column, 0 stands for the start
+        # of the parameter's range, and 1 for its end.
         return {
             name: span.at(column) for (name, span), column in zip(self.free.items(), places.T, strict=True)
         }
 
     def nearest(self, places: Floats) -> Floats:
-        """Return the places of the values themselves. They differ if a parameter has few values."""
-        # A range with a few listed values maps a whole interval of places to each value. Each place is moved to the one
-        # that stands for its value: 0 for the first value, and 1 for the last. Continuous ranges keep their places.
+        """Move each place to the exact place of the parameter values that it selects."""
+        # A range with a few listed values maps a whole interval of places to each value. The exact places of these
+        # values are evenly spaced from 0 to 1. Continuous ranges keep their places.
         columns = [span.nearest(column) for span, column in zip(self.free.values(), places.T, strict=True)]
         return np.column_stack(columns) if columns else places
 
@@ -52,12 +54,14 @@ class Setting:
         self, model: type[AgreementModel], places: Floats, conditions: Sequence[Mapping[str, Any]]
     ) -> Design:
         """Return a design with all places for the first condition, then all for the second, and so on."""
+        # A condition has the parameters that the data set for a group. All conditions have the same names.
         factors = {}
         for name in conditions[0]:
             factors[name] = [condition[name] for condition in conditions for _ in places]
         # Every parameter first gets its fixed value. The next line replaces it for the free parameters.
         factors |= {name: [span.values[0]] for name, span in self.ranges.items()}
         factors |= {name: column * len(conditions) for name, column in self.values(places).items()}
+        # `numbers` is None for a range with listed values
         continuous_ranges = {name: span.numbers for name, span in self.ranges.items()}
         # Each point gets its own seeds. With common random numbers, all points would repeat the same few runs, and
         # their scatter would be misjudged.
@@ -101,10 +105,11 @@ def settings_of(
     descriptions = [
         [f"{name}={_format_range(span)}" for name, span in ranges.items()] for ranges in all_ranges
     ]
-    for index, description in enumerate(descriptions):
-        if set(description) in map(set, descriptions[:index]):
+    for index, changes in enumerate(against, start=1):
+        earlier_settings = [set(description) for description in descriptions[:index]]
+        if set(descriptions[index]) in earlier_settings:
             raise InputError(
-                f"the competing setting {quote_value(dict(against[index - 1]))} equals an earlier setting; change a "
+                f"the competing setting {quote_value(dict(changes))} equals an earlier setting; change a "
                 "parameter in it, or leave it out"
             )
 
@@ -145,7 +150,7 @@ def _read_ranges(
                 f"{name} has several values that are not numbers; give it one value, and let each other value compete "
                 f"against it, such as {format_shell_command('--against', f'{name}={level_to_label(span.values[1])}')}"
             )
-        # a surface needs neighbouring places to have neighbouring values
+        # The fit approximates the runs by a smooth surface, so neighbouring places must have neighbouring values.
         ranges[name] = replace(span, values=tuple(sorted(span.values)))
     if len(free) > _MOST_PARAMETERS:
         raise InputError(
@@ -158,9 +163,10 @@ def _read_ranges(
 def _format_range(span: Range) -> str:
     """Return a range as users type it."""
     first, last = span.values[0], span.values[-1]
-    if span.numbers is not None:
+    if span.numbers is not None:  # a continuous range, whose `values` are its two ends
         suffix = "..log" if span.numbers.is_log else ""
         return f"{first}..{last}{suffix}"
-    if span.varies and type(first) is type(last) is int and span.values == tuple(range(first, last + 1)):
+    has_integer_ends = type(first) is int and type(last) is int
+    if span.varies and has_integer_ends and span.values == tuple(range(first, last + 1)):
         return f"{first}..{last}"
     return ",".join(str(level_to_label(value)) for value in span.values)

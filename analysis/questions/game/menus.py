@@ -53,9 +53,13 @@ class Choice:
 
 
 def _name_part(parameter: str, part: Any) -> str:
-    """Return the text of a part. A tactic or a trader with the name of a conduct also gets the word for its kind."""
+    """Return the text of a conduct, a tactic or a trader.
+
+    If a tactic or a trader has the same name as a conduct, its text begins with "tactic" or "trader".
+    """
     if parameter != "conduct" and get_public_name(type(part)) in conducts:
-        return f"{parameter.rstrip('s')} {part}"
+        kind = parameter.removesuffix("s")  # the parameter is "tactics" or "traders"
+        return f"{kind} {part}"
     return str(part)
 
 
@@ -74,9 +78,8 @@ def read_menu(given: Any, scenario: type[Scenario]) -> Menu:
                 f"menu={quote_value(given)} must have a list of strategies for each role, such as "
                 "{'buyer': ['honest', 'bluff']}"
             )
-        choices = [
-            _read_choice(strategy, scenario) for strategy in import_classes_and_rename_levels([*strategies])
-        ]
+        entries = import_classes_and_rename_levels(list(strategies))  # an entry can name a class of the user
+        choices = [_read_choice(entry, scenario) for entry in entries]
         for choice in choices:
             if choices.count(choice) > 1:
                 raise InputError(
@@ -91,6 +94,7 @@ def read_menu(given: Any, scenario: type[Scenario]) -> Menu:
 def _read_choice(strategy: Any, scenario: type[Scenario]) -> Choice:
     """Return the choice for one entry of a menu, which can state its kinds, as in {"conduct": "bluff"}."""
     kinds = {name: kind for name, kind in _KINDS.items() if kind.parameter in scenario.model_fields}
+    # A mapping with the key "name" describes one part and its parameters. In any other mapping, the keys are kinds.
     if isinstance(strategy, Mapping) and "name" not in strategy:
         unknown = [name for name in strategy if name not in kinds]
         if unknown:
@@ -99,7 +103,7 @@ def _read_choice(strategy: Any, scenario: type[Scenario]) -> Choice:
         return Choice.of(**parts)
 
     # The entry does not state its kind, so exactly one catalogue must accept it.
-    readings = {}
+    readings = {}  # the part that each kind makes of the entry, by the name of the kind
     errors = []
     for name, kind in kinds.items():
         try:
@@ -120,6 +124,7 @@ def _read_choice(strategy: Any, scenario: type[Scenario]) -> Choice:
 
     # If a catalogue knows the strategy but refuses its parameters, that error helps more than a list of names.
     for refusal in errors:
+        # An UnknownNameError can be about the strategy or about a parameter. Its text before the ";" says which.
         is_about_parameter = "parameter" in str(refusal).partition(";")[0]
         if not isinstance(refusal, UnknownNameError) or is_about_parameter:
             raise refusal
