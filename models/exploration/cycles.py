@@ -30,6 +30,7 @@ def endless(
     None if there is no such run among the visited states.
     """
     # `done` is the finished search. States are integers, and so are sets of events, with one bit for each event.
+    # `system.required(state)` is the set of the pending events that a fair run cannot postpone forever.
     if not done.cyclic:
         return None
     for states in _find_undecided_components(system, done, is_undecided):
@@ -38,7 +39,7 @@ def endless(
         always_pending = reduce(and_, map(system.required, states))
         postponed_forever = always_pending & ~happening
         if not postponed_forever:
-            first = min(states, key=done.numbers.__getitem__)
+            first = min(states, key=done.numbers.__getitem__)  # the state that the search visited first
             return done.path(first), _build_fair_cycle(system, moves, first)
     return None
 
@@ -54,8 +55,9 @@ def _list_moves_within(system: System, states: set[int]) -> list[tuple[int, int,
 def _find_undecided_components(
     system: System, search: Search, is_undecided: Callable[[int], bool]
 ) -> Iterator[set[int]]:
-    """Return the sets of strongly connected undecided states that have events between them."""
-    numbers = search.numbers
+    """Return the strongly connected components of the undecided states, but only those that contain a cycle."""
+    numbers = search.numbers  # the search has numbered the states 0, 1, 2, ...
+    # Each event is a link between the numbers of two states. Arrays need less memory than lists.
     before, after = array("L"), array("L")
     for state, number in numbers.items():
         if is_undecided(state):
@@ -83,20 +85,23 @@ def _find_undecided_components(
 
 
 def _build_fair_cycle(system: System, moves: list[tuple[int, int, int]], first: int) -> list[int]:
-    """Return a closed walk on which no event stays pending all the time."""
+    """Return a walk from the state `first` back to it, on which no event stays pending all the time."""
     graph = nx.DiGraph((before, after) for before, after, _ in moves)
     walk = [first]
     waiting = system.required(first)  # the events that have been pending during the whole walk
 
     def ends_some_wait(move: tuple[int, int, int]) -> bool:
+        """Return whether a waiting event happens in this move, or is not pending after it."""
         _, after, event = move
         if not waiting:  # the walk needs at least one move, and any move will do
             return True
-        happened_or_dropped = event | ~system.required(after)
-        return bool(waiting & happened_or_dropped)
+        not_pending = ~system.required(after)
+        return bool(waiting & (event | not_pending))
 
+    # Walk to such a move and make it, until no event is waiting. Each path omits its start, which is in the walk.
     while waiting or len(walk) == 1:
         before, after, event = next(filter(ends_some_wait, moves))
-        walk += [*nx.shortest_path(graph, walk[-1], before)[1:], after]
+        walk += nx.shortest_path(graph, walk[-1], before)[1:]
+        walk.append(after)
         waiting &= system.required(after) & ~event
     return walk + nx.shortest_path(graph, walk[-1], first)[1:]

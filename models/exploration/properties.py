@@ -37,6 +37,7 @@ class StateJudge:
         crashed = system.crashed(state)
         is_over = not system.required(state)  # no event between honest parties is pending
 
+        # The judgement depends only on these three facts, so states that share them are judged once.
         outcome = decisions, crashed, is_over
         if outcome not in self._violated_by_outcome:
             self.decisions.update(value for values in decisions for value in values)
@@ -50,7 +51,8 @@ class StateJudge:
         """Return whether an honest party has not decided."""
         system = self._system
         faulty = {*system.traitors, *system.crashed(state)}
-        return any(not values for node, values in enumerate(system.decisions(state)) if node not in faulty)
+        decisions_by_node = enumerate(system.decisions(state))
+        return any(not decided_values for node, decided_values in decisions_by_node if node not in faulty)
 
 
 def violations(
@@ -66,7 +68,9 @@ def violations(
     honest = [node for node in everybody if node not in faulty]
     # Only the values of the decisions matter here, so their other fields are placeholders.
     records = [[Decision(0.0, value, None) for value in values] for values in decisions]
+    # The safety properties apply to all parties if no party may lie, and otherwise only to the honest ones.
     bound_by_safety = everybody if is_safety_required_of_traitors(setup.scenario) else honest
+    values_of_liars = setup.values if setup.scenario.traitors else ()
     account = Account(
         problem=protocol.problem,
         inputs=setup.inputs,
@@ -76,7 +80,7 @@ def violations(
         tolerance=protocol.tolerance,
         bound=bound_by_safety,
         fallback=protocol.fallback,
-        claims=setup.values if setup.scenario.traitors else (),
+        claims=values_of_liars,
     )
     judged = zip(PROPERTIES, judge(account), strict=True)
     return frozenset(prop.name for prop, judgement in judged if judgement.status is Status.VIOLATED)

@@ -55,9 +55,10 @@ class Search:
         """Return the states on a shortest path from the initial state to a visited state."""
         number = self.numbers[state]
         numbers_on_path = {number}
-        while number:
+        while number != 0:
             number = self.parents[number]
             numbers_on_path.add(number)
+        # A state is visited after its parent, so the order of the visits is also the order of the path.
         return [state for state, state_number in self.numbers.items() if state_number in numbers_on_path]
 
 
@@ -82,8 +83,9 @@ def search(
     current_number = 0  # the number of the state whose successors are visited
     while level:
         next_level: list[int] = []
-        first_of_next_level = len(numbers)
+        first_of_next_level = len(numbers)  # states with lower numbers are in this level or an earlier one
         for state in level:
+            # `required` returns the pending events that must happen eventually.
             if not required(state) and is_stuck(state):
                 result.found = state
                 return result
@@ -91,9 +93,9 @@ def search(
                 result.stopped = "seconds"
                 return result
 
-            # A party has just decided in the `loud` states, so only they need the test `is_bad`.
-            quiet, loud = successors(state)
-            for after in quiet:
+            # The two loops differ only in the test `is_bad`, which only states with a new decision need.
+            without_new_decision, with_new_decision = successors(state)
+            for after in without_new_decision:
                 number = numbers.get(after)
                 if number is None:
                     numbers[after] = len(parents)
@@ -101,7 +103,7 @@ def search(
                     next_level.append(after)
                 elif number < first_of_next_level:
                     result.cyclic = True
-            for after in loud:
+            for after in with_new_decision:
                 number = numbers.get(after)
                 if number is None:
                     numbers[after] = len(parents)
@@ -144,12 +146,13 @@ def expected_states(widths: list[int]) -> float:
     if bend >= -1e-3:  # the parabola does not clearly open downwards
         return inf
 
+    # Follow the parabola to greater distances, until it falls below one state.
     unvisited = 0.0
     for distance in range(1, 100_000):
         log_width = bend * distance**2 + slope * distance + height
         width = exp(min(log_width, 600))  # the limit prevents an overflow
         unvisited += width
-        is_shrinking = 2 * bend * distance + slope < 0
+        is_shrinking = 2 * bend * distance + slope < 0  # the derivative of the parabola
         if width < 1 and is_shrinking:
             break
     return sum(widths) + unvisited

@@ -10,7 +10,8 @@ from ...core.permissions import permitted
 
 __all__ = ["as_recorded", "digest", "has_checksum", "line_end_digests", "line_end_forms"]
 
-_SETTLED = 2.0  # the resolution of timestamps, in seconds, on the coarsest file system, which is FAT
+# A file counts as settled so many seconds after a change. This is the resolution of the coarsest timestamps, on FAT.
+_SETTLED = 2.0
 
 
 def digest(file: Path) -> str:
@@ -25,8 +26,10 @@ def _build_cache_key(file: Path) -> object:
     changed can also change again before the clock of the file system advances. It gets a new key at every call.
     """
     status = file.stat()
-    if any(abs(time() - moment) < _SETTLED for moment in (status.st_mtime, status.st_ctime)):
-        return object()
+    timestamps = status.st_mtime, status.st_ctime
+    has_just_changed = any(abs(time() - timestamp) < _SETTLED for timestamp in timestamps)
+    if has_just_changed:
+        return object()  # equals no other key
     return file.absolute(), status.st_ino, status.st_mtime_ns, status.st_ctime_ns, status.st_size
 
 
@@ -61,6 +64,7 @@ def line_end_digests(file: Path) -> tuple[str, str]:
 
 def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
     """Return content with the line ends with which it has a SHA-256 checksum; None if it differs in more than these."""
+    # Try the content as it is, then with the line ends of Unix, and then with those of Windows.
     if hashlib.sha256(content).hexdigest() == sha256:
         return content
     for form in line_end_forms(content):
@@ -69,6 +73,7 @@ def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
     return None
 
 
+# The next two functions do not read `_key`. It only makes the cache miss if the file has changed.
 @lru_cache(maxsize=64)
 def _compute_line_end_digests(file: Path, _key: object) -> tuple[str, str]:
     unix, windows = hashlib.sha256(), hashlib.sha256()

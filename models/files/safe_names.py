@@ -57,8 +57,10 @@ def with_same_suffix(name: str, taken: Iterable[str] = ()) -> str:
     # The suffix has one or two parts, as in ".csv.gz", and is never the whole name.
     match = re.search(r"(?<=.)(\.[A-Za-z0-9]{1,10}){1,2}\Z", name)
     suffix = match[0] if match else ""
-    stems = [other[: len(other) - len(suffix)] for other in taken if other.lower().endswith(suffix.lower())]
-    return file_name(name.removesuffix(suffix), stems) + suffix
+    # Only names with the same suffix can collide with the result.
+    rivals = [other for other in taken if other.lower().endswith(suffix.lower())]
+    taken_stems = [rival[: len(rival) - len(suffix)] for rival in rivals]
+    return file_name(name.removesuffix(suffix), taken_stems) + suffix
 
 
 def _is_legal(char: str) -> bool:
@@ -66,5 +68,8 @@ def _is_legal(char: str) -> bool:
 
 
 def _normalise_name(name: str) -> str:
-    """Return what file systems compare. macOS also ignores how an accent is encoded."""
+    """Return a form that is equal for names that differ only in capitals, or in how an accent is encoded.
+
+    Some file systems treat such names as the same file.
+    """
     return unicodedata.normalize("NFKD", name.upper().casefold())

@@ -18,15 +18,7 @@ _MAX_KEY_PARTS = 50  # for a dotted key of TOML, such as a.b.c
 def toml(file: Path) -> dict[str, Any]:
     """Return the content of a TOML file, or raise an InputError that names the file and the mistake."""
     content = text(file)
-    # `tomllib` is very slow for keys with many parts, so they are refused first. Any text between the punctuation of
-    # TOML could be a key. Only dots after a name separate parts, but it is faster to count all dots first.
-    for match in re.finditer(r"[^=,{}\[\]\n]+", content):
-        key = match[0]
-        if key.count(".") >= _MAX_KEY_PARTS and len(re.findall(r"[^\s.]\s*\.", key)) >= _MAX_KEY_PARTS:
-            line = content.count("\n", 0, match.start()) + 1
-            raise InputError(
-                f"{file}, line {line}: a key has more than {_MAX_KEY_PARTS} parts between dots; use fewer levels"
-            )
+    _refuse_long_keys(file, content)
     try:
         return tomllib.loads(content)
     except tomllib.TOMLDecodeError as error:
@@ -35,6 +27,21 @@ def toml(file: Path) -> dict[str, Any]:
         raise InputError(f"{file}: a whole number has too many digits; use a smaller number") from None
     except RecursionError:
         raise InputError(f"{file}: brackets are nested too deeply; use fewer levels of brackets") from None
+
+
+def _refuse_long_keys(file: Path, content: str) -> None:
+    """Raise an InputError if a dotted key of TOML has too many parts, because `tomllib` is very slow for such keys."""
+    # Any text between the punctuation of TOML (equals signs, commas, brackets and line ends) could be a key.
+    for match in re.finditer(r"[^=,{}\[\]\n]+", content):
+        key = match[0]
+        if key.count(".") < _MAX_KEY_PARTS:  # a quick test, which almost all texts pass
+            continue
+        dots_after_names = re.findall(r"[^\s.]\s*\.", key)  # a row of dots counts only once
+        if len(dots_after_names) >= _MAX_KEY_PARTS:
+            line = content.count("\n", 0, match.start()) + 1
+            raise InputError(
+                f"{file}, line {line}: a key has more than {_MAX_KEY_PARTS} parts between dots; use fewer levels"
+            )
 
 
 def json_values(file: Path, content: str) -> list[Any]:
@@ -52,7 +59,7 @@ def json_values(file: Path, content: str) -> list[Any]:
         raise InputError(
             f"{file}, line {error.lineno}: not valid JSON ({error.msg}); correct the text at column {error.colno}"
         ) from None
-    except InputError as error:
+    except InputError as error:  # `_DECODER` has found a repeated key
         raise InputError(f"{file}: {error}") from None
     except ValueError:  # Python reads whole numbers of at most 4300 digits
         raise InputError(f"{file}: a whole number has too many digits; use a smaller number") from None

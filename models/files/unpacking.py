@@ -58,16 +58,17 @@ def _open_compressed_file(file: Path) -> Iterator[IO[bytes] | None]:
     opener = next(
         (open_stream for pattern, open_stream in _OPENERS.items() if re.match(pattern, start)), None
     )
-    # The next two bytes of a ZIP archive are a small version number, so the second of them is 0.
+    # In a ZIP archive, the bytes at the offsets 4 and 5 are a small version number, so its high byte is 0.
     is_zip = start.startswith(ZIP) and start[5:6] == b"\0"
     if opener is None and not is_zip:
         yield None
         return
 
     try:
-        with _open_only_member(file) if opener is None else opener(file) as stream:  # type: ignore[operator]
+        unpacked = _open_only_member(file) if opener is None else opener(file)  # type: ignore[operator]
+        with unpacked as stream:
             yield stream
-    except InputError:
+    except InputError:  # it already has its own message
         raise
     except _DAMAGE_ERRORS as error:
         raise InputError(
@@ -77,6 +78,7 @@ def _open_compressed_file(file: Path) -> Iterator[IO[bytes] | None]:
 
 @contextmanager
 def _open_only_member(file: Path) -> Iterator[IO[bytes]]:
+    """Open the only file in a ZIP archive."""
     with ZipFile(file) as archive:
         files = [name for name in archive.namelist() if not name.endswith("/")]
         names = [name for name in files if "__MACOSX/" not in name]  # macOS adds this folder for metadata

@@ -69,12 +69,12 @@ class Deals:
     def latest(self, least: int) -> list[Deal]:
         """Return the deals of the latest rounds: at least `least` deals, or all deals if there are fewer."""
         latest = Deals()
-        missing = least
+        n_missing = least
         for round_ in reversed(self._rounds):
-            if missing <= 0:
+            if n_missing <= 0:
                 break
             latest._rounds.insert(0, round_)
-            missing -= len(round_.kept)
+            n_missing -= len(round_.kept)
         return latest.listed()
 
     def listed(self) -> list[Deal]:
@@ -85,7 +85,8 @@ class Deals:
 
 
 def _list_deals(round_: Round) -> list[Deal]:
-    rows = zip(*(column.tolist() for column in round_), strict=True)
+    columns = [array.tolist() for array in round_]  # the four fields of `Round`, as lists
+    rows = zip(*columns, strict=True)
     return [
         Deal((one, other), (share, other_share), period, Ending.AGREED if kept else Ending.BREACHED)
         for (one, other), (share, other_share), period, kept in rows

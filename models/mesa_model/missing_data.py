@@ -24,8 +24,8 @@ NO_TABLES = (
 def missing_data(kind: type[mesa.Model]) -> str:
     """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
     # Examine the methods of the model's classes below `mesa.Model`, and all global functions that they name.
-    owners = takewhile(lambda owner: owner is not mesa.Model, kind.__mro__)
-    unexamined = [member for owner in owners for member in read_members(owner).values()]
+    model_classes = takewhile(lambda base: base is not mesa.Model, kind.__mro__)
+    unexamined = [member for model_class in model_classes for member in read_members(model_class).values()]
     seen = set()
     mentions_collector = False
     while unexamined:
@@ -34,7 +34,7 @@ def missing_data(kind: type[mesa.Model]) -> str:
             continue
         seen.add(function)
 
-        names = function.__code__.co_names
+        names = function.__code__.co_names  # the global names and the attributes that the function uses
         if "datacollector" in names or "DataCollector" in names:
             mentions_collector = True
         if "DataCollector" in names and _makes_tables(function):
@@ -47,5 +47,5 @@ def _makes_tables(function: Any) -> bool:
     """Return whether a function creates a DataCollector with tables."""
     syntax_nodes = nodes(function)
     calls = [node for node in syntax_nodes if isinstance(node, ast.Call)]
-    of_collectors = [call for call in calls if ast.unparse(call.func).endswith("DataCollector")]
-    return any(keyword.arg == "tables" for call in of_collectors for keyword in call.keywords)
+    collector_calls = [call for call in calls if ast.unparse(call.func).endswith("DataCollector")]
+    return any(keyword.arg == "tables" for call in collector_calls for keyword in call.keywords)

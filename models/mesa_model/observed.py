@@ -66,6 +66,9 @@ def observed(
             CautionKind.IDLE_SETTING,
         )
 
+    # The subclass adds the reporters to the model's DataCollector, which it creates if necessary. All columns of a
+    # collector must be equally long. If the constructor has already collected some rows (`collected`), each new column
+    # therefore gets its present value for each of these rows.
     class Observed(kind):  # type: ignore[misc]
         reporters_from_outside: ClassVar[dict[str, Callable[[Any], Any]]] = dict(reporters)
         stop_from_outside = staticmethod(stop or _never)

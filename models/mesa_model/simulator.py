@@ -31,6 +31,7 @@ def new_simulator(parameter: inspect.Parameter, kind: type[mesa.Model]) -> Any:
     # Look up each word of the annotation in Mesa's module. The annotation can be a string with a dotted name, or with
     # a class that is imported only for type checkers.
     in_annotation = [getattr(devs, word, None) for word in re.findall(r"\w+", str(annotation))]
+    # Look up each name that the constructors of the model's classes use, in their own module or else in Mesa's.
     in_code: list[Any] = []
     for owner in takewhile(lambda owner: owner is not mesa.Model, kind.__mro__):
         if "__init__" in vars(owner):
@@ -57,13 +58,15 @@ def simulator_of(model: mesa.Model, given: Any) -> Any:
     """
     if given is not None and given.model is None:
         given.setup(model)
+    if given:
+        return given
     simulators = (value for value in vars(model).values() if isinstance(value, Simulator))
-    of_model = (simulator for simulator in simulators if simulator.model is model)
-    return given or next(of_model, None)
+    return next((simulator for simulator in simulators if simulator.model is model), None)
 
 
 def advanced(model: mesa.Model, simulator: Any) -> Iterator[float]:
     """Make one step of a model. Without a time of the model, yield the time of the simulator after its events."""
+    # This generator makes the step while the caller iterates. It yields only in the last case, a simulator of Mesa 3.3.
     if simulator is None:
         model.step()
     elif MODELS_HAVE_TIME:

@@ -22,6 +22,7 @@ def extremes(sources: NDArray[np.int64], targets: NDArray[np.int64]) -> tuple[in
             loops,
         )
 
+    # `in_blocks` calls the function for consecutive slices of the arrays, and lists the results.
     by_block = in_blocks(find_extremes, len(sources)) or [(0, 0, np.zeros(0, dtype=np.int64))]
     least, greatest, loops = zip(*by_block, strict=True)
     return min(least), max(greatest), np.concatenate(loops)
@@ -48,16 +49,18 @@ def merged_links(
     codes = np.empty(m if directed else 2 * m, dtype=np.int64)
 
     def encode_arcs(block: slice) -> None:
-        for heard, hearers, direction_codes in ((sources, targets, codes[:m]), (targets, sources, codes[m:])):
-            if len(direction_codes):
-                np.left_shift(hearers[block], bits, out=direction_codes[block])
-                direction_codes[block] |= heard[block]
+        directions = [(sources, targets, codes[:m])]
+        if not directed:
+            directions.append((targets, sources, codes[m:]))
+        for heard, hearers, direction_codes in directions:
+            np.left_shift(hearers[block], bits, out=direction_codes[block])
+            direction_codes[block] |= heard[block]
 
     in_blocks(encode_arcs, m)
     if weights is None:
         sort(codes)
     else:
-        order = stable_order(codes, 1 << 2 * bits)
+        order = stable_order(codes, end=1 << (2 * bits))  # all codes are below `end`
         codes = codes[order]
         weights = np.resize(weights, len(codes))[order]  # `resize` repeats the weights for the reverse arcs
 
@@ -65,11 +68,15 @@ def merged_links(
     is_first = np.ones(len(codes), dtype=np.bool_)
 
     def merge_arcs(block: slice) -> tuple[int, NDArray[np.int64], NDArray[np.int32]]:
-        """Return the first hearer in a block, the degrees from this node on, and the nodes that they hear."""
-        start = max(block.start, 1)
-        np.not_equal(
-            codes[start : block.stop], codes[start - 1 : block.stop - 1], out=is_first[start : block.stop]
-        )
+        """Fill in `is_first` for a block of codes, and decode the arcs that are kept.
+
+        Return the lowest node that hears, the number of arcs of this node and of each following one, and the node that
+        is heard over each arc.
+        """
+        start = max(block.start, 1)  # the very first code has no predecessor
+        current, previous = codes[start : block.stop], codes[start - 1 : block.stop - 1]
+        np.not_equal(current, previous, out=is_first[start : block.stop])
+
         links = codes[block][is_first[block]]
         hearers = links >> bits
         first_hearer = int(hearers[0]) if len(links) else 0
@@ -81,10 +88,11 @@ def merged_links(
     indptr = np.zeros(n + 1, dtype=np.int32)
     indices = [np.empty(0, dtype=np.int32)]
     for first_hearer, degrees, heard in in_blocks(merge_arcs, len(codes)):
-        indptr[first_hearer + 1 :][: len(degrees)] += degrees.astype(np.int32)
+        first_entry = first_hearer + 1
+        indptr[first_entry : first_entry + len(degrees)] += degrees.astype(np.int32)
         indices.append(heard)
     if weights is not None and not is_first.all():
-        weights = np.add.reduceat(weights, np.flatnonzero(is_first))
+        weights = np.add.reduceat(weights, np.flatnonzero(is_first))  # sums each run of parallel arcs
     return np.cumsum(indptr, dtype=np.int32), np.concatenate(indices), weights
 
 

@@ -47,10 +47,11 @@ def search_in(folder: Path) -> None:
 
 def remember_network(network: Network) -> Network:
     """Let `find` return a network without a file, and return this network."""
-    _kept.pop(network.digest, None)
+    _kept.pop(network.digest, None)  # so that a known network moves to the end
     _kept[network.digest] = network
     if len(_kept) > _MAX_REMEMBERED:
-        del _kept[next(iter(_kept))]
+        oldest_digest = next(iter(_kept))
+        del _kept[oldest_digest]
     return network
 
 
@@ -59,8 +60,10 @@ def find(text: str) -> Network | None:
     name, _, digest_prefix = text.rpartition("#")
     if not digest_prefix.isalnum():
         return None
+    # A remembered network with this name comes first, then a file, and then a remembered network with another name.
     remembered = next(
-        (network for full_digest, network in _kept.items() if full_digest.startswith(digest_prefix)), None
+        (network for full_digest, network in _kept.items() if full_digest.startswith(digest_prefix)),
+        None,
     )
     if remembered is not None and remembered.name == name:
         return remembered
@@ -91,8 +94,10 @@ def _serialise_network(network: Network) -> bytes:
         "has_zero_entries": network.has_zero_entries,
     }
     attributes = network.attributes or {}
+    # A `Flag` is a string "true" or "false" that acts as a truth value. JSON turns it into a plain string, so the
+    # details list the columns that have flags.
     flag_columns = [name for name, column in attributes.items() if Flag in map(type, column)]
-    if flag_columns:  # JSON turns them into plain strings
+    if flag_columns:
         details["flags"] = flag_columns
 
     stream = BytesIO()
@@ -122,9 +127,10 @@ def _read(file: Path, name: str) -> Network | None:
         attributes = {key: tuple(values) for key, values in (details["attributes"] or {}).items()}
         for column in details.get("flags", ()):
             attributes[column] = mark_flags(attributes[column])
+        # The labels and the positions stay None if the network has none.
         labels = details["labels"] and tuple(details["labels"])
-        network = Network.from_adjacency(adjacency, name=name, directed=details["directed"])
         positions = details["positions"] and np.array(details["positions"], dtype=np.float64)
+        network = Network.from_adjacency(adjacency, name=name, directed=details["directed"])
         means = details.get("mean_weights")
         if means is not None:
             means = np.array(means, dtype=np.float64).reshape(network.indices.shape)
@@ -142,7 +148,8 @@ def _read(file: Path, name: str) -> Network | None:
         return None
 
     network = replace(network, labels=labels, notes=(), attributes=attributes or None, positions=positions)
-    # A file without links can have a table of parties. The digest of such a `Roster` also covers its attributes.
+    # The name of the file must be the digest of its network. If they differ and there are no links, the file may hold
+    # a `Roster`, which is a table of parties. Its digest is different, because it also covers the attributes.
     if file.stem != network.digest and not network.m:
         network = Roster.of(name, attributes)
     return network if file.stem == network.digest else None

@@ -62,22 +62,21 @@ def without_gaps(
     for column in columns:
         values = attributes[column]
         answers = [value for value in values if value is not None]
-        for value in answers:
-            reason = reason_against_comma(value) if isinstance(value, str) else None
-            if reason:
-                raise InputError(f"{title}, column {quote_value(column)}: {reason}")
+        _refuse_ambiguous_commas(answers, column, title)
         if len(answers) == len(values):
             continue
 
         labels_with_gaps = [label for label, value in zip(labels, values, strict=True) if value is None]
         gap_note = f"{title} has no value for {listed(labels_with_gaps)} in the column {quote_value(column)}"
+        # The gaps stay if the column has words and `missing` is not "drop", or if it is empty and `missing` is None.
+        has_only_numbers = all(isinstance(value, float) and isfinite(value) for value in answers)
         if not answers:
             if missing is not None:
                 raise InputError(f"{title}: the column {quote_value(column)} is empty; choose another column")
         elif missing == "drop":
             is_kept &= [value is not None for value in values]
             notes.append(f"{gap_note}; these parties and their links are left out")
-        elif all(isinstance(value, float) and isfinite(value) for value in answers):
+        elif has_only_numbers:
             if missing is None:
                 raise InputError(
                     f"{gap_note}; add the values, leave these parties out with parties.missing=drop, "
@@ -92,6 +91,14 @@ def without_gaps(
     return _keep_nodes(network, is_kept, attributes), notes
 
 
+def _refuse_ambiguous_commas(answers: list[Any], column: str, title: str) -> None:
+    """Raise an InputError for an answer such as 1,500, whose comma can separate decimals or thousands."""
+    for answer in answers:
+        reason = reason_against_comma(answer) if isinstance(answer, str) else None
+        if reason:
+            raise InputError(f"{title}, column {quote_value(column)}: {reason}")
+
+
 def _keep_nodes(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, Any]) -> Network:
     """Return the network of some nodes. `attributes` has the values of all nodes."""
     n = int(is_kept.sum())
@@ -102,12 +109,13 @@ def _keep_nodes(network: Network, is_kept: NDArray[np.bool_], attributes: dict[s
     if is_unlisted(network):  # a large complete network, which stores no links
         return Everybody(n, network.name, labels, attributes)
 
+    # The links are a CSR matrix. `rows` and `indices` have the two ends of each link.
     is_link_kept = is_kept[network.rows] & is_kept[network.indices]
     degrees = np.bincount(network.rows[is_link_kept], minlength=network.n)[is_kept]
     weights = None if network.edge_weights is None else network.edge_weights[is_link_kept]
     mean_weights = None if network.mean_weights is None else network.mean_weights[is_link_kept]
     delays = None if network.delays is None else network.delays[is_link_kept]
-    new_ids = (np.cumsum(is_kept) - 1).astype(np.int32)
+    new_ids = (np.cumsum(is_kept) - 1).astype(np.int32)  # the new number of each kept node, by its old number
     return replace(
         network,
         indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),

@@ -18,9 +18,12 @@ from .tables import NAMES
 
 __all__ = ["best_column", "is_id", "is_matrix", "name_columns"]
 
-# Matches a word such as id or number in the name of a column, an ending as in StudentID, or the name #.
+# Matches the name of a column with ids.
 _ID: Final = re.compile(
-    r"(?:^|[\W_])(?:id|no|nr|number|index|code|key|node|vertex)(?:$|[\W_])|[a-z](?-i:I[Dd])$|^#$", re.I
+    r"(?:^|[\W_])(?:id|no|nr|number|index|code|key|node|vertex)(?:$|[\W_])"  # a whole word, as in node_id
+    r"|[a-z](?-i:I[Dd])$"  # an ending with a capital I, as in StudentID
+    r"|^#$",
+    re.IGNORECASE,
 )
 _NUMBERED_FORMATS: Final = frozenset((".npy", ".npz", ".mtx", ".dl", ".net", ".paj", ".pajek"))
 """The formats whose nodes are places in a matrix or a list, unless they have names."""
@@ -28,7 +31,7 @@ _NUMBERED_FORMATS: Final = frozenset((".npy", ".npz", ".mtx", ".dl", ".net", ".p
 
 def name_columns(roster: Roster, table: Any) -> list[str]:
     """Return the columns that usually have the names of the parties, with the most likely one first."""
-    if table.names is not None:
+    if table.names is not None:  # the user has named the column
         column_of_user = roster.column(table.names)
         if column_of_user is None:
             raise UnknownNameError(f"column of {roster.name}", table.names, roster.columns)
@@ -38,12 +41,15 @@ def name_columns(roster: Roster, table: Any) -> list[str]:
     for usual_name in NAMES:
         likely_columns += [column for column in roster.columns if column.lower() == usual_name]
 
-    # otherwise the first column, which can come after the numbers of the rows that pandas has written
+    # The first column is a further candidate. pandas calls its column of row numbers "Unnamed: 0", which is skipped.
     first_column = next((column for column in roster.columns if not column.startswith("Unnamed: ")), None)
     if first_column is None:
         return likely_columns
-    if any(isinstance(value, str) for value in roster.values(first_column)):
+    has_words = any(isinstance(value, str) for value in roster.values(first_column))
+    if has_words:
         return [*likely_columns, first_column]
+
+    # A first column without words counts only if no column has a usual name.
     if likely_columns:
         return likely_columns
     if first_column == "index":
@@ -53,7 +59,7 @@ def name_columns(roster: Roster, table: Any) -> list[str]:
 
 
 def _find_names_after_index(roster: Roster) -> list[str]:
-    """Return the column after the index if it has a different word for each party."""
+    """Return a list with the second column if it has a different word for each party; otherwise an empty list."""
     if len(roster.columns) < 2:
         return []
     column = [*roster.columns][1]
@@ -69,6 +75,7 @@ def best_column(roster: Roster, columns: Collection[str], nodes: Sequence[str]) 
     best_count = -1
     for column in columns:
         names = [entry or "" for entry in roster.columns[column]]
+        # `spelled_like` lets an entry such as 1.0 match the node 1.
         count = len(node_names.intersection(spelled_like(names, nodes)))
         if count > best_count:
             best, best_count = column, count
@@ -96,7 +103,7 @@ def _is_matrix_file(source: Same, n: int) -> bool:
     """Answer `is_matrix` by reading the file. `Same` wraps the topology, so that it can be a key of the cache."""
     topology = source.part
     path = topology.path
-    if {suffix.lower() for suffix in PurePath(path).suffixes} & _NUMBERED_FORMATS:
+    if any(suffix.lower() in _NUMBERED_FORMATS for suffix in PurePath(path).suffixes):
         return True
     with use_encoding(getattr(topology, "encoding", None)):
         sheet = Sheet.of(permitted(path), getattr(topology, "sheet", None))
@@ -104,7 +111,8 @@ def _is_matrix_file(source: Same, n: int) -> bool:
     # A matrix can have a column with the numbers of its rows, and up to three further rows, such as titles. This is not
     # allowed for n <= 3, because a list of edges with a header could then have the same shape.
     extra_columns, extra_rows = (1, 3) if n > 3 else (0, 0)
-    full_rows = [row for row in sheet.rows if n <= sum(map(bool, row)) <= n + extra_columns]
+    entry_counts = [sum(map(bool, row)) for row in sheet.rows]  # empty entries do not count
+    n_full_rows = sum(n <= count <= n + extra_columns for count in entry_counts)
     # `sheet.rows` has only the first rows of a long file, and `sheet.height` counts all.
-    has_enough_full_rows = len(full_rows) >= min(n, len(sheet.rows) - extra_rows)
+    has_enough_full_rows = n_full_rows >= min(n, len(sheet.rows) - extra_rows)
     return has_enough_full_rows and n <= sheet.height <= n + extra_rows

@@ -66,14 +66,14 @@ class Forwarding:
         self._honest = np.delete(np.arange(network.n), traitors)
         self.direct = network.m == network.n * (network.n - 1) // 2
         self.copies = network.n - 1 if self.direct else 2 * network.m
-        self._set_liars(self._find_liars(1))
+        self._set_liars(self._find_liars(step=1))
 
     def _find_liars(self, step: int) -> Nodes:
         liars = [node for node, conduct in self._conducts.items() if changes_quotes(conduct, step)]
         return np.array(liars, dtype=np.intp)
 
     def _set_liars(self, liars: Nodes) -> None:
-        """Let these traders, and no others, forward nothing that is true."""
+        """Store who lies now, and work out the camps and the routes of messages that follow from this."""
         self.liars = liars
         self.camp = np.zeros(self._network.n, dtype=np.intp)
         # Entry (speaker, listener) of each matrix is the trader whose words reach the listener in the speaker's name,
@@ -82,17 +82,20 @@ class Forwarding:
         self._origins: list[Nodes] = []
         if len(liars) and not self.direct:
             self._route_messages(self._network)
+        # Number the camps of honest traders from 0, without gaps. `np.unique` gives the liars the number 0 if there are
+        # any, so all numbers are then lowered by one.
         self.camp[self.liars] = -1
-        _, self.camp = np.unique(self.camp, return_inverse=True)  # number the camps from 0, without gaps
-        if len(self.liars):  # the liars got the number 0
+        _, self.camp = np.unique(self.camp, return_inverse=True)
+        if len(self.liars):
             self.camp = self.camp - 1
 
     def _route_messages(self, network: Network) -> None:
-        """Find out who hears whom, and whose words a trader believes without signatures."""
+        """Set `camp` and `_origins`: who hears whom, and whose words a trader believes without signatures."""
         nodes = np.arange(network.n)
         is_liar = np.isin(nodes, self.liars)
-        ends = np.array([network.rows, network.indices])
-        honest_ends = ends[:, ~is_liar[ends].any(axis=0)]
+        ends = np.array([network.rows, network.indices])  # one column for each link, with its two nodes
+        touches_liar = is_liar[ends].any(axis=0)
+        honest_ends = ends[:, ~touches_liar]
         shape = network.n, network.n
         links = csr_array((np.ones(ends.shape[1]), ends), shape=shape)
         honest_links = csr_array((np.ones(honest_ends.shape[1]), honest_ends), shape=shape)
@@ -100,9 +103,11 @@ class Forwarding:
         self.camp = components.astype(np.intp)
 
         # A listener hears a speaker if the speaker is an honest member of its camp, or a neighbour of such a member.
-        is_member = np.zeros((network.n, self.camp.max() + 1))
+        is_member = np.zeros((network.n, self.camp.max() + 1))  # (trader, camp)
         is_member[nodes, self.camp] = ~is_liar
-        hears = (links @ is_member + is_member)[:, self.camp] > 0
+        n_member_neighbours = links @ is_member  # (speaker, camp)
+        reaches_camp = (n_member_neighbours + is_member) > 0
+        hears = reaches_camp[:, self.camp]  # (speaker, listener)
         hears[:, is_liar] = True  # the liars tell each other everything
         self._origins = [np.where(hears, nodes[:, None], -1)]
         if self.signed:
@@ -114,6 +119,7 @@ class Forwarding:
             links, directed=False, unweighted=True, return_predecessors=True
         )
         first_origin = np.repeat(nodes[:, None], network.n, axis=1)
+        # Neighbours hear the speaker itself. Each more distant listener hears the trader before it on the path.
         for distance in range(2, int(distances.max()) + 1):
             speakers, listeners = np.nonzero(distances == distance)
             forwarder = predecessors[speakers, listeners]
@@ -134,6 +140,7 @@ class Forwarding:
 
         n = len(said)
         shape = len(self.liars), n
+        # Entry (speaker, listener) is what the speaker tells the listener. Only the rows of liars vary.
         told = np.repeat(said[:, None], n, axis=1)
         if len(self.liars):
             lies = quoted(
@@ -146,7 +153,7 @@ class Forwarding:
                 listener=np.broadcast_to(said, shape),
                 believed=self._believed,
                 honest=said[self._honest],
-                turn=np.broadcast_to(np.linspace(0, 1, n), shape),
+                turn=np.broadcast_to(np.linspace(0, 1, n), shape),  # each listener's rank, from 0 to 1
             )
             told[self.liars] = np.clip(lies, *self._believed)
         if not self._origins:
@@ -154,5 +161,7 @@ class Forwarding:
 
         heard = np.full((n, n), np.nan)
         for origin in self._origins:
-            heard = np.where(np.isnan(heard) & (origin >= 0), told[origin, np.arange(n)], heard)
+            told_by_origin = told[origin, np.arange(n)]  # (speaker, listener)
+            fills_silence = np.isnan(heard) & (origin >= 0)
+            heard = np.where(fills_silence, told_by_origin, heard)
         return heard

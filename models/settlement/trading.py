@@ -65,10 +65,12 @@ def strike(
             if next_unit == len(worths[seller]) or (buyer, seller) in apart:
                 continue
             cost = worths[seller][next_unit]
-            is_beaten = best_deal is not None and cost >= best_cost
-            if cost - _ROUNDING > highest_price or is_beaten:
+            is_too_expensive = cost - _ROUNDING > highest_price
+            has_better_seller = best_deal is not None and cost >= best_cost
+            if is_too_expensive or has_better_seller:
                 continue
 
+            # Move the mean price into the range that both accept. The deal is possible if it moves by at most `error`.
             mean_price = round((prices[buyer] + prices[seller]) / 2)
             lowest_price = ceil(cost - _ROUNDING)
             price = min(max(mean_price, lowest_price), highest_price)

@@ -10,8 +10,9 @@ from unicodedata import normalize
 __all__ = ["notes_on_spelling"]
 
 _MAX_TYPED_NAMES: Final = 10_000  # more names were hardly typed by hand, so they are not compared
-# The table for `str.translate`. Its first line has further signs that look like apostrophes or quotation marks.
+# The table for `str.translate`, which replaces typographic signs by plain ones.
 _PLAIN_SIGNS: Final = {
+    # accents, primes, angle quotes and other signs that look like apostrophes or quotation marks
     **dict.fromkeys(map(ord, '"`\xab\xb4\xbb\u02b9\u02bb\u02bc\u2032\u2033\u2039\u203a'), "'"),
     **dict.fromkeys(range(0x2018, 0x2020), "'"),  # curly apostrophes and quotation marks
     **dict.fromkeys((*range(0x2010, 0x2016), 0x2212), "-"),  # hyphens, dashes and the minus sign
@@ -30,7 +31,7 @@ def notes_on_spelling(names: Collection[str], among: Collection[str] | None = No
     n_inputs = 1 if among is None else 2  # with `among`, the names of two inputs are compared
     if len(names) > _MAX_TYPED_NAMES * n_inputs:
         return ()
-    spellings: dict[str, set[str]] = {}
+    spellings: dict[str, set[str]] = {}  # the names, grouped by their simplified form
     for name in names:
         spellings.setdefault(_simplify_name(name), set()).add(name)
 
@@ -42,5 +43,6 @@ def notes_on_spelling(names: Collection[str], among: Collection[str] | None = No
 
 
 def _simplify_name(name: str) -> str:
+    """Return a name in lower case, with plain signs and single blanks, and without punctuation at its ends."""
     plain = normalize("NFKC", name.translate(_PLAIN_SIGNS)).casefold()
     return " ".join(plain.split()).strip(" .,;:'")

@@ -14,11 +14,15 @@ from .header import Rows
 
 __all__ = ["columns_with_thousands", "could_have_thousands", "has_names", "without_points"]
 
-_THOUSANDS_GROUP: Final = re.compile(r"\.[0-9]{3}(?![0-9.,])")
-_PAIR_OF_NUMBERS: Final = re.compile(r"[1-9][0-9]*,[1-9][0-9]*")
+_THOUSANDS_GROUP: Final = re.compile(r"\.[0-9]{3}(?![0-9.,])")  # a point before the last three digits
+_PAIR_OF_NUMBERS: Final = re.compile(r"[1-9][0-9]*,[1-9][0-9]*")  # such as 1,3
 _NAME_COLUMN: Final = re.compile(
-    r"(?:^|[\W_])(?:id|no|nr|code|key|index|names?|label|node|party|person|member|respondent|group|trader|source|target"
-    r"|from|to)(?:$|[\W_\d])|[a-z](?-i:I[Dd])$",
+    # one of these as a whole word, which a digit may follow, as in node_1 or node1
+    r"(?:^|[\W_])"
+    r"(?:id|no|nr|code|key|index|names?|label|node|party|person|member|respondent|group|trader|source|target|from|to)"
+    r"(?:$|[\W_\d])"
+    # or an ending with a capital I, as in StudentID
+    r"|[a-z](?-i:I[Dd])$",
     re.IGNORECASE,
 )
 
@@ -30,6 +34,7 @@ def has_names(column: str) -> bool:
 
 def could_have_thousands(text: str, rows: Rows, separator: str | None) -> bool:
     """Return whether the first rows and a quick look at the text leave the question open."""
+    # `columns_with_thousands` can find something only if the text has a decimal comma, and a number such as 1.250.
     # If commas separate the columns, a number with a decimal comma must be in quotation marks.
     sign_of_decimal_comma = '"' if separator == "," else ","
     if "." not in text or sign_of_decimal_comma not in text:
@@ -45,12 +50,12 @@ def columns_with_thousands(rows: Rows, names: Collection[int], separator: str | 
     >>> columns_with_thousands([["B", "0,531", "1.250"], ["C", "2", "12"]], [0], ";")
     [2]
     """
-    columns = [{*column} for column in zip(*rows, strict=False)]
+    columns = [set(column) for column in zip(*rows, strict=False)]  # the distinct entries of each column
     if _has_decimal_point(columns):
         return []
 
     row_names: set[str] = set()
-    punctuated = {}  # for each column of numbers, those with a point or a comma
+    punctuated = {}  # the numbers with a point or a comma, by the index of their column
     for index, column in enumerate(columns):
         if index in names:
             row_names |= column
@@ -73,7 +78,7 @@ def without_points(line: str, row: Sequence[str], places: Collection[int]) -> st
     for index, entry in enumerate(row):
         replacement = "" if index in places and is_amount(entry) else "."
         replacements += [replacement] * entry.count(".")
-    pieces = zip(line.split("."), [*replacements, ""], strict=True)
+    pieces = zip(line.split("."), [*replacements, ""], strict=True)  # no point follows the last piece
     return "".join(piece + replacement for piece, replacement in pieces)
 
 
@@ -97,5 +102,8 @@ def _has_decimal_comma(entry: str, names: Collection[str], separator: str | None
     """Return whether the comma of an entry separates decimals. 1,3 can also list two answers or two friends."""
     if "," not in entry or decimal_signs(entry) != ",":
         return False
-    could_be_list = separator != ";" or all(piece in names for piece in entry.split(","))
-    return not (could_be_list and _PAIR_OF_NUMBERS.fullmatch(entry))
+    if not _PAIR_OF_NUMBERS.fullmatch(entry):
+        return True
+    # Such a pair counts as a number only if semicolons separate the columns, and it does not list two names of rows.
+    lists_names = all(piece in names for piece in entry.split(","))
+    return separator == ";" and not lists_names

@@ -60,10 +60,10 @@ def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[
         raise InputError(
             f"{file}: the unpacked workbook has {size:.2g} bytes, and the limit is {MOST_BYTES:.2g}; {_ADVICE}"
         )
-    text, notes, left = _read_cached_sheet(file.absolute(), sheet, digest(file))
+    text, notes, empty_columns = _read_cached_sheet(file.absolute(), sheet, digest(file))
     if len(text) > most:
         raise InputError(f"{file}: the sheet has more than {most:.2g} characters; use a part of it")
-    return text, notes, left
+    return text, notes, empty_columns
 
 
 @contextmanager
@@ -78,6 +78,7 @@ def with_other_sheets(file: Path, sheet: str | None, prefix: str = "") -> Iterat
         # The error can already contain a note. Its last 30 characters are enough to recognise it.
         new_notes = [note for note in notes if note[-30:] not in str(error)]
         message = "; ".join([str(error), *new_notes])
+        # The advice "sheet=NAME" in a note or in the error gets the prefix, as in "parties.sheet=NAME".
         if not notes and "sheet=NAME" not in message:
             raise
         raise InputError(message.replace(" sheet=NAME", f" {prefix}sheet=NAME")) from None
@@ -87,7 +88,7 @@ def with_other_sheets(file: Path, sheet: str | None, prefix: str = "") -> Iterat
 def _read_cached_sheet(file: Path, sheet: str | None, _checksum: str) -> tuple[str, tuple[str, ...], int]:
     """Return the result of `workbook_text`. The checksum is only in the key of the cache."""
     answer = _run_reader(file, sheet)
-    if "name" not in answer:
+    if "name" not in answer:  # no sheet was found
         if sheet is None:
             raise InputError(f"{file}: the workbook is empty; choose a file with content")
         raise InputError(f"{file}: {UnknownNameError('sheet', sheet, answer['names'], most=200)}")
@@ -102,12 +103,12 @@ def _read_cached_sheet(file: Path, sheet: str | None, _checksum: str) -> tuple[s
         )
         raise InputError("; ".join([reason, *advice]))
 
-    above, left = answer["start"]
+    empty_rows, empty_columns = answer["start"]  # above and to the left of the first cell
     text = StringIO()
-    text.write("\n" * above)
+    text.write("\n" * empty_rows)
     writer = csv.writer(text, delimiter="\t", lineterminator="\n")
     writer.writerows(map(_format_cell, row) for row in answer["rows"])
-    return unicodedata.normalize("NFC", text.getvalue()), (*answer["notes"], *advice), left
+    return unicodedata.normalize("NFC", text.getvalue()), (*answer["notes"], *advice), empty_columns
 
 
 def _run_reader(file: Path, sheet: str | None) -> dict[str, Any]:
@@ -119,18 +120,22 @@ def _run_reader(file: Path, sheet: str | None) -> dict[str, Any]:
     program = Path(__file__).with_name("workbook_cells.py")
     arguments = [str(file), sheet or "", str(MOST_CELLS), str(_MAX_READER_BYTES)]
     command = [sys.executable, "-P", str(program), *arguments]
+    # This answer stays if the program takes too long, or prints nothing that is valid.
     answer: dict[str, Any] = {"error": "it is damaged, or a sheet has very distant cells"}
     with suppress(subprocess.SubprocessError, ValueError):
         process = subprocess.run(
             command, stdin=subprocess.DEVNULL, capture_output=True, timeout=_MAX_READER_SECONDS
         )
-        # Each line is an answer. The last one that names a sheet is preferred to an error that follows it.
-        printed = [*map(json.loads, process.stdout.splitlines())]
-        with_name = [line for line in printed if "name" in line]
-        if printed:
-            answer = (with_name or printed)[-1]
+        # The program prints a preliminary answer with the name of a sheet before it reads it, in case it crashes.
+        # The last answer that names a sheet is preferred to an error that follows it.
+        answers = [json.loads(line) for line in process.stdout.splitlines()]
+        answers_with_sheet = [printed for printed in answers if "name" in printed]
+        if answers_with_sheet:
+            answer = answers_with_sheet[-1]
+        elif answers:
+            answer = answers[-1]
 
-    if "missing" in answer:
+    if "missing" in answer:  # the library is not installed
         raise InputError(
             f"{file}: workbooks need a further package; install it with: {format_install_command('python-calamine')}"
         )
@@ -147,7 +152,8 @@ def _format_cell(cell: Any) -> str:
         return str(cell).lower()
     if not isinstance(cell, float):
         return str(cell).replace("\r\n", "\n").replace("\r", "\n").replace("\0", "")
-    text = str(int(cell)) if cell.is_integer() and abs(cell) < 2**53 else repr(cell)
+    is_exact_integer = cell.is_integer() and abs(cell) < 2**53  # larger floats have lost digits
+    text = str(int(cell)) if is_exact_integer else repr(cell)
     return f"{text}0" if has_two_readings(text) else text  # unlike 1.125, 1.1250 cannot mean 1125
 
 

@@ -74,29 +74,38 @@ class Abatement:
 
     def incentives(self, members: Collection[int]) -> list[Fraction]:
         """Return each country's payoff as a member minus its payoff outside, if the others keep their choice."""
-        # These are the sums of b, of 1 / c and of b / c over the members. Together they abate joint * ease if they
-        # cooperate, and `alone` if they do not.
-        joint = sum(self.benefits[member] for member in members)
-        ease = sum(1 / self.costs[member] for member in members)
-        alone = sum(self.benefits[member] / self.costs[member] for member in members)
+        # The members together abate `benefit_sum * inverse_cost_sum` if they cooperate, and `solo_abatement` if each
+        # acts alone.
+        benefit_sum = sum(self.benefits[member] for member in members)
+        inverse_cost_sum = sum(1 / self.costs[member] for member in members)
+        solo_abatement = sum(self.benefits[member] / self.costs[member] for member in members)
 
         gains = []
         for country, (b, c) in enumerate(zip(self.benefits, self.costs, strict=True)):
-            n_other_members = len(members)
-            their_joint, their_ease, their_alone = joint, ease, alone
-            if country in members:  # the sums must cover only the other members
-                n_other_members -= 1
-                their_joint -= b
-                their_ease -= 1 / c
-                their_alone -= b / c
+            # The same sums over the members other than this country.
+            n_others = len(members)
+            others_benefit = benefit_sum
+            others_inverse_cost = inverse_cost_sum
+            others_solo_abatement = solo_abatement
+            if country in members:
+                n_others -= 1
+                others_benefit -= b
+                others_inverse_cost -= 1 / c
+                others_solo_abatement -= b / c
+
+            if n_others + 1 < self.minimum:  # the treaty is not in force, even with this country
+                gains.append(Fraction(0))
+                continue
 
             # If the country joins, each other member j abates b / c_j more, and the country gains b from each unit.
-            # The country itself abates their_joint / c more than is best for it, which costs it the second term.
-            gain = b * b * their_ease - their_joint * their_joint / (2 * c)
-            if n_other_members + 1 == self.minimum:
+            gain_from_others = b * b * others_inverse_cost
+            # The country itself abates others_benefit / c more than is best for it. An excess of x costs c x^2 / 2.
+            own_loss = others_benefit * others_benefit / (2 * c)
+            gain = gain_from_others - own_loss
+            if n_others + 1 == self.minimum:
                 # Without this country, the others would not even cooperate with each other.
-                gain += b * (their_joint * their_ease - their_alone)
-            gains.append(gain if n_other_members + 1 >= self.minimum else Fraction(0))
+                gain += b * (others_benefit * others_inverse_cost - others_solo_abatement)
+            gains.append(gain)
         return gains
 
     def movers(self, members: Collection[int]) -> list[int]:

@@ -7,6 +7,7 @@ from .abatement import Abatement
 
 __all__ = ["PROPERTIES", "judge"]
 
+# Each property has a name, a kind, its statement, and the condition under which a run puts it to the test.
 PROPERTIES = (
     Property(
         "agreement",
@@ -59,7 +60,11 @@ def judge(
     """
 
     def held_unless(witnesses: Sequence[int], reason: str, *, vacuous: bool) -> Judgement:
-        """Return that a property held if there is no witness against it. A violation counts only if nobody moves."""
+        """Judge one property. The `witnesses` are the countries that violate it.
+
+        A violation is inconclusive while some country still wants to join or leave. `vacuous` means that the run never
+        put the property to the test.
+        """
         if not witnesses:
             return Judgement(Status.HELD, step, vacuous=vacuous)
         if not movers:
@@ -67,7 +72,7 @@ def judge(
         return Judgement(Status.INCONCLUSIVE, reason=f"not finished at step {step}; {reason}")
 
     outside = [country for country in range(game.n) if country not in members]
-    payoffs = zip(game.payoffs(members), game.payoffs(()), strict=True)
+    payoffs = zip(game.payoffs(members), game.payoffs(members=()), strict=True)
     losers = [country for country, (now, alone) in enumerate(payoffs) if now < alone]
     leaving = [country for country in movers if country in members]
     joining = [country for country in movers if country not in members]

@@ -17,10 +17,14 @@ _SPECIAL: Final = r"<&\x00-\x1f\ud800-\udfff\ufffe\uffff"  # XML forbids or repl
 _VALUE_HOLES: Final = {quote: f"([^{quote}{_SPECIAL}]++)" for quote in "\"'"}
 # The pattern of a hole for the text of an element. It has no blanks at its ends, because the parser would strip them.
 _TEXT_HOLE: Final = rf"(?!\s)([^>{_SPECIAL}]++)(?<!\s)"
+# White space, and then key="value" or key='value'. The groups are the key, and the value with its quotes.
 _ATTRIBUTE: Final = re.compile(rf"""[ \t\n]+([\w:.-]+)=("[^"{_SPECIAL}]*"|'[^'{_SPECIAL}]*')""")
 # The next tag, with the text before it. `closing` is the slash in </a>, and `empty` is the slash in <a/>.
 _TAG: Final = re.compile(
-    rf"(?P<text>[^<]*)<(?P<closing>/?)(?P<name>[\w:.-]+)(?P<attributes>(?:{_ATTRIBUTE.pattern})*)[ \t\n]*(?P<empty>/?)>"
+    r"(?P<text>[^<]*)"
+    r"<(?P<closing>/?)(?P<name>[\w:.-]+)"
+    rf"(?P<attributes>(?:{_ATTRIBUTE.pattern})*)"
+    r"[ \t\n]*(?P<empty>/?)>"
 )
 _MAX_ELEMENT_LENGTH: Final = 2**13  # an element with more characters has no form
 
@@ -71,6 +75,7 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
     # Read one tag after the other, until the first element is closed.
     end = position
     depth = 0
+    follows_start = False  # whether the previous tag opened an element and left it open
     while depth > 0 or not events:
         tag = _TAG.match(text, end, position + _MAX_ELEMENT_LENGTH)
         if tag is None:
@@ -82,7 +87,6 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
         content = ""
         if tag["text"].strip(" \t\n"):
             # A text must be the whole content of an element, directly between its start and its end.
-            follows_start = bool(events) and isinstance(events[-1][1], dict)  # only a start has attributes
             has_only_text = tag["closing"] and follows_start
             if not (has_only_text and re.fullmatch(_TEXT_HOLE, tag["text"])):
                 return None
@@ -98,23 +102,29 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
                 if key in known[name] or not value:
                     attributes[key] = value
                 else:
-                    quote = quoted[0]  # the hole lies between the quotes
-                    attributes[key] = add_hole(match.start(2) + 1, match.end() - 1, _VALUE_HOLES[quote])
+                    quote = quoted[0]
+                    quoted_start, quoted_end = match.span(2)  # the hole lies between the quotes
+                    attributes[key] = add_hole(quoted_start + 1, quoted_end - 1, _VALUE_HOLES[quote])
             events.append((name, attributes))
             depth += 1
         if tag["closing"] or tag["empty"]:
             events.append((name, content))
             depth -= 1
+        follows_start = not (tag["closing"] or tag["empty"])
         end = tag.end()
     if not holes:
         return None
 
-    # The pattern is the literal text of the element, with a group in place of each hole.
-    pattern = ""
-    copied_until = position
-    for start, stop, hole_pattern in holes:
-        pattern += re.escape(text[copied_until:start]) + hole_pattern
-        copied_until = stop
-    pattern += re.escape(text[copied_until:end])
+    pattern = _build_pattern(text, position, end, holes)
     breaks_before = text.count("\n", position, text.index("<", position))
     return Form(pattern, len(holes), tuple(events), breaks_before, text.count("\n", position, end))
+
+
+def _build_pattern(text: str, start: int, end: int, holes: list[tuple[int, int, str]]) -> str:
+    """Return a regular expression that matches `text[start:end]` literally, with a group in place of each hole."""
+    pattern = ""
+    copied_until = start
+    for hole_start, hole_end, hole_pattern in holes:
+        pattern += re.escape(text[copied_until:hole_start]) + hole_pattern
+        copied_until = hole_end
+    return pattern + re.escape(text[copied_until:end])

@@ -19,8 +19,8 @@ from .series import Series
 
 __all__ = ["read"]
 
-# `Series` is a shortcut that reads many similar nodes or edges at once. These are the elements that it may meet, each
-# with the attributes on whose values the reader's decisions depend.
+# `Series` is a shortcut that reads many similar nodes or edges at once. It handles only the elements in this table.
+# Each comes with the attributes whose values `_Reader` examines. `_Reader` merely copies the other values.
 _IN_SERIES: Final = {
     "edge": ("type",),
     "attvalue": ("for", "id"),
@@ -50,55 +50,66 @@ class _Reader:
         self.defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
         self.has_times = False
         # A file first declares the attributes of nodes and of edges, each with an id and a title.
-        self._titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # by their ids
-        self._kind = "node"  # the kind of elements for which attributes are being declared
-        self._title = ""  # the title of the attribute that is being declared
+        self._titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # by the kind, and then by the id
+        self._declared_kind = "node"  # whether attributes are being declared for nodes or for edges
+        self._declared_title = ""  # the title of the attribute that is being declared
         self._is_directed_by_default = False
         # The nodes and edges that have started but not ended: the tag, its XML attributes, its line, and its data.
         self._open_elements: list[tuple[str, Mapping[str, str], int, dict[str, str]]] = []
 
     def start(self, name: str, attributes: Mapping[str, str], line: int) -> None:
         """Handle the start of an element."""
-        if name == "spell" or (name in ("node", "edge") and {"start", "end"} & attributes.keys()):
+        # A node or an edge that exists only for some time has a start or an end, or one <spell> for each interval.
+        has_interval = name in ("node", "edge") and ("start" in attributes or "end" in attributes)
+        if has_interval or name == "spell":
             self.has_times = True
         if name == "graph":
             # In version 1.0, this attribute is called `edges`.
             edge_type = attributes.get("defaultedgetype", attributes.get("edges", ""))
             self._is_directed_by_default = edge_type.lower() == "directed"
         elif name == "attributes":
-            self._kind = "edge" if attributes.get("class") == "edge" else "node"
+            self._declared_kind = "edge" if attributes.get("class") == "edge" else "node"
         elif name == "attribute":
-            self._title = attributes.get("title") or attributes.get("id", "")
-            self._titles[self._kind][attributes.get("id", "")] = self._title
+            self._declared_title = attributes.get("title") or attributes.get("id", "")
+            self._titles[self._declared_kind][attributes.get("id", "")] = self._declared_title
             if "default" in attributes:
-                self.defaults[self._kind][self._title] = attributes["default"]
+                self.defaults[self._declared_kind][self._declared_title] = attributes["default"]
         elif name in ("node", "edge"):
-            needed = ("id",) if name == "node" else ("source", "target")
-            missing = next((key for key in needed if key not in attributes), None)
-            if missing:
-                raise self.records.error(line, f"the {name} has no {missing}; add it")
-            if name == "edge":
-                title, text = "weight", attributes.get("weight", attributes.get("cardinal"))
-            else:
-                title, text = "label", attributes.get("label")
-            self._open_elements.append((name, attributes, line, {title: text} if text else {}))
+            self._start_node_or_edge(name, attributes, line)
         elif name == "attvalue" and self._open_elements:
-            kind, open_attributes, _, data = self._open_elements[-1]
-            key = attributes.get("for", attributes.get("id", ""))
-            title = self._titles[kind].get(key, key)
-            # An XML attribute of the node or edge, such as `weight`, takes precedence over a value with this title.
-            if attributes.get("value") and title not in open_attributes:
-                data[title] = attributes["value"]
+            self._add_value(attributes)
+
+    def _start_node_or_edge(self, name: str, attributes: Mapping[str, str], line: int) -> None:
+        """Open a node or an edge. Its data begin with the label of the node, or the weight of the edge."""
+        needed = ("id",) if name == "node" else ("source", "target")
+        missing = next((key for key in needed if key not in attributes), None)
+        if missing:
+            raise self.records.error(line, f"the {name} has no {missing}; add it")
+        if name == "edge":
+            title, value = "weight", attributes.get("weight", attributes.get("cardinal"))
+        else:
+            title, value = "label", attributes.get("label")
+        data = {title: value} if value else {}
+        self._open_elements.append((name, attributes, line, data))
+
+    def _add_value(self, attvalue: Mapping[str, str]) -> None:
+        """Add the value of an <attvalue> element to the data of the innermost open node or edge."""
+        kind, owner_attributes, _, data = self._open_elements[-1]
+        attribute_id = attvalue.get("for", attvalue.get("id", ""))
+        title = self._titles[kind].get(attribute_id, attribute_id)
+        # An XML attribute of the node or edge, such as `weight`, takes precedence over a value with this title.
+        if attvalue.get("value") and title not in owner_attributes:
+            data[title] = attvalue["value"]
 
     def end(self, name: str, text: str, line: int) -> None:
         """Handle the end of an element."""
         if name == "default" and text:
-            self.defaults[self._kind][self._title] = text
+            self.defaults[self._declared_kind][self._declared_title] = text
         elif name == "node":
-            _, attributes, line, data = self._open_elements.pop()
-            self.records.node(attributes["id"], line, {**self.defaults["node"], **data})
+            _, attributes, start_line, data = self._open_elements.pop()
+            self.records.node(attributes["id"], start_line, {**self.defaults["node"], **data})
         elif name == "edge":
-            _, attributes, line, data = self._open_elements.pop()
+            _, attributes, start_line, data = self._open_elements.pop()
             edge_type = attributes.get("type", "").lower()
             is_arc = edge_type in ("directed", "dir") if edge_type else self._is_directed_by_default
-            self.records.edge(attributes["source"], attributes["target"], line, data, arc=is_arc)
+            self.records.edge(attributes["source"], attributes["target"], start_line, data, arc=is_arc)

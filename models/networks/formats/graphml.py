@@ -10,7 +10,7 @@ References
 
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from ..network import Network
 from .arrowheads import Arrowheads
@@ -20,8 +20,8 @@ from .series import Series
 
 __all__ = ["read"]
 
-# `Series` is a shortcut that reads many similar nodes or edges at once. These are the elements that it may meet, each
-# with the attributes on whose values the reader's decisions depend.
+# `Series` is a shortcut that reads many similar nodes or edges at once. It handles only the elements in this table.
+# Each comes with the attributes whose values `_Reader` examines. `_Reader` merely copies the other values.
 _IN_SERIES: Final = {"node": (), "edge": ("directed",), "data": ("key", "id", "for")}
 _TRUE: Final = ("true", "1")  # the ways in which XML writes this truth value
 _DRAWN_LABEL = "\0label"  # the key for the label that yEd draws; no attribute can have this name
@@ -53,21 +53,21 @@ class _Reader:
     def __init__(self, file: Path, *, uses_arrowheads: bool = True) -> None:
         self.arrowheads = Arrowheads()
         self._uses_arrowheads = uses_arrowheads
-        self._has_arrowheads: tuple[bool, bool] | None = None  # at the source and the target of the open edge
+        # Whether yEd draws an arrowhead at the source and at the target of the open edge; None without <Arrows>.
+        self._has_arrowheads: tuple[bool, bool] | None = None
         self.records = GraphRecords(file)
         self.defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
         self._attribute_names: dict[str, str] = {}  # by the id of the <key> that declares the attribute
-        self._key: Mapping[str, str] = {}  # the XML attributes of the latest <key> or <data>
+        self._latest_key: Mapping[str, str] = {}  # the XML attributes of the latest <key> or <data>
         self._directed_by_default: list[bool] = []  # for each open graph, because graphs can be nested
         self._open_elements: list[_Element] = []  # the innermost one is the last
 
     def start(self, name: str, attributes: Mapping[str, str], line: int) -> None:
         """Handle the start of an element."""
         if name == "key":
-            self._key = attributes
-            self._attribute_names[attributes.get("id", "")] = attributes.get("attr.name") or attributes.get(
-                "id", ""
-            )
+            self._latest_key = attributes
+            key_id = attributes.get("id", "")
+            self._attribute_names[key_id] = attributes.get("attr.name") or key_id
         elif name == "graph":
             self._directed_by_default.append(attributes.get("edgedefault") == "directed")
         elif name in ("node", "edge"):
@@ -75,56 +75,56 @@ class _Reader:
             missing = next((key for key in needed if key not in attributes), None)
             if missing:
                 raise self.records.error(line, f"the {name} has no {missing}; add it")
-            if not self._directed_by_default:
+            n_open_graphs = len(self._directed_by_default)
+            if n_open_graphs == 0:
                 raise self.records.error(line, f"the {name} is in no graph; move it")
             self._open_elements.append(_Element(name, attributes, line, {}))
         elif name == "hyperedge":
             raise self.records.error(
                 line, "a hyperedge joins several nodes; replace it by edges between two nodes"
             )
-        elif (
-            name == "Arrows"
-            and self._uses_arrowheads
-            and self._open_elements
-            and self._open_elements[-1].name == "edge"
-        ):
+        elif name == "Arrows" and self._uses_arrowheads and self._is_inside_edge():
             self._has_arrowheads = (
                 attributes.get("source", "none") != "none",
                 attributes.get("target", "none") != "none",
             )
         elif name == "data":
-            self._key = attributes
+            self._latest_key = attributes
+
+    def _is_inside_edge(self) -> bool:
+        return bool(self._open_elements) and self._open_elements[-1].name == "edge"
 
     def end(self, name: str, text: str, line: int) -> None:
         """Handle the end of an element."""
         if name == "graph":
             self._directed_by_default.pop()
-        elif name == "default" and self._key.get("id", "") in self._attribute_names:
-            attribute = self._attribute_names[self._key.get("id", "")]
+        elif name == "default" and self._latest_key.get("id", "") in self._attribute_names:
+            attribute = self._attribute_names[self._latest_key.get("id", "")]
             for kind in ("node", "edge"):
-                if self._key.get("for", "all") in (kind, "all"):
+                if self._latest_key.get("for", "all") in (kind, "all"):
                     self.defaults[kind][attribute] = text
         elif name == "data" and self._open_elements and text:
-            key = self._key.get("key", "")
-            self._open_elements[-1].data[self._attribute_names.get(key, key)] = text
+            key_id = self._latest_key.get("key", "")
+            attribute = self._attribute_names.get(key_id, key_id)
+            self._open_elements[-1].data[attribute] = text
         elif name == "NodeLabel" and self._open_elements and text:
-            self._open_elements[-1].data.setdefault(_DRAWN_LABEL, text)
-        elif name in ("node", "edge"):
-            self._record_element(*self._open_elements.pop())
+            self._open_elements[-1].data.setdefault(_DRAWN_LABEL, text)  # the first label counts
+        elif name == "node":
+            self._record_node(self._open_elements.pop())
+        elif name == "edge":
+            self._record_edge(self._open_elements.pop())
 
-    def _record_element(
-        self, name: str, attributes: Mapping[str, str], line: int, data: dict[str, Any]
-    ) -> None:
-        if name == "edge":
-            direction = attributes.get("directed")
-            is_arc = self._directed_by_default[-1] if direction is None else direction.lower() in _TRUE
-            source, target = attributes["source"], attributes["target"]
-            if is_arc and self._has_arrowheads is not None:
-                source, target, is_arc = self.arrowheads.orient_line(source, target, self._has_arrowheads)
-            self._has_arrowheads = None
-            self.records.edge(source, target, line, data, arc=is_arc)
-            return
+    def _record_edge(self, edge: _Element) -> None:
+        direction = edge.attributes.get("directed")
+        is_arc = self._directed_by_default[-1] if direction is None else direction.lower() in _TRUE
+        source, target = edge.attributes["source"], edge.attributes["target"]
+        if is_arc and self._has_arrowheads is not None:
+            source, target, is_arc = self.arrowheads.orient_line(source, target, self._has_arrowheads)
+        self._has_arrowheads = None
+        self.records.edge(source, target, edge.line, edge.data, arc=is_arc)
 
+    def _record_node(self, node: _Element) -> None:
+        _, attributes, line, data = node
         drawn_label = data.pop(_DRAWN_LABEL, None)
         if drawn_label and not any(key.lower() in ("label", "name") for key in data):
             data["label"] = drawn_label

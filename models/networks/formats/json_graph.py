@@ -27,6 +27,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     Raises InputError if the text is not valid JSON, or has no lists of nodes and links.
     """
     values = files.json_values(file, files.text(file))
+    # The file must contain exactly one object. Anything else counts as an empty one, which is refused below.
     graph: Any = values[0] if len(values) == 1 and isinstance(values[0], dict) else {}
     is_directed = graph.get("directed") is True
     # Cytoscape puts the graph under the key "elements", and the JSON Graph Format under "graph".
@@ -36,13 +37,13 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
             is_directed = is_directed or graph.get("directed") is True
     nodes = _list_objects(graph.get("nodes"))
     links = _list_objects(graph.get("links", graph.get("edges")))
-    if not nodes or links is None:
+    if not nodes or links is None:  # the list of links may be empty, but it must exist
         raise InputError(
             f"{file}: this JSON file has no graph with the lists nodes and links; write it with "
             "networkx.node_link_data, or in another format such as GraphML"
         )
 
-    records = GraphRecords(file, unit="link")
+    records = GraphRecords(file, unit="link")  # errors name the number of a link instead of a line
     have_ids = all("id" in node for node in nodes)
     for index, node in enumerate(nodes):
         key = str(node["id"] if have_ids else index)
@@ -64,8 +65,11 @@ def _identify_end(end: Any) -> str:
 
 def _list_objects(entries: Any) -> list[dict[str, Any]] | None:
     """Return a list of nodes or links; None if it has another form."""
-    if isinstance(entries, dict):  # the nodes by their ids
-        entries = [{"id": key, **(data if isinstance(data, dict) else {})} for key, data in entries.items()]
+    if isinstance(entries, dict):  # turn {id: attributes, ...} into a list
+        entries = [
+            {"id": key, **attributes} if isinstance(attributes, dict) else {"id": key}
+            for key, attributes in entries.items()
+        ]
     if not isinstance(entries, list):
         return None
     # Cytoscape puts the attributes under the key "data". An entry that is not an object is only an id.

@@ -47,7 +47,8 @@ def matrix_in(file: Path) -> Any:
         with zipfile.ZipFile(file) as archive:
             unpacked_bytes = sum(member.file_size for member in archive.infolist())
         with np.load(file, allow_pickle=False) as arrays:
-            return unpacked_bytes, arrays.files, arrays["shape"] if "shape" in arrays.files else ()
+            shape = arrays["shape"] if "shape" in arrays.files else ()
+            return unpacked_bytes, arrays.files, shape
 
     unpacked_bytes, names, shape = _load_file(file, inspect_archive)
     if unpacked_bytes > ARRAY_BYTES:
@@ -56,7 +57,7 @@ def matrix_in(file: Path) -> Any:
             "smaller matrix"
         )
     if "format" in names:  # scipy stores the format of a sparse matrix as an array with this name
-        require_room(str(file), max(shape, default=0), 0)
+        require_room(str(file), nodes=max(shape, default=0), edges=0)
         return _load_file(file, lambda: _check_indices(load_npz(file)))
     if len(names) == 1:
         return _load_file(file, lambda: _load_only_array(file))
@@ -82,7 +83,8 @@ def _load_file(file: Path, load: Callable[[], T]) -> T:
     try:
         return load()
     except (OSError, EOFError, KeyError, ValueError, TypeError, zipfile.BadZipFile, zlib.error) as error:
+        reason = " ".join(str(error).split())
         raise InputError(
-            f"{file}: not a valid {file.suffix} file of numbers ({' '.join(str(error).split()):.200}); "
+            f"{file}: not a valid {file.suffix} file of numbers ({reason:.200}); "
             "write it with numpy.save or scipy.sparse.save_npz"
         ) from None

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 __all__ = ["Mentions"]
 
-_LOOSE: Final = 2**14  # largest number of ids that are kept as objects of Python
+_LOOSE: Final = 2**14  # largest number of loose ids, which are Python strings that are not yet packed
 
 
 class Mentions:
@@ -24,8 +24,8 @@ class Mentions:
     """
 
     def __init__(self) -> None:
-        self._packed: list[Any] = []  # arrays of Arrow with the earlier ids
-        self._packed_count = 0
+        self._packed: list[Any] = []  # the earlier ids, as Arrow arrays of UTF-8 bytes
+        self._packed_count = 0  # the number of ids in all these arrays
         self._loose: list[str] = []  # the latest ids
 
     def __len__(self) -> int:
@@ -47,15 +47,18 @@ class Mentions:
     def numbered(self) -> NDArray[np.int64]:
         """Return the number of each id. The ids are numbered in the order in which they first occur."""
         if not self._packed:  # a small file does not wait for the import of Arrow
-            numbers: dict[str, int] = {}
-            return np.array([numbers.setdefault(key, len(numbers)) for key in self._loose], dtype=np.int64)
+            distinct_ids = dict.fromkeys(self._loose)
+            numbers = {key: number for number, key in enumerate(distinct_ids)}
+            return np.array([numbers[key] for key in self._loose], dtype=np.int64)
         import pyarrow as pa
 
         self._pack()
+        # Arrow's dictionary encoding replaces each id by its index among the distinct ids.
         encoded = pa.chunked_array(self._packed).dictionary_encode()
         return np.concatenate([chunk.indices.to_numpy() for chunk in encoded.chunks], dtype=np.int64)
 
     def _pack(self) -> None:
+        """Move the loose ids into a new Arrow array."""
         import pyarrow as pa
 
         try:

@@ -22,9 +22,10 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
 
     `sheet` names the sheet of a workbook. `names` are the columns that the user names; they show the header.
     """
+    # "weight" is the default name of the column with weights, so it does not show that the user asked for it.
     asked_names = {name.lower() for name in _list_words(names) if name != "weight"}
 
-    whole = tidy = Sheet.of(file, sheet, prepare=_clean_networkx_text)
+    whole = Sheet.of(file, sheet, prepare=_clean_networkx_text)
 
     def count_column_names(row: Sequence[str]) -> int:
         """Return how many entries of a row are usual names of columns, or names that the user asked for."""
@@ -32,9 +33,12 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
         n_usual = 0 if could_be_link(row, other_rows) else usual_names(row)
         return n_usual + len(asked_names & {name.lower() for name in row})
 
-    # networkx ends each line with the data of its edge, such as {'weight': 2}. Such a file is not tidied.
+    # To tidy a sheet is to remove titles, further header rows and totals. networkx ends each line with the data of its
+    # edge, such as {'weight': 2}. Such a file is not tidied.
     has_edge_data = whole.rows and whole.rows[0][-1].endswith("}")
-    if not has_edge_data:
+    if has_edge_data:
+        tidy = whole
+    else:
         whole = _pad_header(whole)
         tidy = _restore_last_links(whole.tidied(count_column_names), whole)
     if not tidy.rows:
@@ -48,6 +52,7 @@ def is_link(row: Sequence[str], above: Sequence[Sequence[str]]) -> bool:
     >>> is_link(["Total", "BP", "5"], [["BP", "Eni", "5"]]), is_link(["Total", "", "5"], [["BP", "Eni", "5"]])
     (True, False)
     """
+    # The row needs two names, and one of them must occur in the first three columns of a row above it.
     words = set(_list_words(row))
     return len(words) > 1 and any(not words.isdisjoint(other[:3]) for other in above)
 
@@ -58,28 +63,31 @@ def _list_words(entries: Collection[str]) -> list[str]:
 
 
 def _count_used_columns(row: Sequence[str]) -> int:
+    """Return the number of columns up to the last entry that is not empty."""
     return max((column + 1 for column, entry in enumerate(row) if entry), default=0)
 
 
 def _pad_header(sheet: Sheet) -> Sheet:
     """Return a sheet whose header ends with as many separators as the rows below it."""
     rows = sheet.rows
-    if not rows or not sheet.separator or re.search(r'\n"1",.*\n"2",', sheet.text[:_MAX_HEADER_END]):
-        return sheet  # R writes no name above the numbers of the rows
+    if not rows or not sheet.separator:
+        return sheet
+    # R begins the rows with "1", "2", ... and writes no name above these numbers, so its header is meant to be shorter.
+    beginning = sheet.text[:_MAX_HEADER_END]
+    if re.search(r'\n"1",.*\n"2",', beginning):
+        return sheet
 
-    header = max(rows, key=_count_used_columns)
+    header = max(rows, key=_count_used_columns)  # the first of the rows that use the most columns
     width = max(map(len, rows))
-    lines = sheet.text[:_MAX_HEADER_END].split("\n")[:-1]
+    lines = beginning.split("\n")[:-1]  # the last line may be cut off
     header_index = next(
         (index for index, line in enumerate(lines) if split(line, sheet.separator) == header), None
     )
     if len(header) == width or header_index is None:
         return sheet
     header_end = len("\n".join(lines[: header_index + 1]))
-    return replace(
-        sheet,
-        text=sheet.text[:header_end] + sheet.separator * (width - len(header)) + sheet.text[header_end:],
-    )
+    padding = sheet.separator * (width - len(header))
+    return replace(sheet, text=sheet.text[:header_end] + padding + sheet.text[header_end:])
 
 
 def _restore_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
@@ -87,6 +95,7 @@ def _restore_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
 
     `whole` is the sheet before it was tidied.
     """
+    # Only a note of the tidied sheet shows that totals were left out.
     note = next((note for note in tidy.notes if " at the end left out: " in note), None)
     if note is None:
         return tidy
@@ -104,9 +113,10 @@ def _restore_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
 
 def _clean_networkx_text(text: str) -> str:
     """Return the text without empty data of edges, and with quotation marks around names such as (0, 1)."""
+    # networkx writes {} after each edge without data. They are removed if no edge has any data.
     if "{}" in text[:10_000] and text.count("{") == text.count("{}"):
-        text = text.replace(" {}", "").replace("{}", "")  # networkx writes these for edges without data
-    # the name of a node is a pair, such as (0, 1)
-    if "{" not in text[:10_000] and text.lstrip()[:1] == "(":
+        text = text.replace(" {}", "").replace("{}", "")
+    # In a grid of networkx, the names of nodes are pairs. The quotation marks keep each pair in one column.
+    if "{" not in text[:10_000] and text.lstrip().startswith("("):
         text = re.sub(r"\([^()\n]*\)", lambda pair: f'"{pair.group()}"', text)
     return text

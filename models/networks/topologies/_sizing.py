@@ -12,19 +12,21 @@ from ..room import require_room
 __all__ = ["MOST_NODES", "resize_topology", "with_nodes"]
 
 MOST_NODES = 10**9  # no memory holds a larger network
-_MAX_SUGGESTION_DISTANCE = (
-    64  # largest distance between an impossible size and a size that the error suggests
-)
+# The largest distance between an impossible size and a size that the error suggests.
+_MAX_SUGGESTION_DISTANCE = 64
 
 
 def resize_topology(topology: Any, nodes: int) -> Iterator[Any]:
     """Yield the copies that have a number of nodes, and keep the parameters that the user gave."""
+    # `ways_to` proposes values of the parameters, such as rows and columns. Proposals that are invalid are skipped.
     for parameters in topology.ways_to(nodes):
         with suppress(InputError):
-            unset_names = parameters.keys() - topology.model_fields_set
+            unset_names = parameters.keys() - topology.model_fields_set  # those that the user did not give
             resized = topology.but(**{name: parameters[name] for name in unset_names})
-            # The size is the number of nodes and the number of links, if they are known.
-            if resized.size is not None and resized.size[0] == nodes:
+            if resized.size is None:  # the size is unknown
+                continue
+            n_nodes, _n_links = resized.size
+            if n_nodes == nodes:
                 yield resized
 
 
@@ -42,12 +44,12 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
     if (
         not isinstance(nodes, Real)
         or not 2 <= nodes <= MOST_NODES  # type: ignore[operator]
-        or nodes % 1
+        or nodes % 1 != 0
     ):
         raise InputError(f"{name}: n={quote_value(nodes)} must be an integer from 2 to {MOST_NODES}")
 
     count = int(float(nodes))
-    require_room(f"{name}(n={count})", count, 0)
+    require_room(f"{name}(n={count})", nodes=count, edges=0)
     if resized := _find_resized_copy(topology, count):
         return resized
 
@@ -56,6 +58,7 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
             f"{topology} already states its size; give either n or {' and '.join(topology.size_parameters)}"
         )
 
+    # No copy has this size, so suggest the nearest possible size on each side.
     below = range(count - 1, max(1, count - _MAX_SUGGESTION_DISTANCE), -1)
     above = range(count + 1, count + _MAX_SUGGESTION_DISTANCE)
     suggestions = []

@@ -65,12 +65,15 @@ class Adaptive(ChangingTopology):
         self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
     ) -> Outlook:
         """Return that the present ties stay if none can be replaced. Otherwise, any tie can form."""
+        # `Outlook(now, period=1)` says that all later steps have the present links, and `Outlook()` promises nothing.
         if self.p == 0:
             return Outlook(now, period=1)
         # `low` and `high` bound the future opinion of each party. They give the greatest distance across each link.
-        distances = np.maximum(high[now.rows] - low[now.indices], high[now.indices] - low[now.rows])
+        hearers, heard = now.rows, now.indices  # the two ends of each link
+        distances = np.maximum(high[hearers] - low[heard], high[heard] - low[hearers])
         hears_everybody = np.diff(now.indptr) == now.n - 1  # such a party cannot find a new neighbour
-        stays = (distances <= within(self.epsilon)) | hears_everybody[now.rows]
+        tolerated_distance = within(self.epsilon)  # epsilon with a margin for rounding errors
+        stays = (distances <= tolerated_distance) | hears_everybody[hearers]
         return Outlook(now, period=1) if stays.all() else Outlook()
 
     def step(
@@ -82,7 +85,8 @@ class Adaptive(ChangingTopology):
         rng: np.random.Generator,
     ) -> Network:
         """Return the network after some ties are replaced."""
-        sources, targets = (ends.astype(np.int64) for ends in now.edge_list[:2])
+        edge_sources, edge_targets, weights = now.edge_list
+        sources, targets = edge_sources.astype(np.int64), edge_targets.astype(np.int64)
         # One end of each link keeps it, and can choose a new neighbour. In a directed network, this is the target,
         # which hears the source. Otherwise, it is a random end.
         source_chooses = (rng.random(now.m) < 0.5) & (not now.directed)
@@ -105,7 +109,7 @@ class Adaptive(ChangingTopology):
             now.n,
             neighbour,
             chooser,
-            None if now.edge_weights is None else now.edge_list[2],
+            None if now.edge_weights is None else weights,
             labels=now.labels,
             name=now.name,
             positions=now.positions,

@@ -48,8 +48,9 @@ class Circulant(Topology):
 
     @property
     def size(self) -> tuple[float, float]:
-        # an offset of n/2 has only n/2 edges
-        duplicates = self.n // 2 if self.n / 2 in self.offsets and not self.directed else 0
+        # Each offset adds n edges. An undirected offset of n/2 links opposite nodes, and adds only half as many.
+        links_opposite_nodes = (self.n / 2 in self.offsets) and not self.directed
+        duplicates = self.n // 2 if links_opposite_nodes else 0
         return self.n, self.n * len(self.offsets) - duplicates
 
     @model_validator(mode="after")
@@ -75,11 +76,13 @@ class Circulant(Topology):
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
+        # The arrays of edges have one row for each offset, and one column for each node.
         offsets = np.array(self.offsets)[:, None]
         nodes = np.arange(self.n)
         # An edge between opposite nodes would occur twice, once from each end. Only the lower end keeps it.
         is_opposite = 2 * offsets == self.n
-        is_kept = ~is_opposite | (nodes < offsets) | self.directed
+        is_lower_end = nodes < offsets  # matters only for the offset n/2
+        is_kept = ~is_opposite | is_lower_end | self.directed
         sources, targets = np.broadcast_arrays(nodes, (nodes + offsets) % self.n)
         return Network.from_edges(
             self.n, sources[is_kept], targets[is_kept], name=str(self), directed=self.directed
