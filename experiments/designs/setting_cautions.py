@@ -1,5 +1,13 @@
 """The cautions of a sweep about settings that cannot change the runs, or that decide them unnoticed."""
 
+# Terms in this file:
+#
+# - A point is one combination of the factors' levels, and has one scenario. Points are numbered as they are added.
+# - A caution is a sentence (a subclass of str) with a `kind`, and with a `subject`, the parameter that it is about.
+# - A setting is idle if it cannot change the runs. It is decisive if it determines them in a way that is easy to miss.
+# - A hook is a method of a user's class that the model can call.
+# - A conduct is the behaviour of traitors. The standard attacks are the conducts for which conduct="byzantine" stands.
+
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sized
 
@@ -20,7 +28,8 @@ from .levels import levels_to_cells
 
 __all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_sizes"]
 
-_NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
+_NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")  # such as 3, -0.5 or 1e-06
+# The first group matches a text in single quotes, and the second group a text in double quotes.
 _QUOTED_TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
 
 
@@ -28,93 +37,111 @@ class SettingCautions:
     """The cautions about settings, which are collected from the scenarios of a sweep."""
 
     def __init__(self) -> None:
-        # A caution is a sentence with a `kind` and a `subject`, which names the parameter that it is about. A point is
-        # one combination of the factors' levels, and the points are numbered in the order in which they are added.
+        self._point_count = 0
 
-        # An idle setting cannot change the runs. A decisive one determines their results in a way that the user may
-        # overlook. The key of a caution is its text without numbers, so cautions that differ only in them count as one.
+        # The cautions so far, by their text without numbers, and the points at which each of them arose.
         self._idle_cautions: dict[str, Caution] = {}
         self._decisive_cautions: dict[str, Caution] = {}
         self._points_by_caution: dict[Caution, list[int]] = {}
-        self._point_count = 0
-        # the points that use each of the model's standard attacks, which are the conducts that "byzantine" stands for
-        self._attack_points: dict[str, set[int]] = {}
 
-        # A setting can switch a rule of the model on or off as a side effect. For the sentence about each such rule,
-        # the set has True if the rule is on at some point, and False if it is off at some point.
+        # The other attributes collect facts that can only be judged for the whole sweep. Each group is filled by one
+        # of the methods `_note_...`, which explains it.
+        self._called_hooks: dict[tuple[type, str], None] = {}  # an ordered set of (class, name of the method)
+
+        self._required_attacks: set[str] = set()
+        self._used_attacks: set[str] = set()
+        self._points_with_standard_attack: set[int] = set()
+
         self._rule_states: dict[str, set[bool]] = {}
-        # Parameters that have an effect at some point, and may therefore be idle at the others without a caution.
-        # The first set applies only if the sweep does not vary the parameter, and the second one always applies.
-        self._excused_if_fixed: set[str] = set()
+
+        self._excused_unless_varied: set[str] = set()
         self._always_excused: set[str] = set()
-        # an ordered set of the methods of the user's classes that some point calls, as (class, name)
-        self._called_hooks: dict[tuple[type, str], None] = {}
 
-        self._max_traitors: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
-        self._unmarked_column = (
-            ""  # the column of the user's table that should mark the traitors, but marks nobody
-        )
+        self._max_traitors: dict[str, int] = {}
+        self._unmarked_column = ""
 
-        # numbers of nodes by the name of the topology: its default if some point uses it, and those that the user gave
         self._default_sizes: dict[str, int] = {}
         self._stated_sizes: dict[str, set[int]] = {}
 
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of the next point."""
-        idle_subjects = self._note_cautions(scenario)
-        self._note_standard_attack(scenario)
+        point = self._point_count
+        hook_sentences = self._note_called_hooks(scenario)
+        # A later point may call a hook that this one ignores, so `_list_idle_sentences` judges the hooks at the end.
+        idle_cautions = [
+            caution for caution in scenario._list_idle_cautions() if caution not in hook_sentences
+        ]
+        self._add_cautions(self._idle_cautions, idle_cautions, point)
+        self._add_cautions(self._decisive_cautions, scenario.cautions(), point)
+        self._note_standard_attack(scenario, point)
         self._point_count += 1
 
-        for sentence, applies in scenario.switched_rules().items():
-            self._rule_states.setdefault(sentence, set()).add(applies)
-        self._excused_if_fixed |= set(scenario.sometimes_idle) - idle_subjects
-        self._always_excused |= set(scenario.idle_in_baselines) - idle_subjects
-
+        self._note_rule_states(scenario)
+        self._note_excused_parameters(scenario, idle_cautions)
         self._note_traitor_counts(scenario)
         self._note_network_size(scenario)
 
-    def _note_cautions(self, scenario: Scenario) -> set[str]:
-        """Record the cautions of the present point, and return the subjects of those about idle settings."""
-        called: list[tuple[type, str]] = []
-        if has_own_code(scenario) and isinstance(scenario, PartyScenario):
-            called += scenario.list_called_hooks()
-        self._called_hooks |= dict.fromkeys(called)
-
-        # Leave out the cautions about hooks that this point never calls, because a later point may call them.
-        about_hooks = ignored_hooks(called)
-        idle = [caution for caution in scenario._list_idle_cautions() if caution not in about_hooks]
-        self._add_cautions(self._idle_cautions, idle)
-        self._add_cautions(self._decisive_cautions, scenario.cautions())
-        return {caution.subject for caution in idle}
-
-    def _add_cautions(self, cautions_by_text: dict[str, Caution], sentences: Iterable[str]) -> None:
-        """Record the cautions that arose at the present point. Of those that differ only in numbers, keep the first."""
+    def _add_cautions(
+        self, cautions_by_text: dict[str, Caution], sentences: Iterable[str], point: int
+    ) -> None:
+        """Record the cautions of a point. If several differ only in their numbers, the first stands for all of them."""
         for sentence in sentences:
             text_without_numbers = _NUMBER.sub("", sentence)
             if text_without_numbers not in cautions_by_text:
+                # `Caution.of` gives this kind only to a plain string. A caution keeps its own kind.
                 cautions_by_text[text_without_numbers] = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
             caution = cautions_by_text[text_without_numbers]
-            self._points_by_caution.setdefault(caution, []).append(self._point_count)
+            self._points_by_caution.setdefault(caution, []).append(point)
 
-    def _note_standard_attack(self, scenario: Scenario) -> None:
-        """Record which standard attack the present point uses. An attack that the sweep lacks keeps an empty set.
+    def _note_called_hooks(self, scenario: Scenario) -> list[str]:
+        """Record the hooks that a scenario calls, and return the sentences about those that it ignores."""
+        called_hooks: list[tuple[type, str]] = []
+        if has_own_code(scenario) and isinstance(scenario, PartyScenario):  # "own code" is that of the user
+            called_hooks += scenario.list_called_hooks()
+        self._called_hooks |= dict.fromkeys(called_hooks)
+        return ignored_hooks(called_hooks)
 
-        `LATER_ATTACKS` are those that version 0.9.0 lacked. A sweep without them still counts as having all standard
-        attacks, so they get no empty set.
+    def _note_standard_attack(self, scenario: Scenario, point: int) -> None:
+        """Record the attacks that a sweep needs to count as "byzantine", and whether this point uses a standard one."""
+        if not scenario.standard_attacks:
+            return
+        # `LATER_ATTACKS` became standard after version 0.9.0. A sweep without them still counts as "byzantine".
+        self._required_attacks |= set(scenario.standard_attacks) - LATER_ATTACKS
+        conduct = str(vars(scenario)["conduct"])
+        if conduct in scenario.standard_attacks:
+            self._used_attacks.add(conduct)
+            self._points_with_standard_attack.add(point)
+
+    def _note_rule_states(self, scenario: Scenario) -> None:
+        """Record which rules of the model are on at this point. A setting can switch such a rule as a side effect.
+
+        The key of a rule is the sentence that the sweep shows if the rule is on at some points, and off at others.
         """
-        for attack in scenario.standard_attacks:
-            if str(vars(scenario)["conduct"]) == attack:
-                self._attack_points.setdefault(attack, set()).add(self._point_count)
-            elif attack not in LATER_ATTACKS:
-                self._attack_points.setdefault(attack, set())
+        for sentence, is_on in scenario.switched_rules().items():
+            self._rule_states.setdefault(sentence, set()).add(is_on)
+
+    def _note_excused_parameters(self, scenario: Scenario, idle_cautions: Iterable[Caution]) -> None:
+        """Record the parameters that have an effect at this point, and so need no caution if they are idle at others.
+
+        The scenario lists the parameters that can be excused in this way. Those in `sometimes_idle` are excused only if
+        the sweep does not vary them, and those in `idle_in_baselines` always.
+        """
+        idle_parameters = {caution.subject for caution in idle_cautions}
+        self._excused_unless_varied |= set(scenario.sometimes_idle) - idle_parameters
+        self._always_excused |= set(scenario.idle_in_baselines) - idle_parameters
 
     def _note_traitor_counts(self, scenario: Scenario) -> None:
+        """Record the greatest value so far of each parameter that counts traitors.
+
+        A column in the user's table can mark the traitors. If it marks nobody, also record the name of this column.
+        """
         for parameter, count in scenario.count_traitors_by_parameter().items():
             self._max_traitors[parameter] = max(self._max_traitors.get(parameter, 0), count)
         if self._max_traitors.get("traitors") == 0 and not self._unmarked_column:
             self._unmarked_column = _find_unmarked_column(scenario)
 
     def _note_network_size(self, scenario: Scenario) -> None:
+        """Record the number of nodes under the name of the topology, as its default or as a size that the user gave."""
         network = scenario.__dict__.get("network")
         if isinstance(network, Topology) and network.size is not None:
             topology = find_innermost_topology(network)  # such as the ring in failing(of=ring)
@@ -183,16 +210,17 @@ class SettingCautions:
         A setting with one level needs no sentence if some point uses it. For example, a comparison of institutions can
         set `shouts` for the one institution that needs them. Conducts and placements need some point with traitors.
         """
+        # A factor such as "network.n" belongs to the parameter "network".
         parameters = {factor.partition(".")[0] for factor in levels}
         varied = {factor.partition(".")[0] for factor, values in levels.items() if len(values) > 1}
 
-        excused_subjects = (self._excused_if_fixed - varied) | self._always_excused
+        excused_subjects = (self._excused_unless_varied - varied) | self._always_excused
         idle = [
             caution for caution in self._idle_cautions.values() if caution.subject not in excused_subjects
         ]
 
         sentences: list[str] = [*ignored_hooks(self._called_hooks)]
-        sentences += [caution for caution in idle if not self._is_about_standard_attack(caution)]
+        sentences += [caution for caution in idle if not self._is_caused_by_byzantine(caution)]
         # `TRAITOR_COUNTS` maps a parameter such as "conduct" to the one that counts its parties, such as "traitors"
         for name, count_parameter in TRAITOR_COUNTS.items():
             if name in parameters and self._max_traitors.get(count_parameter) == 0:
@@ -211,13 +239,13 @@ class SettingCautions:
             return f"use a larger {SHARE}"
         return f"add {count_parameter}=1"
 
-    def _is_about_standard_attack(self, caution: Caution) -> bool:
-        """Return whether a caution about the conduct arose only for standard attacks, in a sweep that has them all."""
-        has_all_attacks = all(self._attack_points.values())
-        if caution.subject != "conduct" or not has_all_attacks:
+    def _is_caused_by_byzantine(self, caution: Caution) -> bool:
+        """Return whether a caution about the conduct arose only for the attacks in a sweep of conduct="byzantine"."""
+        if caution.subject != "conduct":
             return False
-        other_points = set(self._points_by_caution[caution]).difference(*self._attack_points.values())
-        return not other_points
+        is_byzantine_sweep = self._required_attacks.issubset(self._used_attacks)
+        points = self._points_by_caution[caution]
+        return is_byzantine_sweep and self._points_with_standard_attack.issuperset(points)
 
 
 def is_about_network_sizes(caution: Caution) -> bool:

@@ -10,6 +10,7 @@ repeated. All other runs are kept.
 
 # A shard has some runs of a sweep, in one Parquet file for each frame, such as "runs" or "steps". Until these files are
 # written, its runs are in a journal with the same number. A session is one call that writes runs to the folder.
+# The manifest is the JSON file that describes the sweep and its sessions. The layout numbers the runs of the sweep.
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -21,6 +22,7 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ...core.files_in_use import retry_while_in_use
@@ -170,8 +172,9 @@ def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
         except InputError as error:  # the other sweeps are still checked
             _LOG.warning("%s", error)
             sweep_has_runs = False
-            sweep_faults = [Fault(_NO_SHARD, "", "damaged")]
-            if not (folder / name / MANIFEST).exists():
+            if (folder / name / MANIFEST).exists():  # the empty file name stands for the whole sweep
+                sweep_faults = [Fault(_NO_SHARD, "", "damaged")]
+            else:
                 sweep_faults = [Fault(_NO_SHARD, MANIFEST, "missing")]
         problems += [replace(fault, file=f"{name}/{fault.file}", sweep=name) for fault in sweep_faults]
         has_runs |= sweep_has_runs
@@ -180,11 +183,12 @@ def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
 
 def _find_question_faults(folder: Path) -> list[Fault]:
     """Return the faulty JSON files of a question, and the sweeps that are missing before later ones."""
-    problems = [] if (folder / QUESTION).exists() else [Fault(_NO_SHARD, QUESTION, "missing")]
-    # each of these files has a batch of attacks that the search has proposed; the sweep of the same name runs them
+    # Each of these files has a batch of attacks that the search has proposed. The sweep of the same name runs them.
+    # A name consists of two numbers with a hyphen between them, and can end in "-deadlocks".
     proposals = sorted(
         path for path in folder.glob("search/*.json") if re.fullmatch(r"\d+-\d+(-deadlocks)?", path.stem)
     )
+    problems = [] if (folder / QUESTION).exists() else [Fault(_NO_SHARD, QUESTION, "missing")]
     for path in (*folder.glob(QUESTION), *proposals):
         expected_type = dict if path.name == QUESTION else list
         try:
@@ -209,7 +213,7 @@ def _list_missing_sweeps(names: Collection[str], proposals: Iterable[Path]) -> l
     # An attack writes a batch of proposals before it simulates them. The last batch may therefore still lack its sweep,
     # unless the next stage has begun.
     batches = [f"search/{path.stem}" for path in proposals]
-    stages = {re.split("[-/]", name)[0] for name in names}
+    stages = {re.split("[-/]", name)[0] for name in names}  # the first word of a name is its stage
     simulated = batches if "selection" in stages else batches[:-1]
     missing += [name for name in simulated if name not in names]
 
@@ -273,22 +277,37 @@ def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
         lost = fault.lost or "the runs of this shard"
         _LOG.warning("%s is %s; %s must be repeated", folder / fault.file, fault.problem, lost)
 
-    faulty_shards = set()
     for fault in problems:
         journal = folder / journal_file(fault.number)
-        if fault.problem == "duplicated":  # a journal with this number would bring the duplicates back
+        if fault.problem == "duplicated":
+            # The journal is deleted even if its shard is the duplicate, because it would bring the same runs back.
             retry_while_in_use(journal.unlink, missing_ok=True)
-        if fault.file != journal.name:
-            faulty_shards.add(fault.number)
-        elif fault.problem == "damaged":  # write the journal again with only its intact entries
-            content = b"".join(entry(payload) for payload, is_intact in examined(journal) if is_intact)
-            write_file_atomically(journal, lambda file, content=content: file.write(content))  # type: ignore[misc]
+        elif fault.problem == "damaged" and fault.file == journal.name:
+            _remove_damaged_entries(journal)
+
+    # A journal can lose single entries, but a shard with a faulty file is removed as a whole.
+    faulty_shards = {fault.number for fault in problems if fault.file != journal_file(fault.number)}
     if faulty_shards:
         _remove(folder, faulty_shards)
 
 
+def _remove_damaged_entries(journal: Path) -> None:
+    """Write a journal again with only its intact entries."""
+    payloads, _ = _read_journal(journal)
+    content = b"".join(entry(payload) for payload in payloads)  # `entry` puts a header before the payload
+    write_file_atomically(journal, lambda file: file.write(content))
+
+
+def _read_journal(journal: Path) -> tuple[list[bytes], list[bytes]]:
+    """Return the payloads of a journal's intact entries, which contain the runs, and the damaged pieces of the file."""
+    pieces = list(examined(journal))
+    payloads = [piece for piece, is_intact in pieces if is_intact]
+    damaged_pieces = [piece for piece, is_intact in pieces if not is_intact]
+    return payloads, damaged_pieces
+
+
 def _remove(folder: Path, numbers: Collection[int]) -> None:
-    """Delete the files of shards, and their checksums."""
+    """Delete the Parquet files of the shards with these numbers, and their checksums."""
     shards = [shard_names for number, shard_names in shard_files(folder).items() if number in numbers]
     names = [name for shard_names in shards for name in shard_names]
     # a shard without its file of runs is not valid, so delete this file first
@@ -302,46 +321,69 @@ def _remove(folder: Path, numbers: Collection[int]) -> None:
 
 def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fault]:
     """Return the faulty shards and journals of a folder."""
-    recorded = recorded_checksums(folder)
-    files = shard_files(folder)
-    # `files` has the names of each shard's files by its number. Add those that have a checksum, but may be lost.
-    for name in recorded:
-        files.setdefault(shard_number(name) or 0, set()).add(name)
+    checksums = recorded_checksums(folder)
+    files_by_shard = shard_files(folder)
+    # A file with a recorded checksum should exist, so it is checked even if it is not in the folder.
+    for name in checksums:
+        number = shard_number(name) or 0  # never None, because only files of shards have checksums
+        files_by_shard.setdefault(number, set()).add(name)
     # trajectories have no frame of their own; their rows are in the frame "parties"
     frames = sorted({frame if frame in FRAMES else "parties" for frame in manifest["plan"]["record"]})
 
-    seen = np.zeros(layout.total, dtype=np.bool_)  # for each run, whether a shard or journal has it
-    problems = []
     # Shards with a checksum come first. If a user has copied a shard, the copy has none, and counts as the duplicate.
-    numbers = sorted(files, key=lambda shard: (shard_file("runs", shard) not in recorded, shard))
+    numbers = sorted(files_by_shard, key=lambda number: (shard_file("runs", number) not in checksums, number))
+    is_seen = np.zeros(layout.total, dtype=np.bool_)  # for each run, whether a shard or journal so far has it
+    problems: list[Fault] = []
     for number in numbers:
-        is_journal = (
-            journal_file(number) in files[number] and not (folder / shard_file("runs", number)).exists()
-        )
-        name = journal_file(number) if is_journal else shard_file("runs", number)
-        if is_journal:
-            # pairs of some bytes, and whether they are an intact entry
-            pieces = list(examined(folder / name))
-            damaged = [piece for piece, is_intact in pieces if not is_intact]
-            if damaged:
-                problems.append(Fault(number, name, "damaged", _describe_lost_runs(damaged)))
-            runs, _ = runs_in([piece for piece, is_intact in pieces if is_intact], folder / name, layout)
-        elif fault := _find_shard_fault(folder, number, files[number]):
-            problems.append(fault)
-            continue
+        names = files_by_shard[number]
+        # A journal counts only until the file with the runs of its shard has been written.
+        if journal_file(number) in names and not (folder / shard_file("runs", number)).exists():
+            new_problems, runs = _check_journal(folder, number, layout, is_seen)
         else:
-            runs, _ = read_runs(folder, number, layout)
-            missing = _find_missing_frame_file(folder, number, frames, layout)
-            # an incomplete copy of a shard is reported as a duplicate below
-            if missing and not seen[runs].any():
-                problems.append(Fault(number, missing, "missing"))
-                continue
-        if seen[runs].any():
-            problems.append(Fault(number, name, "duplicated"))
-        seen[runs] = True
+            new_problems, runs = _check_shard(folder, number, names, frames, layout, is_seen)
+        problems += new_problems
+        is_seen[runs] = True
+
     if not problems:
-        problems += _find_vanished_runs(folder, manifest, int(seen.sum()))
+        problems += _find_vanished_runs(folder, manifest, int(is_seen.sum()))
     return sorted(problems, key=lambda fault: fault.number)
+
+
+def _check_journal(
+    folder: Path, number: int, layout: Layout, is_seen: NDArray[np.bool_]
+) -> tuple[list[Fault], NDArray[np.int64]]:
+    """Return the faults of a journal, and the numbers of the runs in its intact entries."""
+    name = journal_file(number)
+    payloads, damaged_pieces = _read_journal(folder / name)
+    problems = []
+    if damaged_pieces:
+        problems.append(Fault(number, name, "damaged", _describe_lost_runs(damaged_pieces)))
+    runs, _ = runs_in(payloads, folder / name, layout)
+    if is_seen[runs].any():
+        problems.append(Fault(number, name, "duplicated"))
+    return problems, runs
+
+
+def _check_shard(
+    folder: Path,
+    number: int,
+    names: Collection[str],
+    frames: Iterable[str],
+    layout: Layout,
+    is_seen: NDArray[np.bool_],
+) -> tuple[list[Fault], NDArray[np.int64]]:
+    """Return the faults of a shard, and the numbers of its runs. A damaged or incomplete shard counts as empty."""
+    no_runs = np.empty(0, dtype=np.int64)
+    if fault := _find_faulty_shard_file(folder, number, names):
+        return [fault], no_runs
+
+    runs, _ = read_runs(folder, number, layout)
+    missing_file = _find_missing_frame_file(folder, number, frames, layout)
+    if is_seen[runs].any():  # a copy of another shard is reported as a duplicate, even if it lacks a file
+        return [Fault(number, shard_file("runs", number), "duplicated")], runs
+    if missing_file:
+        return [Fault(number, missing_file, "missing")], no_runs
+    return [], runs
 
 
 def _find_missing_frame_file(folder: Path, number: int, frames: Iterable[str], layout: Layout) -> str | None:
@@ -361,8 +403,8 @@ def _find_vanished_runs(folder: Path, manifest: Mapping[str, Any], run_count: in
     if not manifest["sessions"]:
         return
 
-    # A session keeps its runs in a journal until it ends, or until the next session lists them after a kill. If neither
-    # has happened, the journal must exist.
+    # A session that ends normally records the time in "finished". The runs of a killed session are only known from its
+    # journal, until the next session lists them in "runs". If neither has happened, the journal must exist.
     last_session = manifest["sessions"][-1]
     needs_journal = last_session.get("finished") is None and "runs" not in last_session
     has_journal = any(journal_file(shard) in names for shard, names in shard_files(folder).items())
@@ -370,7 +412,7 @@ def _find_vanished_runs(folder: Path, manifest: Mapping[str, Any], run_count: in
         yield Fault(_NO_SHARD, "journal-*", "missing", "an unknown number of runs")
 
 
-def _find_shard_fault(folder: Path, number: int, names: Collection[str]) -> Fault | None:
+def _find_faulty_shard_file(folder: Path, number: int, names: Collection[str]) -> Fault | None:
     """Return the first damaged or missing file of a shard. `names` has those that exist or have a checksum."""
     runs_file = shard_file("runs", number)
     other_frame_files = sorted(set(names) - {runs_file, journal_file(number)})
@@ -385,15 +427,16 @@ def _find_shard_fault(folder: Path, number: int, names: Collection[str]) -> Faul
 def _describe_lost_runs(pieces: Iterable[bytes]) -> str:
     """Return how many runs were in the damaged pieces of a journal, if their headers show it."""
     counts = [count_runs(piece) for piece in pieces]  # None for a piece with a damaged header
-    number = sum(count or 0 for count in counts)
+    known_count = sum(count or 0 for count in counts)
     if None in counts:
-        return f"at least {number} runs" if number else "an unknown number of runs"
-    return "1 run" if number == 1 else f"{number} runs"
+        return f"at least {known_count} runs" if known_count else "an unknown number of runs"
+    return "1 run" if known_count == 1 else f"{known_count} runs"
 
 
 def _find_faulty_answers(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
-    for name, problem, number in find_lost_answers(folder, manifest):
-        yield Fault(_NO_SHARD, name, problem, "1 answer" if number == 1 else f"{number} answers")
+    """Yield a fault for each file that has lost recorded answers of a language model or a person."""
+    for name, problem, count in find_lost_answers(folder, manifest):
+        yield Fault(_NO_SHARD, name, problem, "1 answer" if count == 1 else f"{count} answers")
 
 
 def _find_faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
@@ -401,13 +444,11 @@ def _find_faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[F
     if copy_is_damaged(folder):
         yield Fault(_NO_SHARD, MANIFEST_COPY, "damaged")
     stored = get_stored_files(folder, manifest)
-    expected_checksums = {}
+    expected_checksums: dict[Path, str] = {}  # by the path of the copy
     if "files" in manifest:  # version 0.1.0-A wrote no such key, and made no copies
         for path, checksum in stored.checksums.items():
             copy = stored.copy(path)
-            # a file of more than `LIMIT` bytes has no copy, which is no fault as long as the original is unchanged
-            needs_copy = copy.exists() or not has_checksum(path, checksum)
-            if needs_copy or Path(path).expanduser().stat().st_size <= LIMIT:
+            if copy.exists() or _needs_copy(path, checksum):
                 expected_checksums[copy] = checksum
 
     # The entry "source" of the model, and that of each other class of the user, maps its code files to their checksums.
@@ -427,6 +468,14 @@ def _find_faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[F
             yield Fault(_NO_SHARD, f"{NETWORKS}/{network.name}", "damaged")
 
 
+def _needs_copy(original: str, checksum: str) -> bool:
+    """Return whether a results folder must have a copy of a user's file, which had this checksum during the runs."""
+    is_unchanged = has_checksum(original, checksum)
+    if not is_unchanged:  # only a copy can still have the content that the runs read
+        return True
+    return Path(original).expanduser().stat().st_size <= LIMIT  # accord does not copy larger files
+
+
 def report_stray_shard_files(folder: Path) -> None:
     """Name the files that look like those of a shard, but do not belong to one."""
     for name in foreign_files(folder):
@@ -437,10 +486,10 @@ def report_lost_runs(folder: Path, manifest: Mapping[str, Any], number: int) -> 
     """Say which finished runs have disappeared. `number` is the number of runs in the folder."""
     files = shard_files(folder)
     for name in recorded_checksums(folder):
-        shard = shard_number(name) or 0
+        shard = shard_number(name) or 0  # never None, because only files of shards have checksums
         present_files = files.get(shard, set())
-        has_runs = name in present_files or journal_file(shard) in present_files
-        if name.startswith("runs-") and not has_runs:
+        is_lost = name not in present_files and journal_file(shard) not in present_files
+        if name.startswith("runs-") and is_lost:
             _report(
                 f"{folder / name} is missing; {format_shell_command('accord', 'resume', folder)} repeats its runs"
             )

@@ -1,11 +1,13 @@
 """The README of an archive, which says how to install accord and repeat the runs."""
 
-# accord never runs code from an archive until the reader names it in a command. The authors' code has these forms:
+# accord never runs code from an archive until the reader allows this by naming the code in a command, such as
+# `accord show rule.py:Rule`. The authors' code has these forms:
 #
 # - The model, whose address is "file.py:Class", "module:Class" or "__main__:Class". Built-in models have no colon.
 # - Parts, which are classes such as rules that the authors named by an address. They are in `manifest["parts"]`.
 # - Given classes, which the sweep got as Python objects. The `obstacle` of such a class says why accord does not import
-#   it by itself, for example because a script defines it. It is empty if there is no such reason.
+#   it by itself, for example because a script defines it. It is empty if there is no such reason. Its `form` is
+#   "model" if the class is the model, and "object" if it belongs to a level that only Python code can create.
 # - Unlisted code, which the runs used, but whose address the manifest of an earlier version has not recorded.
 
 import re
@@ -160,9 +162,9 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
     text = _format_common_sections(
         {".": result}, manifest, packages, title=title, what="a sweep", settings="`manifest.json`"
     )
-    options = _list_code_options(result, manifest, Path())
     text += _CONTINUE
-    if options is not None:  # an empty list means that the commands work without options
+    if _can_repeat_with_commands(result, manifest):
+        options = _format_code_options(_list_classes_with_obstacle(manifest), Path())
         replay = format_shell_command("accord", "replay", ".", _choose_run(result), *options)
         text += _REPLAY.format(command=replay)
         text += _RESUME.format(command=format_shell_command("accord", "resume", ".", *options))
@@ -187,21 +189,22 @@ def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
     return sorted(omitted)
 
 
-def _list_code_options(result: Result, manifest: Mapping[str, Any], sweep: Path) -> list[str] | None:
-    """Return the options `--code FILE` that name the authors' scripts; an empty list if the commands need none.
+def _list_classes_with_obstacle(manifest: Mapping[str, Any]) -> list[GivenClass]:
+    """Return the given classes that accord does not import by itself."""
+    return [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
 
-    The result is None if no command can repeat the runs with the files of the archive. `sweep` is the path of the
-    sweep's folder in the archive.
-    """
-    classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
+
+def _can_repeat_with_commands(result: Result, manifest: Mapping[str, Any]) -> bool:
+    """Return whether `accord replay` and `accord resume` can repeat the runs with only the files of the archive."""
     if list_unlisted_code(manifest):
-        return None
-    if not all(_is_in_guarded_script(given_class, result) for given_class in classes):
-        return None
-    return _format_code_options(classes, sweep)
+        return False
+    # The option `--code` can still import a class with an obstacle, if it is in a script that has a main guard.
+    classes = _list_classes_with_obstacle(manifest)
+    return all(_is_in_guarded_script(given_class, result) for given_class in classes)
 
 
 def _format_code_options(classes: Iterable[GivenClass], sweep: Path) -> list[str]:
+    """Return the words `--code FILE` for each file of these classes. `sweep` is the sweep's folder in the archive."""
     files = dict.fromkeys((sweep / given_class.file).as_posix() for given_class in classes)
     return [word for file in files for word in ("--code", file)]
 
@@ -223,7 +226,7 @@ def _explain_obstacles(manifest: Mapping[str, Any], sweep: Path, *, has_commands
 
     `has_commands` says whether the README has commands that repeat the runs.
     """
-    classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
+    classes = _list_classes_with_obstacle(manifest)
     reasons = [f"- The code of `{name}` is missing." for name in list_unlisted_code(manifest)]
     for given_class in classes:
         location = f"in `{(sweep / given_class.file).as_posix()}`" if given_class.source else "missing"
@@ -259,9 +262,9 @@ def question_readme(
         what="a search in several sweeps",
         settings="`search.json` has the question, and the `manifest.json` of each sweep has its settings",
     )
-    options = _list_code_options(first, manifest, Path(sweep_path))
     replay = ""
-    if options is not None:
+    if _can_repeat_with_commands(first, manifest):
+        options = _format_code_options(_list_classes_with_obstacle(manifest), Path(sweep_path))
         command = format_shell_command("accord", "replay", sweep_path, _choose_run(first), *options)
         replay = _REPLAY.format(command=command)
     return text + _CONTINUE_QUESTION.format(sweep=sweep_path, replay=replay)
@@ -284,7 +287,7 @@ def _format_common_sections(
             "python", "-m", "pip", "install", "--constraint", "constraints.txt", ".", *packages
         ),
     )
-    has_commands = _list_code_options(first, manifest, Path(sweep_path)) is not None
+    has_commands = _can_repeat_with_commands(first, manifest)
     text += _explain_naming(first, manifest, sweep_path, has_commands=has_commands)
     text += _explain_obstacles(manifest, Path(sweep_path), has_commands=has_commands)
     if omitted := list_omitted_data_files(sweeps.values()):
@@ -292,10 +295,15 @@ def _format_common_sections(
     return text + (_ANSWERS if manifest.get("answers") else "")
 
 
+def _is_file_address(address: str) -> bool:
+    """Return whether an address has the form "file.py:Class"."""
+    return ".py:" in address
+
+
 def _prefix_address(address: str, sweep: Path) -> str:
-    """Return an address in the manifest of a sweep, as seen from the folder of the archive."""
+    """Return an address from the manifest of a sweep, with its file relative to the top folder of the archive."""
     is_in_subfolder = sweep != Path()
-    return f"{sweep.as_posix()}/{address}" if ".py:" in address and is_in_subfolder else address
+    return f"{sweep.as_posix()}/{address}" if _is_file_address(address) and is_in_subfolder else address
 
 
 def _choose_run(result: Result) -> int:
@@ -309,56 +317,73 @@ def _choose_run(result: Result) -> int:
         return int(runs[0])
 
     points = runs // result.replicates  # a point is one combination of the factors' levels
-    own_part_counts = np.zeros(len(runs), dtype=int)  # for each run, the factors with a class of the authors
+    # For each run, count the factors whose level uses a class of the authors.
+    authors_factor_counts = np.zeros(len(runs), dtype=int)
+    # `level_indices` says for each run which level of the factor it has.
     for factor, level_indices in result._layout.design.find_level_indices(points).items():
         levels = result.manifest["identity"]["factors"][factor]
-        levels_from_files = [
+        # Find the indices of the levels that use a part, and of those that use a given class.
+        levels_with_part = [
             index for index, level in enumerate(levels) if select_named_parts(parts, {factor: level})
         ]
-        levels_from_objects = [
+        levels_with_given_class = [
             index for given_class in classes for index in given_class.levels.get(factor, ())
         ]
-        own_part_counts += np.isin(level_indices, [*levels_from_files, *levels_from_objects])
+        authors_factor_counts += np.isin(level_indices, [*levels_with_part, *levels_with_given_class])
 
-    own_part_counts[result.runs["status"] != "ok"] = -1  # prefer any successful run
-    return int(runs[own_part_counts.argmax()])
+    authors_factor_counts[result.runs["status"] != "ok"] = -1  # prefer any successful run
+    return int(runs[authors_factor_counts.argmax()])
 
 
 def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, has_commands: bool) -> str:
-    """Return the section that says how to name the authors' code; empty if there is nothing to name."""
+    """Return the section that says how to let accord import the authors' code; empty if this is not needed.
+
+    `sweep` is the sweep's folder in the archive. `has_commands` says whether commands can repeat the runs.
+    """
     sweep_folder = Path(sweep)
     model = _prefix_address(manifest["plan"]["model"], sweep_folder)
-    addresses = [
-        _prefix_address(part["address"], sweep_folder) for part in manifest.get("parts", {}).values()
-    ]
-    commands = [format_shell_command("accord", "show", address) for address in addresses]
     classes = read_given_classes(manifest)
     run = _choose_run(result)
 
+    # `accord show` names one part.
+    parts = manifest.get("parts", {}).values()
+    part_addresses = [_prefix_address(part["address"], sweep_folder) for part in parts]
+    commands = [format_shell_command("accord", "show", address) for address in part_addresses]
+
+    # `accord replay` names given classes with `--code`, and a model with `--model`.
+    model_paragraph = ""
     has_importable_class = any(not given_class.obstacle for given_class in classes)
-    is_model_given_class = any(given_class.form == "model" for given_class in classes)
-    is_model_named_by_address = ":" in model and not is_model_given_class
-
-    text = ""
-    if has_commands and has_importable_class:  # one command names the model and all given classes
-        options = ["--model", model] if ".py:" in model else []
-        options += _format_code_options(classes, sweep_folder)
-        commands.append(format_shell_command("accord", "replay", sweep, run, *options))
-    elif is_model_named_by_address:
-        code_folder = locate_source_copies(sweep_folder, manifest.get("source", {})).as_posix()
-        command = format_shell_command("accord", "replay", sweep, run, "--model", model)
-        if ".py:" in model:
-            commands.append(command)
-        elif model.startswith("__main__:"):
-            text = _MODEL_IN_SCRIPT.format(
-                code=code_folder, name=model.partition(":")[2], sweep=sweep, run=run
-            )
+    if has_commands and has_importable_class:
+        model_options = ["--model", model] if _is_file_address(model) else []
+        code_options = _format_code_options(classes, sweep_folder)
+        commands.append(format_shell_command("accord", "replay", sweep, run, *model_options, *code_options))
+    elif _is_named_by_address(model, classes):
+        if _is_file_address(model):
+            commands.append(format_shell_command("accord", "replay", sweep, run, "--model", model))
         else:
-            text = _MODEL_IN_MODULE.format(code=code_folder, command=command)
+            model_paragraph = _explain_model_in_module(model, manifest, sweep, run)
 
-    if commands:
-        text = _NAMING.format(commands="\n".join(commands)) + text
-    return _CODE + text if text else ""
+    if not commands and not model_paragraph:
+        return ""
+    commands_paragraph = _NAMING.format(commands="\n".join(commands)) if commands else ""
+    return _CODE + commands_paragraph + model_paragraph
+
+
+def _is_named_by_address(model: str, classes: Iterable[GivenClass]) -> bool:
+    """Return whether the reader must name the model by its address, as it is neither built in nor a given class."""
+    is_built_in = ":" not in model
+    is_given_class = any(given_class.form == "model" for given_class in classes)
+    return not is_built_in and not is_given_class
+
+
+def _explain_model_in_module(model: str, manifest: Mapping[str, Any], sweep: str, run: int) -> str:
+    """Return the paragraph on how to replay a run if the model's address is "module:Class" or "__main__:Class"."""
+    code_folder = locate_source_copies(Path(sweep), manifest.get("source", {})).as_posix()
+    if model.startswith("__main__:"):
+        class_name = model.removeprefix("__main__:")
+        return _MODEL_IN_SCRIPT.format(code=code_folder, name=class_name, sweep=sweep, run=run)
+    command = format_shell_command("accord", "replay", sweep, run, "--model", model)
+    return _MODEL_IN_MODULE.format(code=code_folder, command=command)
 
 
 def _describe_versions(result: Result) -> Iterator[str]:

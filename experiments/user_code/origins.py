@@ -30,8 +30,9 @@ __all__ = [
 # that this code reads. Such a key is a prefix and a name, as in "value RATE" or "input the file a.csv".
 #
 # Several things can have the same name, such as two files in different folders. An entry is therefore a set of
-# checksums, which is written as one text with blanks between them. In the functions below, `recorded` is the origin of
-# the stored runs, and `identity` is the present origin.
+# checksums, which is written as one text with blanks between them, as in {"input the file a.csv": "3fa9 c07e"}.
+#
+# In the functions below, `recorded` is the origin of the stored runs, and `identity` is the present origin.
 
 DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 """Python and the packages that can change the numbers in a result."""
@@ -51,71 +52,86 @@ INCOMPLETE = "?"
 An entry that is only this sign has no checksum at all. It marks an unstable value, such as one that the runs change.
 """
 
+_UNSTABLE = INCOMPLETE  # the whole entry of an unstable value
+
 
 def _remove_prefix(key: str) -> str:
     """Return the name in a key, such as "RATE" for "value RATE"."""
     return key.partition(" ")[2]
 
 
-def _has_lost_checksum(then: str, now: str) -> bool:
-    """Return whether a checksum of the earlier entry is missing from the present one."""
-    return not set(then.split()).issubset(now.split())
+def _has_checksums(origin: Mapping[str, Any], key: str) -> bool:
+    """Return whether an origin has checksums for a key. It has none if the entry is missing, empty or unstable."""
+    entry = origin["code"].get(key)
+    return bool(entry) and entry != _UNSTABLE
+
+
+def _get_checksums(origin: Mapping[str, Any], key: str) -> set[str]:
+    """Return the entry of a key as a set; empty if the origin lacks the key."""
+    return set(origin["code"].get(key, "").split())
+
+
+def _has_lost_checksum(recorded: Mapping[str, Any], identity: Mapping[str, Any], key: str) -> bool:
+    """Return whether one of the recorded checksums of a key is missing from the present origin."""
+    return not _get_checksums(recorded, key).issubset(_get_checksums(identity, key))
 
 
 def list_changed_names(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> list[str]:
-    """Return the names whose checksums differ between origins, among the keys of `ReadValues` with some prefixes.
+    """Return the names whose checksums contradict each other in some origins. Only keys with these prefixes count.
 
-    A larger sweep can have more names, and more checksums for a name.
+    A sweep with more levels can read more things, so an additional name or an additional checksum is no change. For
+    example, the entries "3fa9" and "3fa9 c07e" agree, but "3fa9" and "c07e" do not.
     """
     names = []
     for key in origins[0]["code"]:
         if not key.startswith(prefixes):
             continue
-        entries = [origin["code"].get(key) or INCOMPLETE for origin in origins]
-        checksum_sets = [set(entry.split()) for entry in entries if entry != INCOMPLETE]
-        # the name is unchanged if the largest set contains all others
-        largest = max(checksum_sets, key=len, default=set())
-        if not all(checksums <= largest for checksums in checksum_sets):
+        checksum_sets = [_get_checksums(origin, key) for origin in origins if _has_checksums(origin, key)]
+        largest_set = max(checksum_sets, key=len, default=set())
+        do_entries_agree = all(checksums.issubset(largest_set) for checksums in checksum_sets)
+        if not do_entries_agree:
             names.append(_remove_prefix(key))
     return names
 
 
 def list_changed_inputs(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
-    """Return the changed files and environment variables.
-
-    A file also counts if it is gone, or if it has become equal to another file with the same name.
-    """
+    """Return the names of the files and environment variables that have changed since the stored runs."""
     names = list_changed_names([recorded, identity], INPUT)
-    for key, then in recorded["code"].items():
-        if key.startswith(INPUT + FILE) and then != INCOMPLETE:
-            now = identity["code"].get(key, "")
-            if _has_lost_checksum(then, now):
-                names.append(key.removeprefix(INPUT))
-    return list(dict.fromkeys(names))
+
+    # `list_changed_names` accepts an entry that has only lost checksums. For a file, this is a change too: the file is
+    # gone, or it now has the same content as another file with its name.
+    for key in recorded["code"]:
+        is_file = key.startswith(INPUT + FILE)
+        if is_file and _has_checksums(recorded, key) and _has_lost_checksum(recorded, identity, key):
+            names.append(_remove_prefix(key))
+    return list(dict.fromkeys(names))  # without duplicates
 
 
 def list_names_that_lost_a_checksum(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
-    """Return the names that have lost a checksum.
+    """Return the names of the definitions and values for which a recorded checksum is no longer present.
 
-    Unlike `list_changed_names`, this notices if two things with the same name have become equal.
+    Suppose that two values have the same name, and an edit makes the second equal to the first. Their entry then
+    shrinks from "3fa9 c07e" to "3fa9". This function reports the name, but `list_changed_names` does not.
     """
     names = []
-    for key, then in recorded["code"].items():
-        now = identity["code"].get(key) or INCOMPLETE
-        is_comparable = key.startswith((LOADED, VALUE)) and INCOMPLETE not in (then, now)
-        if is_comparable and _has_lost_checksum(then, now):
+    for key in recorded["code"]:
+        if not key.startswith((LOADED, VALUE)):
+            continue
+        is_comparable = _has_checksums(recorded, key) and _has_checksums(identity, key)
+        if is_comparable and _has_lost_checksum(recorded, identity, key):
             names.append(_remove_prefix(key))
     return names
 
 
 def list_names_without_full_checksum(origin: Mapping[str, Any]) -> list[str]:
     """Return the names of the values and files without a complete checksum, such as those that runs change."""
-    return [_remove_prefix(key) for key, text in origin["code"].items() if INCOMPLETE in str(text)]
+    # The sign is part of both unstable entries and partial checksums. `str` is needed because "model" can be None.
+    return [_remove_prefix(key) for key, entry in origin["code"].items() if INCOMPLETE in str(entry)]
 
 
 def list_data_files(origin: Mapping[str, Any]) -> list[str]:
     """Return the names of the files that the user's code or its parameters name, unless the runs write them."""
-    names = [_remove_prefix(key) for key, checksum in origin["code"].items() if checksum != INCOMPLETE]
+    names = [_remove_prefix(key) for key, entry in origin["code"].items() if entry != _UNSTABLE]
     return [name.removeprefix(FILE) for name in names if name.startswith(FILE)]
 
 
@@ -131,15 +147,20 @@ def list_edited_user_code_names(origins: Sequence[Mapping[str, Any]]) -> list[st
 
 
 def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the checksums for a folder that continues with the code of an identity."""
-    then, now = recorded["code"], identity["code"]
-    checksums = dict(now)
-    if "model_source" not in then:  # the oldest folders lack this key, and continue without it
-        checksums.pop("model_source", None)
+    """Return the entries that a folder stores as its "code" when its sweep is continued.
 
-    # The recorded entries stay for accord's own code, for files and environment variables, and for unstable values.
-    kept_keys = [key for key in then if key.startswith(("accord", INPUT)) or then[key] == INCOMPLETE]
-    return checksums | {key: then[key] for key in kept_keys}
+    These are the present entries. But the recorded ones are kept for accord's own source, for files and environment
+    variables, and for values that were unstable.
+    """
+    code = dict(identity["code"])
+    if "model_source" not in recorded["code"]:  # the oldest folders are recognised by the lack of this key
+        code.pop("model_source", None)
+
+    for key, recorded_entry in recorded["code"].items():
+        is_accord_or_input = key.startswith(("accord", INPUT))
+        if is_accord_or_input or recorded_entry == _UNSTABLE:
+            code[key] = recorded_entry
+    return code
 
 
 def describe_differing_versions(origins: Sequence[Mapping[str, Any]]) -> list[str]:
