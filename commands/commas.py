@@ -15,7 +15,11 @@ __all__ = ["check_commas"]
 # A blank between words shows a sentence, because the text form of an entry has blanks only in brackets and around +.
 _SEVERAL_WORDS = re.compile(r"[^\s+]\s+[^\s+]")
 # the text form of entries of a catalogue, such as "ring_____" or "uniform + loss"
-_ENTRY_TEXT = re.compile(r"[a-z0-9][\w.:-]*(?:\s*\+\s*[\w.:-]+|\s+_+)*")
+_ENTRY_TEXT = re.compile(
+    r"[a-z0-9][\w.:-]*"  # a name, which includes the underscores that replace its brackets
+    r"(?:\s*\+\s*[\w.:-]+"  # then any number of further names after a plus sign,
+    r"|\s+_+)*"  # or of replaced brackets after a blank
+)
 _CLASS_ADDRESS = re.compile(r"([^\s+][^+]*\.py):\w+")  # such as "mine.py:Liar"; the group is the path
 _MAX_LEVELS_FOR_PATHS = 20  # largest number of levels whose combinations are compared with files
 
@@ -30,8 +34,8 @@ def check_commas(factor: str, text: str) -> None:
     """
     pieces = split_outside_brackets(text, ",")
     # pieces in quotes, lists and mappings are clearly meant as levels
-    unquoted = [part.strip() for part in pieces if part.strip()[0] not in "'\"[{"]
-    if not unquoted or "," not in outermost(text) or not any(map(str.isalpha, text)):
+    unquoted = [piece.strip() for piece in pieces if piece.strip()[0] not in "'\"[{"]
+    if not unquoted or "," not in outermost(text) or not _has_letters(text):
         return
 
     if len(pieces) <= _MAX_LEVELS_FOR_PATHS:
@@ -62,9 +66,13 @@ def _refuse_divided_path(factor: str, pieces: list[str]) -> None:
 
 
 def _hide_class_paths(level: str) -> str:
-    """Return the `outermost` text of a level, with a plain name for each class in a file, such as x/mine.py:Liar."""
+    """Return the `outermost` text of a level, in which the word "class" replaces an address such as x/mine.py:Liar.
+
+    The slashes and blanks in the address would otherwise make the level look like a piece of a path or a sentence.
+    """
 
     def hide_path(match: re.Match[str]) -> str:
+        # `outermost` keeps the length of a text, so the positions of the match are also those in the level
         path = level[match.start(1) : match.end(1)]
         is_sentence = " " in path and not is_existing_permitted_file(path)
         return match[0] if is_sentence else "class"
@@ -74,12 +82,19 @@ def _hide_class_paths(level: str) -> str:
 
 def _seems_one_text(factor: str, text: str, levels: list[str]) -> bool:
     """Return whether levels without quotes look like the pieces of a sentence or of a path."""
-    with_letters = [level for level in levels if any(map(str.isalpha, level))]
-    free_texts = [level for level in with_letters if not _ENTRY_TEXT.fullmatch(level)]
-    free_texts = [level for level in free_texts if level not in ("True", "False", "None")]
+    free_texts = [level for level in levels if _is_free_text(level)]
     if any(_SEVERAL_WORDS.search(level) or "/" in level or "\\" in level for level in free_texts):
         return True
 
     # A comma with a blank is suspicious after free text. A `role` or `weight` is itself a text, so any word counts.
     suspects = levels if factor.endswith((".role", ".weight")) else free_texts
     return ", " in outermost(text) and bool(suspects)
+
+
+def _is_free_text(level: str) -> bool:
+    """Return whether a level has letters, but is neither an entry of a catalogue nor a constant of Python."""
+    return _has_letters(level) and not _ENTRY_TEXT.fullmatch(level) and level not in ("True", "False", "None")
+
+
+def _has_letters(text: str) -> bool:
+    return any(map(str.isalpha, text))

@@ -15,8 +15,10 @@ from pathlib import Path
 
 __all__ = ["also_known_as", "listed_words", "named_like", "summary"]
 
+# The group is the text after the heading, up to the next bold heading, an empty line, or the end of the docstring.
 _NAMES_SECTION = re.compile(r"\*\*Names\.\*\*(.*?)(?=\*\*|\n\s*\n|\Z)", re.DOTALL)
 _WORD = re.compile(r"[a-z0-9]+")
+# The stem of a word lacks this ending. At least four characters must remain, so the stem of "nothing" is "noth".
 _ENDING = re.compile(r"(?<=\w{4})(?:ions?|ors?|ers?|ed|ing|es?|s)$")
 _FILLER = re.compile("a|an|and|as|at|by|for|from|in|is|it|no|not|noth|of|on|one|or|so|that|the|to|with")
 """Stems of common words. A text that contains only these words matches no entry."""
@@ -63,8 +65,8 @@ def also_known_as(modules: Mapping[str, str], text: str) -> Iterator[str]:
     # the spaces at both ends let only whole words match
     phrase = f" {' '.join(stems)} "
     for name in modules:
-        section = _NAMES_SECTION.search(_read_docstring(modules[name]))
-        if section and phrase in f" {' '.join(_split_into_stems(section[1]))} ":
+        listed_stems = _split_into_stems(_read_names_section(modules[name]))
+        if phrase in f" {' '.join(listed_stems)} ":
             yield name
 
 
@@ -77,8 +79,8 @@ def listed_words(modules: Mapping[str, str]) -> set[str]:
     >>> "degroot" in listed_words(rules.modules)
     True
     """
-    sections = filter(None, (_NAMES_SECTION.search(_read_docstring(modules[name])) for name in modules))
-    words = {word for section in sections for word in _split_into_words(section[1])}
+    sections = [_read_names_section(module) for module in modules.values()]
+    words = {word for section in sections for word in _split_into_words(section)}
     long_words = {word for word in words if len(word) > 3}
     return {word for word in long_words if not _FILLER.fullmatch(_ENDING.sub("", word))}
 
@@ -93,6 +95,12 @@ def _split_into_words(text: str) -> list[str]:
     decomposed = unicodedata.normalize("NFKD", text)
     plain = "".join(letter for letter in decomposed if not unicodedata.combining(letter))
     return _WORD.findall(plain.casefold())
+
+
+def _read_names_section(module: str) -> str:
+    """Return the text of the section **Names.** in a module's docstring; empty if there is no such section."""
+    match = _NAMES_SECTION.search(_read_docstring(module))
+    return match[1] if match else ""
 
 
 @cache

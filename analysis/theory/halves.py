@@ -53,22 +53,26 @@ def _count_coalitions_of_half(
     """
     partner_sums_by_size = _sort_subset_sums(others, by_size)
     inner, outer = members[:_AT_ONCE], members[_AT_ONCE:]
+    # A subset is a number whose bit i says whether it contains member i. This number is its index in the next arrays.
     inner_sums, inner_sizes = _list_subsets(inner, by_size)
+    outer_sums, outer_sizes = _list_subsets(outer, by_size)
+
     # Sort the subsets by size, and then by descending votes, because a search is faster if the missing votes ascend.
     inner_subsets = np.lexsort((-inner_sums, inner_sizes))
     missing_votes = quota - inner_sums[inner_subsets]
-    # The index of the first subset of each size. With it, `np.add.reduceat` returns one sum for each size.
-    size_starts = np.flatnonzero(np.diff(inner_sizes[inner_subsets], prepend=-1))
+    # With the index of the first subset of each size, `np.add.reduceat` returns one sum for each size.
+    is_first_of_size = np.diff(inner_sizes[inner_subsets], prepend=-1) != 0
+    size_starts = np.flatnonzero(is_first_of_size)
 
-    # The columns are the sizes of coalitions. The next three arrays are views of the rows.
-    counts = np.zeros((1 + len(members), len(members) + len(others) + 1), dtype=np.int64)
-    every = counts[0]
-    of_inner = counts[1 : 1 + len(inner)]
-    of_outer = counts[1 + len(inner) :]
+    # These arrays count winning coalitions, with one column for each size from 0 to n.
+    size_count = len(members) + len(others) + 1
+    every = np.zeros(size_count, dtype=np.int64)
+    containing_inner = np.zeros((len(inner), size_count), dtype=np.int64)
+    containing_outer = np.zeros((len(outer), size_count), dtype=np.int64)
 
-    outer_sums, outer_sizes = _list_subsets(outer, by_size)
     for partner_size, partner_sums in enumerate(partner_sums_by_size):
         for outer_size in np.unique(outer_sizes).tolist():
+            # The inner subset adds 0, 1, 2, ... members, so the coalitions have consecutive sizes.
             smallest_size = partner_size + outer_size
             coalition_sizes = slice(smallest_size, smallest_size + len(size_starts))
             total_wins = np.zeros(len(inner_subsets), dtype=np.int64)
@@ -77,13 +81,15 @@ def _count_coalitions_of_half(
                 needed_votes = missing_votes - outer_sums[outer_subset]
                 wins = len(partner_sums) - np.searchsorted(partner_sums, needed_votes)
                 total_wins += wins
-                is_in_subset = (outer_subset >> np.arange(len(outer))) % 2 == 1
-                of_outer[is_in_subset, coalition_sizes] += np.add.reduceat(wins, size_starts)
+                outer_bits = (outer_subset >> np.arange(len(outer))) & 1
+                containing_outer[outer_bits == 1, coalition_sizes] += np.add.reduceat(wins, size_starts)
+
             every[coalition_sizes] += np.add.reduceat(total_wins, size_starts)
-            for member, row in enumerate(of_inner):
-                has_member = inner_subsets >> member & 1
-                row[coalition_sizes] += np.add.reduceat(total_wins * has_member, size_starts)
-    return every, counts[1:]
+            for member in range(len(inner)):
+                has_member = (inner_subsets >> member) & 1
+                wins_with_member = total_wins * has_member
+                containing_inner[member, coalition_sizes] += np.add.reduceat(wins_with_member, size_starts)
+    return every, np.vstack([containing_inner, containing_outer])
 
 
 def _list_subsets(votes: Integers, by_size: bool) -> tuple[Integers, Integers]:
@@ -102,6 +108,8 @@ def _sort_subset_sums(votes: Integers, by_size: bool) -> list[Integers]:
     for weight in votes:
         if by_size:
             sums.append(np.zeros(0, dtype=votes.dtype))
+            # Add the new member to the subsets of the next smaller size. The largest come first, so that none gets
+            # this member twice.
             for size in reversed(range(1, len(sums))):
                 sums[size] = np.append(sums[size], sums[size - 1] + weight)
         else:

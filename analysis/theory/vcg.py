@@ -105,9 +105,11 @@ def units_auction(bids: Sequence[Sequence[float]], units: int) -> Outcome:
     def find_best(without: int | None) -> tuple[Any, ArrayLike]:
         """Return the units that each bidder wins if the bidder `without` is absent, and their value to it."""
         eligible = np.flatnonzero((bidder_of_bid != without) & (all_bids > 0))
-        winning = eligible[np.argsort(-all_bids[eligible], kind="stable")[:units]]
+        highest_first = np.argsort(-all_bids[eligible], kind="stable")
+        winning = eligible[highest_first[:units]]
         units_won = np.bincount(bidder_of_bid[winning], minlength=len(bids))
-        return units_won, np.bincount(bidder_of_bid[winning], weights=all_bids[winning], minlength=len(bids))
+        values_won = np.bincount(bidder_of_bid[winning], weights=all_bids[winning], minlength=len(bids))
+        return units_won, values_won
 
     return clarke(find_best)
 
@@ -125,10 +127,11 @@ def double_auction(schedules: Schedules) -> Outcome:
     [3.0, -8.0]
     """
     # The buyers come first. For a seller, the value of trading a unit is minus its cost.
-    values_by_party = [*schedules.values, *(tuple(-cost for cost in units) for units in schedules.costs)]
-    unit_values = np.array([unit for units in values_by_party for unit in units])
-    party_of_unit = np.repeat(np.arange(schedules.n), [len(units) for units in values_by_party])
-    is_of_buyer = party_of_unit < schedules.buyers
+    seller_values = [tuple(-cost for cost in costs) for costs in schedules.costs]
+    values_by_party = [*schedules.values, *seller_values]
+    unit_values = np.array([value for values in values_by_party for value in values])
+    party_of_unit = np.repeat(np.arange(schedules.n), [len(values) for values in values_by_party])
+    is_of_buyer = party_of_unit < schedules.buyers  # `buyers` is their number
 
     def find_best(without: int | None) -> tuple[Any, ArrayLike]:
         """Return the units that each party trades if the party `without` is absent, and their value to it."""

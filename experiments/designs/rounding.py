@@ -21,7 +21,7 @@ __all__ = ["declared_step", "round_sample"]
 
 Columns = Mapping[str, Sequence[Any]]
 
-_TOLERANCE = 1e-6  # in steps; as in the models, a number this close to a multiple is this multiple
+_TOLERANCE = 1e-6  # in steps; a number this close to a multiple counts as one, as it does in the models
 
 
 def round_sample(
@@ -45,18 +45,21 @@ def round_sample(
     """
     unrounded = design(columns)
     fields = model.Scenario.model_fields
-    sampled = {name: span for name, span in ranges.items() if span}
-    ranges_of_fields = {name: span for name, span in sampled.items() if name.partition(".")[0] in fields}
+    drawn_ranges = {name: span for name, span in ranges.items() if span}
+    # A factor such as "network.p" belongs to the field "network" of the scenario.
+    ranges_of_fields = {name: span for name, span in drawn_ranges.items() if name.partition(".")[0] in fields}
     if not ranges_of_fields:
         return unrounded
 
-    # A grain is a step with a direction of rounding. A field can declare it, or it depends on the point.
+    # A grain is a step with a direction of rounding. A field can declare a constant step. Other steps depend on the
+    # point, as that of a tax depends on the tick, and come from `Scenario.sample_steps`.
     steps = {name: declared_step(find_field_of_factor(model, unrounded, name)) for name in ranges_of_fields}
     declared_grains = {name: Grain(step, f"multiples of {step}") for name, step in steps.items() if step}
 
     rounded_columns: dict[str, list[Any]] = {}
     notes: dict[str, str] = {}
-    for index in range(max(map(len, columns.values()))):
+    point_count = max(map(len, columns.values()))
+    for index in range(point_count):
         # a column with one level has this level at every point
         point = {name: levels[index % len(levels)] for name, levels in columns.items()}
         grains = dict(declared_grains)
@@ -77,7 +80,8 @@ def round_sample(
 
     if not rounded_columns:
         return unrounded
-    return replace(design({**columns, **rounded_columns}), unrounded=unrounded, notes=tuple(notes.values()))
+    rounded = design({**columns, **rounded_columns})
+    return replace(rounded, unrounded=unrounded, notes=tuple(notes.values()))
 
 
 def declared_step(field: Any) -> Any:
@@ -87,9 +91,10 @@ def declared_step(field: Any) -> Any:
 
 
 def _round_to_multiple(value: float, grain: Grain, span: Range) -> float:
-    """Return the multiple of a step that stands for a value.
+    """Round a value to a multiple of the grain's step, in the grain's direction.
 
-    The nearest multiple must be in the range. If the range has none, the value stays, and the model refuses it.
+    The direction "nearest" chooses only among the multiples in the range. If the range has none, the value is returned
+    unchanged, and the model refuses it.
     """
     # from here on, the unit is one step
     steps, low, high = (number / grain.step for number in (value, span.low, span.high))
@@ -101,7 +106,9 @@ def _round_to_multiple(value: float, grain: Grain, span: Range) -> float:
             return value
         nearest = floor(steps + 0.5)
         count = min(max(nearest, least), most)
+    elif grain.direction == "up":
+        count = ceil(steps - _TOLERANCE)
     else:
-        count = ceil(steps - _TOLERANCE) if grain.direction == "up" else floor(steps + _TOLERANCE)
+        count = floor(steps + _TOLERANCE)
     multiple = count * Decimal(str(grain.step))  # 3 times 0.1 must be 0.3
     return int(multiple) if span.is_whole else float(multiple)

@@ -25,44 +25,15 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
     The manifest gets the checksums of the present code, which `code_changes.check_user_code_unchanged`
     must have accepted.
     """
+    # The identity has the exact settings that determine the runs, and the description has the labels of the levels and
+    # the columns. The detour through JSON gives both the form that they have when they are read from a manifest.
     identity = json.loads(json.dumps(plan.identity()))
     description = json.loads(json.dumps(plan.description(), default=str))
-    files = plan.inputs.hash_files()
+    files = plan.inputs.hash_files()  # the checksums of the user's files, by path
     if (folder / MANIFEST).exists():
-        manifest, _ = read_manifest_and_layout(folder)
-        recorded_plan = manifest["plan"]
-        stored = get_stored_files(folder, manifest)
-        # The plan of a moved folder reads the folder's copies of the user's files, and git can convert line ends.
-        # Compare with the paths and checksums that the manifest has recorded.
-        identity, description, files = stored.original_text([identity, description, files])
-        identity = stored.with_recorded_checksums(identity)
-        files = {path: stored.recorded_checksum(path, checksum) for path, checksum in files.items()}
-        check_files(folder, stored, files)
+        return _continue_manifest(folder, plan, identity, description, files)
 
-        change = _describe_first_change(manifest, identity, description)
-        if change:
-            remedy = ANOTHER_FOLDER
-            if change.startswith("factors.traitors was") and not plan.design.side_by_side:
-                remedy = f"list both the old and the new levels of traitors to add runs, or {ANOTHER_FOLDER}"
-            raise CannotContinueError(f"{folder} contains another sweep: {change}", remedy, folder)
-
-        manifest["files"] = files
-        recorded_plan["model"] = description["model"]  # the file of the model can have moved
-        if not plan.origin.is_restored:  # only the user's own call can complete an earlier manifest
-            # these entries describe the levels whose labels do not say everything; see `describe_typed_levels`
-            recorded_plan.update(typed=description["typed"], ambiguous=description["ambiguous"])
-        manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
-        _update_columns(recorded_plan["columns"], description["columns"])
-        return manifest
-
-    if Part.in_folder(folder) or shard_files(folder):
-        raise without_manifest(folder)
-    names = [path.name for path in folder.iterdir() if not is_left_over(path.name)]
-    foreign_names = [name for name in {*names}.difference(LOCK_FILES) if not name.endswith(".tmp")]
-    if foreign_names:
-        raise CannotContinueError(
-            f"{folder} contains {min(foreign_names)}, but no sweep", ANOTHER_FOLDER, folder
-        )
+    _check_folder_is_empty(folder)
     return {
         "format": FORMAT,
         "identity": identity,
@@ -71,6 +42,51 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
         "sessions": [],
         "counts": {},
     }
+
+
+def _check_folder_is_empty(folder: Path) -> None:
+    """Refuse a folder without a manifest if it has files, except locks, temporary files and those such as .DS_Store."""
+    if Part.in_folder(folder) or shard_files(folder):
+        raise without_manifest(folder)
+    names = [path.name for path in folder.iterdir() if not is_left_over(path.name)]
+    foreign_names = [name for name in names if name not in LOCK_FILES and not name.endswith(".tmp")]
+    if foreign_names:
+        raise CannotContinueError(
+            f"{folder} contains {min(foreign_names)}, but no sweep", ANOTHER_FOLDER, folder
+        )
+
+
+def _continue_manifest(
+    folder: Path, plan: Plan, identity: dict[str, Any], description: dict[str, Any], files: dict[str, str]
+) -> dict[str, Any]:
+    """Return a folder's manifest with the present paths, code and dtypes. Refuse the folder if it has another sweep."""
+    manifest, _ = read_manifest_and_layout(folder)
+    recorded_plan = manifest["plan"]
+    stored = get_stored_files(folder, manifest)
+
+    # Two differences must not count as changes. The plan of a moved folder names the folder's copies of the user's
+    # files, so restore the original paths. git can convert line ends, so restore the checksums of such files.
+    identity, description, files = stored.original_text([identity, description, files])
+    identity = stored.with_recorded_checksums(identity)
+    files = {path: stored.recorded_checksum(path, checksum) for path, checksum in files.items()}
+    check_files(folder, stored, files)
+
+    change = _describe_first_change(manifest, identity, description)
+    if change:
+        remedy = ANOTHER_FOLDER
+        if change.startswith("factors.traitors was") and not plan.design.side_by_side:
+            remedy = f"list both the old and the new levels of traitors to add runs, or {ANOTHER_FOLDER}"
+        raise CannotContinueError(f"{folder} contains another sweep: {change}", remedy, folder)
+
+    manifest["files"] = files
+    recorded_plan["model"] = description["model"]  # the file of the model can have moved
+    # "typed" and "ambiguous" describe the levels that cannot be rebuilt from their labels; see `describe_typed_levels`.
+    # An earlier manifest can lack them. Only the user's own call can supply them, not a plan restored from a folder.
+    if not plan.origin.is_restored:
+        recorded_plan.update(typed=description["typed"], ambiguous=description["ambiguous"])
+    manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
+    _update_columns(recorded_plan["columns"], description["columns"])
+    return manifest
 
 
 def _describe_first_change(
@@ -82,6 +98,7 @@ def _describe_first_change(
     factors; the whole identity with the exact levels; and the labels of the levels.
     """
     recorded_factors = manifest["plan"]["factors"]
+    # `difference` names a missing key of a mapping, so the names of the factors become keys without values
     recorded_names = dict.fromkeys(recorded_factors)
     present_names = dict.fromkeys(description["factors"])
     return (
@@ -93,22 +110,26 @@ def _describe_first_change(
 
 
 def _update_columns(recorded: dict[str, Any], present: Mapping[str, Any]) -> None:
-    """Give the recorded columns the dtypes of this version of accord, and add its further frames.
+    """Give the recorded columns the dtypes of this version of accord, and add the frames that the manifest lacks.
 
-    Further columns of a recorded frame are added later, with the first new runs.
+    Both arguments have the columns by frame. New columns of a recorded frame are added later, with the first new runs.
     """
     for frame, columns in with_recorded_meanings(present, recorded).items():
-        recorded_columns = recorded.setdefault(frame, columns)
-        recorded_columns.update(
-            {name: column for name, column in columns.items() if name in recorded_columns}
-        )
+        if frame not in recorded:
+            recorded[frame] = columns
+            continue
+        for name, column in columns.items():
+            if name in recorded[frame]:
+                recorded[frame][name] = column
 
 
 def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> None:
     """Refuse a folder if a file of the user has changed. `files` has the present checksums, by path."""
     for path, checksum in sorted(files.items()):
         recorded_path = stored.find_recorded_path(path)
-        if stored.recorded_checksum(path, checksum) != stored.checksums.get(recorded_path, checksum):
+        # If only the line ends of the file have changed, this is the recorded checksum, and otherwise the present one.
+        comparable_checksum = stored.recorded_checksum(path, checksum)
+        if recorded_path in stored.checksums and comparable_checksum != stored.checksums[recorded_path]:
             copy = stored.copy(recorded_path)
             remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
             raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)

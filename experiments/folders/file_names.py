@@ -40,7 +40,9 @@ FRAMES: Final = (*(str(detail) for detail in Detail if detail is not Detail.TRAJ
 CHECKSUMS: Final = "checksums.txt"
 """The file with the SHA-256 checksums of the shards, in the format of the program `sha256sum`."""
 
+# such as "steps-00012.parquet" or "journal-00012"; the group is the number
 _NUMBERED_NAME: Final = re.compile(r"(?:[a-z]+)-([0-9]{5,18})(?:\.parquet)?")
+# the name of a frame or "journal", followed by a hyphen and a digit
 _SIMILAR_NAME: Final = re.compile(rf"(?:{'|'.join(FRAMES)}|journal)-[0-9]")
 
 
@@ -87,7 +89,7 @@ def shard_numbers(folder: Path) -> list[int]:
     return [
         number
         for number, names in shard_files(folder).items()
-        if names & {shard_file("runs", number), journal_file(number)}
+        if shard_file("runs", number) in names or journal_file(number) in names
     ]
 
 

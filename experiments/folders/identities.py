@@ -21,9 +21,10 @@ __all__ = [
 
 # A message shows an old and a new value only if they have at most this many characters together.
 _MAX_SHOWN_LENGTH = 120
-# A parameter of network files, and the value that equals the behaviour of versions without this parameter.
+# Network files have the parameter `undirected`. Versions without it behaved as its value "either" does.
 _ARCS_ARE_EDGES = ("undirected", "either")
-# The defaults that earlier versions recorded, by entry. Now they are None, which stands for a derived value.
+# The defaults that earlier versions recorded, by the name of the catalogue's entry. These parameters now have the
+# default None, which means that their values are derived.
 _FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}
 
 
@@ -32,17 +33,19 @@ def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, An
 
     If the model's code has changed too, the text says so, because this can be the cause of the difference.
     """
+    # An identity has the settings that determine the runs. `there` is the recorded one, and `here` the present one.
     if there.get("listed_seeds") != here.get("listed_seeds"):
         before, now = (quote_value(get_seed_argument(identity)) for identity in (there, here))
         return f"seed was {before} and is now {now}" if before != now else "the list of seeds has changed"
 
     factors_there, factors_here = there["factors"], here["factors"]
-    ignored = {"code": None, "versions": None}
+    ignored = {"code": None, "versions": None}  # these entries get the same value on both sides
     change = difference(
         {**there, "factors": common(factors_there, factors_here), **ignored},
         {**here, "factors": common(factors_here, factors_there), **ignored},
     )
-    if change and there.get("model") == here.get("model") and list_edited_user_code_names([there, here]):
+    is_same_model = there.get("model") == here.get("model")
+    if change and is_same_model and list_edited_user_code_names([there, here]):
         return f"{change}, and the source code of the model has changed"
     return change
 
@@ -70,8 +73,7 @@ def common(level: Any, other: Any) -> Any:
         level = with_former_defaults(level)
         shared = {}
         for name in sorted(level):
-            # `is_changed` says whether the parameter differs from its default
-            if name in other or (is_changed(level, name) and (name, level[name]) != _ARCS_ARE_EDGES):
+            if name in other or _differs_from_versions_without(level, name):
                 shared[name] = common(level[name], other.get(name))
         return shared
     if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
@@ -79,10 +81,18 @@ def common(level: Any, other: Any) -> Any:
     return level
 
 
+def _differs_from_versions_without(level: Mapping[str, Any], parameter: str) -> bool:
+    """Return whether the value of a level's parameter is one that versions without this parameter could not run."""
+    differs_from_default = is_changed(level, parameter)
+    return differs_from_default and (parameter, level[parameter]) != _ARCS_ARE_EDGES
+
+
 def with_former_defaults(level: Any) -> Any:
     """Return levels as released versions recorded them, with numbers for the parameters that are now derived."""
+    if isinstance(level, list):
+        return [*map(with_former_defaults, level)]
     if not isinstance(level, Mapping):
-        return [*map(with_former_defaults, level)] if isinstance(level, list) else level
+        return level
     former = _FORMER_DEFAULTS.get(str(level.get("name")), {})
     return {
         name: former.get(name) if value is None else with_former_defaults(value)
@@ -98,11 +108,16 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
         return ""
     if name.startswith("code."):
         return f"the code of {'accord' if name == 'code.accord' else 'the model'} has changed"
+    return _describe_differing_values(recorded, current, name)
 
+
+def _describe_differing_values(recorded: Any, current: Any, name: str) -> str:
+    """Return a text about two unequal values. It shows both values if they are short enough."""
     before, now = _format_briefly(recorded), _format_briefly(current)
     are_too_long = len(before + now) > _MAX_SHOWN_LENGTH
-    # the call below gives a name such as "level 2 of rule", and the entries of a list inside a level are no levels
-    if name.startswith("level ") and are_too_long:
+    # A single level has a name such as "level 2 of rule". If it is a list, its items must not be reported as levels.
+    is_single_level = name.startswith("level ")
+    if is_single_level and are_too_long:
         return f"{name} has changed"
 
     # If the brief texts of two lists do not show the difference, name the first level that differs.
@@ -115,7 +130,7 @@ def difference(recorded: Any, current: Any, name: str = "") -> str:
                 sizes = "" if len(recorded) == len(current) else f" (of {len(recorded)}, now {len(current)})"
                 return difference(old, new, f"level {index + 1}{sizes} of {name}")
 
-    if before == now:
+    if before == now:  # the brief texts hide the difference, so use the exact ones
         before, now = level_text(recorded), level_text(current)
     if len(before + now) <= _MAX_SHOWN_LENGTH:
         return f"{name} was {before} and is now {now}"
@@ -143,7 +158,7 @@ def _describe_differing_key(recorded: Mapping[Any, Any], current: Mapping[Any, A
 def level_text(level: Any) -> str:
     """Return a recorded level as a text for comparisons, in which 1 and 1.0 differ.
 
-    Earlier versions recorded the places of functions in the memory. The text leaves them out.
+    Earlier versions recorded the memory addresses of functions. The text leaves them out.
     """
     return make_repr_stable(json.dumps(level, sort_keys=True))
 

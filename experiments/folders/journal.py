@@ -40,10 +40,9 @@ class Journal:
     def __init__(self, path: Path) -> None:
         self.path = path
         self.size = sum(_HEAD.size + len(payload) for payload in read_journal(path))
-        self._file = retry_while_in_use(
-            os.open, path, os.O_WRONLY | os.O_CREAT | getattr(os, "O_BINARY", 0), 0o644
-        )
-        os.ftruncate(self._file, self.size)
+        flags = os.O_WRONLY | os.O_CREAT | getattr(os, "O_BINARY", 0)  # only Windows has O_BINARY
+        self._file = retry_while_in_use(os.open, path, flags, 0o644)  # a file descriptor; -1 after `close`
+        os.ftruncate(self._file, self.size)  # removes an incomplete entry at the end
 
     def append(self, payload: bytes) -> None:
         """Append one entry. If this fails, the journal is unchanged."""
@@ -105,7 +104,8 @@ def examined(path: Path) -> Iterator[tuple[bytes, bool]]:
             end = next(intact_starts, size)
             file.seek(start)
             piece = file.read(end - start)
-            if end < size or not _is_incomplete(piece):
+            is_interrupted_write = end >= size and _is_incomplete(piece)
+            if not is_interrupted_write:
                 yield piece, False
             start = end
 
@@ -137,8 +137,8 @@ def _is_incomplete(piece: bytes) -> bool:
     if mark != _MARK or length <= len(piece) - _HEAD.size:
         return False
 
-    # The head promises more bytes than there are. If the bytes up to a mark or up to the end have the right checksum,
-    # the payload is complete, and the length in the head is damaged.
+    # The head promises more bytes than there are. Either the write was interrupted, or the length in the head is
+    # damaged. In the second case, the bytes up to a later mark, or up to the end, have the checksum in the head.
     body = piece[_HEAD.size :]
     mark_offsets = [match.start() for match in re.finditer(_MARK, body)]
     start = 0

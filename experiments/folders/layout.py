@@ -111,6 +111,7 @@ class Layout:
             columns[factor] = self._build_factor_column(factor, level_indices)
 
         if self.design.control:
+            # The control of a run is the run with the same replicate at the point with which its point is compared.
             control_points = self.design.find_control_points(points)
             columns["control"] = pa.array(control_points * self.replicates + replicate_numbers)
         columns["replicate"] = pa.array(replicate_numbers)

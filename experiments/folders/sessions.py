@@ -45,10 +45,12 @@ def list_sessions_with_their_runs(
             is_unlisted &= ~is_listed
 
     # The sessions without a list computed the other runs, one after the other. The entry "found" is the number of
-    # runs that the folder had when a session began, so it shows where the runs of this session start.
+    # runs that the folder had when a session began. Counted from the first of these sessions, it is the position at
+    # which the runs of a session start among the unlisted runs.
     without_list = [session for session in sessions if "runs" not in session]
     starts = [session["found"] - without_list[0]["found"] for session in without_list[1:]]
-    for session, session_runs in zip(without_list, np.split(runs[is_unlisted], starts), strict=False):
+    runs_by_session = np.split(runs[is_unlisted], starts)
+    for session, session_runs in zip(without_list, runs_by_session, strict=False):
         session["runs"] = join_into_ranges(session_runs)
     return sessions
 
@@ -58,17 +60,18 @@ def has_same_first_session(earlier: Mapping[str, Any], later: Mapping[str, Any])
 
     The start of a session never changes, and its microseconds tell a sweep from the one that it has replaced.
     """
-    earlier_session, later_session = (
-        next(iter(manifest["sessions"]), dict[str, Any]()) for manifest in (earlier, later)
-    )
+    earlier_session = earlier["sessions"][0] if earlier["sessions"] else {}
+    later_session = later["sessions"][0] if later["sessions"] else {}
     return "started" not in earlier_session or earlier_session["started"] == later_session.get("started")
 
 
 def count_finished(manifest: Mapping[str, Any]) -> int:
     """Return the number of finished runs that a manifest lists. Later runs can exist after a kill, but no fewer."""
     ranges = (pair for session in manifest["sessions"] for pair in session.get("runs", ()))
-    listed = sum(int(last) - int(first) + 1 for first, last in ranges)
-    return max(listed, sum(map(int, manifest.get("counts", {}).values())))
+    listed_total = sum(int(last) - int(first) + 1 for first, last in ranges)
+    # The sessions of old folders list no runs, so also use "counts", the number of runs with each status.
+    counted_total = sum(map(int, manifest.get("counts", {}).values()))
+    return max(listed_total, counted_total)
 
 
 def get_doubts(session: Mapping[str, Any]) -> dict[str, Any]:
@@ -78,7 +81,7 @@ def get_doubts(session: Mapping[str, Any]) -> dict[str, Any]:
 
 def describe_differing_repeat(manifest: Mapping[str, Any]) -> str:
     """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else an empty text."""
-    # a killed session has no list of runs, and may have added some
+    # A session with an empty list added no runs. A killed session has no list at all, and may have added some.
     adding_sessions = [session for session in manifest["sessions"] if session.get("runs") != []]
     if any(session.get("repeat_differed") for session in adding_sessions):
         return (
@@ -111,7 +114,9 @@ def renumbered(ranges: Sequence[Sequence[int]], numbers: NDArray[np.int64]) -> l
     >>> renumbered([[0, 2]], np.array([0, 1, 4, 5]))
     [[0, 1], [4, 4]]
     """
-    runs = np.concatenate([np.zeros(0, np.int64), *(numbers[first : last + 1] for first, last in ranges)])
+    # `numbers` has the new number of each run, at the index of its old number
+    numbers_by_range = [numbers[first : last + 1] for first, last in ranges]
+    runs = np.concatenate(numbers_by_range) if numbers_by_range else np.zeros(0, np.int64)
     return join_into_ranges(runs[runs >= 0])
 
 
@@ -122,5 +127,6 @@ def join_into_ranges(runs: NDArray[np.int64]) -> list[list[int]]:
     [[1, 3], [7, 7]]
     """
     runs = np.sort(runs)
-    ranges = np.split(runs, np.flatnonzero(np.diff(runs) > 1) + 1)
+    starts_after_gaps = np.flatnonzero(np.diff(runs) > 1) + 1
+    ranges = np.split(runs, starts_after_gaps)
     return [[int(numbers[0]), int(numbers[-1])] for numbers in ranges if len(numbers)]

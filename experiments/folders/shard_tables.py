@@ -23,18 +23,25 @@ _INCOMPATIBLE_TYPE_ERRORS = (pa.ArrowInvalid, pa.ArrowTypeError, pa.ArrowNotImpl
 
 def tables_of(payloads: Iterable[bytes], layout: Layout, frames: Sequence[str]) -> dict[str, pa.Table]:
     """Return a table for each frame, with the results of some packets."""
+    # A packet has some finished runs, and a payload is a packet as bytes. The frame `runs` consists of the columns that
+    # all models have in common, and of the model's outcomes. The columns of the other frames are called series.
     common_columns: dict[str, list[Any]] = {
         name: [] for name in ("run", "status", "seconds", "error", "traceback")
     }
     outcomes: dict[str, list[Any]] = {}
     series_by_frame: dict[str, list[Mapping[str, Series]]] = {frame: [] for frame in frames}
-    # The lists of a packet are freed before the next one is read. Thousands of them would occupy the garbage collector.
+    # Unpack one packet at a time, because the lists of thousands of packets would keep the garbage collector busy.
     for packet in map(unpack, payloads):
-        _append_rows(outcomes, packet.outcomes, len(common_columns["run"]), len(packet.runs["run"]))
+        _append_rows(
+            outcomes,
+            packet.outcomes,
+            old_length=len(common_columns["run"]),
+            new_length=len(packet.runs["run"]),
+        )
         for name, values in common_columns.items():
             values += packet.runs[name]
-        for frame in series_by_frame.keys() & packet.series.keys():
-            if packet.series[frame]:
+        for frame in series_by_frame:
+            if packet.series.get(frame):
                 series_by_frame[frame].append(packet.series[frame])
     return {
         frame: _build_runs_table(common_columns, outcomes, layout)
@@ -67,10 +74,11 @@ def _build_runs_table(
 
 
 def _build_series_table(packets: list[Mapping[str, Series]]) -> pa.Table:
-    """Return the table of a frame other than `runs`. Each of the `packets` has its columns of this frame."""
+    """Return the table of a frame other than `runs`. `packets` has the columns of this frame from each packet."""
     names = dict.fromkeys(name for packet in packets for name in packet)
     columns = {}
     for name in names:
+        # only a column of texts has `words`
         has_only_numbers = all(name in packet and packet[name].words is None for packet in packets)
         if has_only_numbers:
             columns[name] = pa.array(np.concatenate([packet[name].values for packet in packets]))
@@ -100,7 +108,7 @@ def _decode_column(packet: Mapping[str, Series], name: str) -> pa.Array:
 def _build_array(values: list[Any], column: Column | None) -> pa.Array:
     """Return an array with the declared type of its column. Values that do not fit keep their type, or become text."""
     arrow_type = ARROW.get(column.dtype) if column else None
-    if column is None and list in {*map(type, values)}:
+    if column is None and _has_lists(values):
         # among lists, NaN stands for a missing value; only NaN differs from itself
         values = [None if value != value else value for value in values]
     try:
@@ -113,6 +121,10 @@ def _build_array(values: list[Any], column: Column | None) -> pa.Array:
         return array
 
 
+def _has_lists(values: list[Any]) -> bool:
+    return list in set(map(type, values))
+
+
 def joined(tables: Sequence[pa.Table]) -> pa.Table:
     """Return one table with the rows of all tables. A column with incompatible types becomes text."""
     if not tables:
@@ -120,29 +132,34 @@ def joined(tables: Sequence[pa.Table]) -> pa.Table:
     try:
         return pa.concat_tables(tables, promote_options="permissive")
     except _INCOMPATIBLE_TYPE_ERRORS:
-        columns: dict[str, list[pa.ChunkedArray]] = {}
-        for table in tables:
-            for name in table.column_names:
-                columns.setdefault(name, []).append(table[name])
+        return pa.concat_tables(_convert_incompatible_columns(tables), promote_options="permissive")
+
+
+def _convert_incompatible_columns(tables: Sequence[pa.Table]) -> list[pa.Table]:
+    """Return the tables with types that Arrow can join. Each table has one piece of each of its columns."""
+    pieces_by_name: dict[str, list[pa.ChunkedArray]] = {}
+    for table in tables:
+        for name in table.column_names:
+            pieces_by_name.setdefault(name, []).append(table[name])
 
     # Convert the pieces of each column together. Each table then takes its piece back, in the same order.
-    converted = {name: iter(_make_joinable(pieces)) for name, pieces in columns.items()}
-    tables = [pa.table({name: next(converted[name]) for name in table.column_names}) for table in tables]
-    return pa.concat_tables(tables, promote_options="permissive")
+    converted = {name: iter(_make_joinable(pieces)) for name, pieces in pieces_by_name.items()}
+    return [pa.table({name: next(converted[name]) for name in table.column_names}) for table in tables]
 
 
-def _make_joinable(parts: list[pa.ChunkedArray]) -> list[pa.ChunkedArray]:
-    """Return the parts of a column with types that Arrow can join."""
-    if _can_join(parts):
-        return parts
-    if any(pa.types.is_list(part.type) for part in parts):  # runs without any list have only NaN
-        parts = [pa.nulls(len(part)) if _is_empty(part) else part for part in parts]
-    return parts if _can_join(parts) else [*map(_convert_to_text, parts)]
+def _make_joinable(pieces: list[pa.ChunkedArray]) -> list[pa.ChunkedArray]:
+    """Return the pieces of a column with types that Arrow can join."""
+    if _can_join(pieces):
+        return pieces
+    if any(pa.types.is_list(piece.type) for piece in pieces):
+        # A piece whose runs all lack a list consists of NaN. Arrow can join lists with nulls, but not with floats.
+        pieces = [pa.nulls(len(piece)) if _is_empty(piece) else piece for piece in pieces]
+    return pieces if _can_join(pieces) else [*map(_convert_to_text, pieces)]
 
 
-def _can_join(parts: list[pa.ChunkedArray]) -> bool:
+def _can_join(pieces: list[pa.ChunkedArray]) -> bool:
     try:
-        pa.concat_tables([pa.table({"": part}) for part in parts], promote_options="permissive")
+        pa.concat_tables([pa.table({"": piece}) for piece in pieces], promote_options="permissive")
     except _INCOMPATIBLE_TYPE_ERRORS:
         return False
     return True
@@ -150,6 +167,7 @@ def _can_join(parts: list[pa.ChunkedArray]) -> bool:
 
 def _is_empty(column: pa.ChunkedArray) -> bool:
     """Return whether a column of numbers has only missing values."""
+    # `pc.all` skips nulls, and its result is None if there are no other values
     return pa.types.is_floating(column.type) and pc.all(pc.is_nan(column)).as_py() is not False
 
 

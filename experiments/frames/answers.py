@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 __all__ = ["build_answers_frame"]
 
-_NUMBERS = {"run": "int64", "party": "Int64", "tokens": "int64"}
+_NUMERIC_DTYPES = {"run": "int64", "party": "Int64", "tokens": "int64"}
 _COLUMNS = (
     "run",
     "party",
@@ -40,10 +40,12 @@ def build_answers_frame(
     rows = []
     differing_runs = []
     for run, status, requests in runs[["run", "status", "requests"]].itertuples(index=False):
-        if status in ("timeout", "crashed") or (status == "ok" and pd.isna(requests)):
+        has_asked_nothing = status == "ok" and pd.isna(requests)
+        if status in ("timeout", "crashed") or has_asked_nothing:
             continue
         repeat = repetition(run)
-        # a failed run fails again, and its answers until then count
+        # `usage` collects the answers that the repetition uses, and `only_records` allows only recorded answers.
+        # A failed run fails again. Its error is ignored, and its answers until then count.
         with Usage() as usage, only_records("the frame of answers asks no server"), suppress(Exception):
             repeat()
         rows += [{"run": run, **answer} for answer in usage.dialogue]
@@ -56,4 +58,4 @@ def build_answers_frame(
             len(differing_runs),
             differing_runs[0],
         )
-    return pd.DataFrame(rows, columns=list(_COLUMNS)).astype(_NUMBERS)
+    return pd.DataFrame(rows, columns=list(_COLUMNS)).astype(_NUMERIC_DTYPES)

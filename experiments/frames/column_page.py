@@ -7,7 +7,7 @@ or "empty". This text says when the column is empty.
 
 import re
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from ...models.catalogue import models
@@ -15,6 +15,8 @@ from ...models.records import Column
 from .columns import listed
 
 __all__ = ["pages"]
+
+Frames = Mapping[str, Mapping[str, Column]]  # the columns of each frame, by name
 
 _INTRODUCTION = """\
 # Columns
@@ -65,58 +67,73 @@ python -m accord.experiments.frames.column_page docs
 
 def pages() -> dict[str, str]:
     """Return the pages as Markdown, by file name: first the columns that all models share, then those of each model."""
-    frames = {name: listed(model) for name, model in models.items()}
-    first = next(iter(frames.values()))
-    shared = {
-        frame: {
+    frames_by_model = {name: listed(model) for name, model in models.items()}
+    shared_frames = _find_shared_columns(list(frames_by_model.values()))
+    links = [f"- [{_format_title(name)}](columns/{name}.md)" for name in frames_by_model]
+    shared_tables = _format_tables(shared_frames)
+    lines_by_file = {
+        "columns.md": [_INTRODUCTION, "## Models\n", *links, "", "## Every model\n", *shared_tables]
+    }
+
+    for name, frames in frames_by_model.items():
+        heading = f"# Columns of the model {_format_title(name)}\n"
+        link = "[Columns](../columns.md) has those of every model.\n"
+        tables = _format_tables(_remove_shared_columns(frames, shared_frames))
+        lines_by_file[f"columns/{name}.md"] = [heading, link, *tables]
+    return {file: "\n".join(lines).rstrip() + "\n" for file, lines in lines_by_file.items()}
+
+
+def _find_shared_columns(frames_of_models: Sequence[Frames]) -> Frames:
+    """Return the columns that all models declare in the same way."""
+    shared_frames = {}
+    for frame, columns in frames_of_models[0].items():
+        shared_frames[frame] = {
             name: column
             for name, column in columns.items()
-            if all(of_model[frame].get(name) == column for of_model in frames.values())
+            if all(frames[frame].get(name) == column for frames in frames_of_models)
         }
-        for frame, columns in first.items()
-    }
-    links = [f"- [{_title(name)}](columns/{name}.md)" for name in frames]
-    made = {"columns.md": [_INTRODUCTION, "## Models\n", *links, "", "## Every model\n", *_tables(shared)]}
-    for name, own in frames.items():
-        title = (
-            f"# Columns of the model {_title(name)}\n\n[Columns](../columns.md) has those of every model.\n"
-        )
-        added = {
-            frame: {
-                heading: column for heading, column in columns.items() if heading not in shared.get(frame, ())
-            }
-            for frame, columns in own.items()
+    return shared_frames
+
+
+def _remove_shared_columns(frames: Frames, shared_frames: Frames) -> Frames:
+    """Return the frames of a model without the columns that all models share."""
+    remaining_frames = {}
+    for frame, columns in frames.items():
+        shared_columns = shared_frames.get(frame, {})
+        remaining_frames[frame] = {
+            name: column for name, column in columns.items() if name not in shared_columns
         }
-        made[f"columns/{name}.md"] = [title, *_tables(added)]
-    return {file: "\n".join(lines).rstrip() + "\n" for file, lines in made.items()}
+    return remaining_frames
 
 
-def _title(name: str) -> str:
-    return name.capitalize().replace("-", " ")
+def _format_title(model_name: str) -> str:
+    return model_name.capitalize().replace("-", " ")
 
 
-def _tables(frames: Mapping[str, Mapping[str, Column]]) -> Iterator[str]:
-    """Return a table for each frame that has columns."""
+def _format_tables(frames: Frames) -> Iterator[str]:
+    """Yield the lines of a table for each frame that has columns."""
     for frame, columns in frames.items():
         if columns:
             yield f"| `{frame}` | Unit | Meaning | Empty |\n|---|---|---|---|"
-            yield from (_row(name, column) for name, column in columns.items())
+            yield from (_format_row(name, column) for name, column in columns.items())
             yield ""
 
 
-def _row(name: str, column: Column) -> str:
-    meaning, _, last = column.meaning.rpartition("; ")
-    empty = re.fullmatch(r"(?:missing|empty) (.*)", last)
-    if not empty:
-        meaning = column.meaning
-    return f"| `{name}` | {column.unit} | {meaning} | {empty[1] if empty else ''} |".replace("  |", " |")
+def _format_row(name: str, column: Column) -> str:
+    """Return the row of a column. If its meaning ends like "; missing if ...", this clause goes to the cell "Empty"."""
+    first_clauses, _, last_clause = column.meaning.rpartition("; ")
+    match = re.fullmatch(r"(?:missing|empty) (.*)", last_clause)
+    meaning = first_clauses if match else column.meaning
+    when_empty = match[1] if match else ""
+    row = f"| `{name}` | {column.unit} | {meaning} | {when_empty} |"
+    return row.replace("  |", " |")  # an empty cell has one blank instead of two
 
 
 if __name__ == "__main__":
-    written = pages()
+    text_by_file = pages()
     if len(sys.argv) == 1:
-        sys.stdout.write(written["columns.md"])
+        sys.stdout.write(text_by_file["columns.md"])
     for folder in sys.argv[1:]:
         (Path(folder) / "columns").mkdir(exist_ok=True)
-        for file, text in written.items():
+        for file, text in text_by_file.items():
             (Path(folder) / file).write_text(text, encoding="utf-8", newline="\n")

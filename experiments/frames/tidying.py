@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 __all__ = ["tidy_runs_frame"]
 
-_PLAIN = {"Int64": "int64", "boolean": "bool"}
+_PLAIN_DTYPES = {"Int64": "int64", "boolean": "bool"}
 """Dtypes that statsmodels does not know, and what replaces them."""
 _VERDICTS = [str(status) for status in (Status.VIOLATED, Status.INCONCLUSIVE, Status.HELD)]
 
@@ -32,16 +32,24 @@ def tidy_runs_frame(runs: "pd.DataFrame", levels: Mapping[str, Iterable[Any]]) -
     """
     import pandas as pd
 
-    orders = {factor: [str(level_to_label(level)) for level in known] for factor, known in levels.items()}
-    orders |= {name: _VERDICTS for name in runs.columns if is_property(runs, name)}
+    # The categories of a factor are its levels, and those of a property are the verdicts, from the worst to the best.
+    categories_by_name = {}
+    for factor, factor_levels in levels.items():
+        categories_by_name[factor] = [str(level_to_label(level)) for level in factor_levels]
+    categories_by_name |= {name: _VERDICTS for name in runs.columns if is_property(runs, name)}
+
     columns: dict[str, Any] = {}
     for name, column in runs.items():
         values: Any = column
-        if name in orders and not pd.api.types.is_numeric_dtype(column):
-            known = [*orders[str(name)], *column.dropna().unique()]  # `rivals` can differ from its levels
-            values = pd.Categorical(column, list(dict.fromkeys(known)), ordered=True)
-        elif str(column.dtype) in _PLAIN:
-            values = values.astype("float64" if column.hasnans else _PLAIN[str(column.dtype)])
-        plain = re.sub(r"\W", "_", str(name))
-        columns[choose_unused_column_names([plain], columns, "_")[plain]] = values
+        if name in categories_by_name and not pd.api.types.is_numeric_dtype(column):
+            # A column such as `rivals` can have values that are not among its levels. They come last.
+            categories = dict.fromkeys([*categories_by_name[str(name)], *column.dropna().unique()])
+            values = pd.Categorical(column, list(categories), ordered=True)
+        elif str(column.dtype) in _PLAIN_DTYPES:
+            values = values.astype("float64" if column.hasnans else _PLAIN_DTYPES[str(column.dtype)])
+
+        # "network.n" becomes "network_n". If another column has this name already, it gets further underscores.
+        plain_name = re.sub(r"\W", "_", str(name))
+        unused_names = choose_unused_column_names([plain_name], columns, "_")
+        columns[unused_names[plain_name]] = values
     return pd.DataFrame(columns, index=runs.index)

@@ -15,7 +15,8 @@ if TYPE_CHECKING:
 
 __all__ = ["has_llm_negotiation_columns", "status_by_ending", "without_unanswered"]
 
-_KEPT = ("ended", "nodes", "edges", *USAGE, "results_folder", "seconds", "error", "traceback")
+# These columns keep their values in a run that ended without a decision.
+_KEPT_COLUMNS = ("ended", "nodes", "edges", *USAGE, "results_folder", "seconds", "error", "traceback")
 
 
 def has_llm_negotiation_columns(columns: Collection[str]) -> bool:
@@ -29,6 +30,7 @@ def status_by_ending(row: Mapping[Any, Any]) -> str | None:
     >>> status_by_ending({"ended": "agreed invalid", "tables": 2, "invalid_answers": 3})
     'invalid'
     """
+    # A run can have several sessions. "ended" lists their endings, separated by spaces.
     endings = str(row["ended"]).split() if has_llm_negotiation_columns(row) else ()
     return next((ending.value for ending in UNANSWERED if ending in endings), None)
 
@@ -38,13 +40,16 @@ def without_unanswered(runs: "pd.DataFrame") -> "pd.DataFrame":
     import pandas as pd
 
     statuses = pd.Series([*map(status_by_ending, runs.to_dict("records"))], index=runs.index, dtype=object)
-    if not (marked := statuses.notna()).any():
+    is_unanswered = statuses.notna()
+    if not is_unanswered.any():
         return runs
-    results = runs.loc[:, "status":].columns.difference(["status", *_KEPT])
+
+    # The columns before "status" have the settings of a run, and its results come after it.
+    result_names = runs.loc[:, "status":].columns.difference(["status", *_KEPT_COLUMNS])
+    emptied_results = {name: runs[name].mask(is_unanswered) for name in result_names}
+    needs_error = is_unanswered & runs["error"].isna()
     return runs.assign(
-        status=runs["status"].mask(marked, statuses),
-        error=runs["error"].mask(
-            marked & runs["error"].isna(), "InvalidAnswers: a party gave no valid answer"
-        ),
-        **{name: runs[name].mask(marked) for name in results},
+        status=runs["status"].mask(is_unanswered, statuses),
+        error=runs["error"].mask(needs_error, "InvalidAnswers: a party gave no valid answer"),
+        **emptied_results,
     )

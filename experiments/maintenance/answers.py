@@ -18,20 +18,24 @@ __all__ = ["check_same_answers", "find_lost_answers", "packed"]
 
 def find_lost_answers(folder: Path, manifest: Mapping[str, Any]) -> list[tuple[str, str, int]]:
     """Return each file that has lost answers, the problem ("damaged" or "missing"), and the number of answers."""
-    damaged: Counter[str] = Counter()
-    keys = set()
+    damaged_counts: Counter[str] = Counter()
+    intact_keys = set()
     for name, line in AnswerFiles(folder).lines():
-        if line is None:
-            damaged[name] += 1
+        if line is None:  # the record is damaged
+            damaged_counts[name] += 1
         else:
-            keys.add(line.partition(b" ")[0])  # a line begins with the checksum of its request
+            key, _, _ = line.partition(b" ")  # a line begins with its key, the checksum of its request
+            intact_keys.add(key)
+    if damaged_counts:
+        return [(f"{ANSWERS}/{name}", "damaged", count) for name, count in damaged_counts.items()]
 
-    lost = [(f"{ANSWERS}/{name}", "damaged", number) for name, number in damaged.items()]
+    # Whole records may have disappeared. Their loss is ascribed to the file into which a session packs all answers.
     expected_count = manifest.get("answers")
-    if not lost and isinstance(expected_count, int) and expected_count > len(keys):
-        name = f"{ANSWERS}/{PACKED}"
-        return [(name, "damaged" if (folder / name).exists() else "missing", expected_count - len(keys))]
-    return lost
+    if isinstance(expected_count, int) and expected_count > len(intact_keys):
+        packed_name = f"{ANSWERS}/{PACKED}"
+        problem = "damaged" if (folder / packed_name).exists() else "missing"
+        return [(packed_name, problem, expected_count - len(intact_keys))]
+    return []
 
 
 def packed(folder: Path, others: Sequence[Path] = ()) -> dict[str, int]:
@@ -50,11 +54,15 @@ def check_same_answers(folders: Sequence[Path]) -> None:
     The first folder is the whole sweep.
     """
     _check_same_prompts(folders)
-    first_answers: dict[str, tuple[Path, int]] = {}
+    first_answers: dict[
+        str, tuple[Path, int]
+    ] = {}  # by request: the first folder, and the hash of its answer
     for folder in folders:
         for key, line in AnswerFiles(folder).intact():
             answer_hash = content_of(line)
-            first_folder, first_hash = first_answers.setdefault(key, (folder, answer_hash))
+            if key not in first_answers:
+                first_answers[key] = folder, answer_hash
+            first_folder, first_hash = first_answers[key]
             if first_hash != answer_hash:
                 raise InputError(
                     f"{first_folder} and {folder} have different answers to the request {key[:12]}, so one folder "
@@ -65,15 +73,19 @@ def check_same_answers(folders: Sequence[Path]) -> None:
 
 def _check_same_prompts(folders: Sequence[Path]) -> None:
     """Raise InputError if one folder has an earlier set of prompts as its default, and another used a later set."""
-    # `SETS` names accord's sets of prompts, the oldest first. The edition of a folder is the number of its default set.
+    # `SETS` names accord's sets of prompts, the oldest first. The edition of a folder is the number of its default set,
+    # counted from 1. No folder may have used a later set than the default of the earliest folder.
     earliest = min(folders, key=lambda folder: AnswerFiles(folder).edition)
     allowed_sets = SETS[: AnswerFiles(earliest).edition]
     for folder in folders:
         answers = AnswerFiles(folder)
         if answers.edition <= len(allowed_sets):
             continue
-        used_sets = {(answers.find(key) or {}).get(PROMPT_SET) for key, _ in answers.intact()}
-        if used_sets - {*allowed_sets, ""}:  # the speaker of a user names no set
+        records = (answers.find(key) or {} for key, _ in answers.intact())
+        used_sets = {record.get(PROMPT_SET) for record in records}
+        # If the user's own code wrote a prompt, the name of its set is empty.
+        forbidden_sets = used_sets - {*allowed_sets, ""}
+        if forbidden_sets:
             raise InputError(
                 f"{earliest} has answers to the {allowed_sets[-1]} set of prompts, and {folder} to another set, so "
                 f"their runs are not comparable; merge without {folder}, and compute its runs with "

@@ -28,29 +28,34 @@ _TOLERANCE = 1e-6  # other versions of numpy can round differently
 
 def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
     """Return whether a finished run with a file or a data frame of the user now has other results."""
-    if not plan.inputs.factors:
+    # `layout` describes the recorded runs, and `plan` the present sweep.
+    if not plan.inputs.factors:  # no factor chooses a file or an object of the user
         return False
-    recorded = layout.columns["runs"]
+    recorded_columns = layout.columns["runs"]
     # a column whose meaning has changed can differ for other reasons, so it is not compared
-    shared_columns = {name: column for name, column in plan.model.outcomes.items() if name in recorded}
+    shared_columns = {
+        name: column for name, column in plan.model.outcomes.items() if name in recorded_columns
+    }
     comparable_names = [
-        name for name, column in shared_columns.items() if recorded[name].meaning == column.meaning
+        name for name, column in shared_columns.items() if recorded_columns[name].meaning == column.meaning
     ]
 
     for row, levels in _select_first_runs(folder, layout, plan):
         with suppress(InputError):  # the sweep reports such errors itself
             scenario = plan.model.Scenario(**plan.constants, **levels)
-            if find_language_model_parts(scenario):  # their answers cost money, and differ anyway
+            if find_language_model_parts(scenario):  # new answers cost money, and would differ anyway
                 continue
             seed = read_seed_of_row(row)
             try:
+                # the guard raises SideEffectError before the user's code does something such as writing a file
                 with guard_repeat(plan.model, scenario):
                     repeated = plan.model(scenario, rng=seed, record=()).run().outcome()
             except SideEffectError as error:
                 getLogger(__name__).warning(
                     "%s has runs from before a correction of how tables are read, which accord cannot repeat because "
                     "they %s; docs/upgrading.md says whether the correction concerns your tables",
-                    *(folder, error.find_action(str(error))),
+                    folder,
+                    error.find_action(str(error)),
                 )
                 continue
             if any(_are_different_numbers(row[name], repeated[name]) for name in comparable_names):
@@ -61,25 +66,26 @@ def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
 def _select_first_runs(
     folder: Path, layout: Layout, plan: Plan
 ) -> Iterator[tuple[Mapping[Any, Any], dict[str, Any]]]:
-    """Yield the first finished run with each input, and its levels as objects."""
+    """Yield the row of the first successful run with each input, and the plan's levels for this run.
+
+    A folder records only the labels of levels. A run is left out if the plan has no level with one of its labels.
+    """
     with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
         runs = read_frame(folder, "runs", layout)
         factors = [factor for factor in plan.design.levels if factor in layout.design.levels]
-        labels = plan.layout.design.levels
         levels_by_label = {}
         for factor in factors:
-            levels_by_label[factor] = dict(
-                zip(map(str, labels[factor]), plan.design.levels[factor], strict=True)
-            )
+            plan_labels = map(str, plan.layout.design.levels[factor])
+            levels_by_label[factor] = dict(zip(plan_labels, plan.design.levels[factor], strict=True))
 
         input_factors = [factor for factor in plan.inputs.factors if factor in factors]
         successful = runs[runs["status"] == "ok"]
-        # if no input is a column, the constant column "status" leaves exactly one run
-        first_runs = successful.drop_duplicates(input_factors or ["status"]).head(_MAX_REPEATED_RUNS)
-        for row in first_runs.to_dict("records"):
+        first_runs = successful.drop_duplicates(input_factors) if input_factors else successful.head(1)
+        for row in first_runs.head(_MAX_REPEATED_RUNS).to_dict("records"):
             point = layout.design.point(row["run"] // layout.replicates)
-            if all(str(point[factor]) in levels_by_label[factor] for factor in factors):
-                yield row, {factor: levels_by_label[factor][str(point[factor])] for factor in factors}
+            labels = {factor: str(point[factor]) for factor in factors}
+            if all(label in levels_by_label[factor] for factor, label in labels.items()):
+                yield row, {factor: levels_by_label[factor][label] for factor, label in labels.items()}
 
 
 def _are_different_numbers(recorded: Any, repeated: Any) -> bool:

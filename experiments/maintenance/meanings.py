@@ -40,12 +40,14 @@ def describe_changed_meanings(recorded: Mapping[str, str], plan: Plan) -> Iterat
     """Yield how the values in a folder differ from those of new runs. `recorded` has the meanings in the folder."""
     # The wording of a recorded meaning shows which version wrote the column. In the sentences, "they" are the old runs.
     records_mesa_data = issubclass(plan.model, MesaModel) and plan.record
-    if records_mesa_data and "between two steps" not in recorded.get("step", ""):
+    has_old_step_numbers = "between two steps" not in recorded.get("step", "")
+    if records_mesa_data and has_old_step_numbers:
         yield (
             "if the model collects data between two steps, or makes steps in its constructor, they number this data "
             "differently"
         )
-    if "prices that traders quoted" in recorded.get("quotes", ""):
+    has_old_quotes = "prices that traders quoted" in recorded.get("quotes", "")
+    if has_old_quotes:
         yield "their traders estimated excess demand and did not exchange bids, so the prices differ if traders lie"
 
     is_negotiation = "outcome_count" in recorded
@@ -55,20 +57,29 @@ def describe_changed_meanings(recorded: Mapping[str, str], plan: Plan) -> Iterat
     if is_negotiation and "first_party_gain" not in recorded:
         yield "they lack first_party_gain, other_parties_gain and issue_NAME, so the means of these leave them out"
 
-    party_columns = (plan.model.witness_column if name == "witnesses" else name for name in PARTIES)
-    recorded_columns = [name for name in party_columns if name in recorded]
-    with_node_ids = [name for name in recorded_columns if "names" not in recorded[name]]
-    is_old_settlement = "caught_quorum" in recorded and "buyer 1" not in recorded["traitor_nodes"]
-    if is_old_settlement and _has_names(plan, "buyer 1"):
-        with_node_ids = ["traitor_nodes", "witnesses"]  # the traders of a settlement got their names later
+    with_node_ids = _list_columns_with_node_ids(recorded, plan)
     if with_node_ids and _has_names(plan):
         yield f"they have node ids instead of names in {', '.join(with_node_ids)}"
 
 
-def _has_names(plan: Plan, example: str | None = None) -> bool:
-    """Return whether the parties have names in some runs, or whether one of them has the name `example`.
+def _list_columns_with_node_ids(recorded: Mapping[str, str], plan: Plan) -> list[str]:
+    """Return the recorded columns that list parties by their node ids, as earlier versions did."""
+    # Settlements, which have the column "caught_quorum", got automatic names such as "buyer 1" in a later version than
+    # other names. Since then, the meaning of "traitor_nodes" has this example.
+    is_old_settlement = "caught_quorum" in recorded and "buyer 1" not in recorded["traitor_nodes"]
+    if is_old_settlement and _has_names(plan, "buyer 1"):
+        return ["traitor_nodes", "witnesses"]
 
-    This looks at one point for each object that is a level.
+    # A model can give the column "witnesses" another name.
+    party_columns = [plan.model.witness_column if name == "witnesses" else name for name in PARTIES]
+    return [name for name in party_columns if name in recorded and "names" not in recorded[name]]
+
+
+def _has_names(plan: Plan, example: str | None = None) -> bool:
+    """Return whether the parties have names in some run. With `example`, one of the names must be this one.
+
+    Only some points of the design are tried: the first one, and the first with each level of a factor that has objects
+    among its levels, such as networks.
     """
     level_indices = plan.design.find_level_indices(np.arange(len(plan.design)))
     points = {0}
@@ -76,10 +87,12 @@ def _has_names(plan: Plan, example: str | None = None) -> bool:
         if any(isinstance(level, Parameters) for level in levels):
             _, first_points = np.unique(level_indices[factor], return_index=True)
             points.update(first_points.tolist())
+
     with suppress(Exception):  # a run that cannot start has no names
         for point in sorted(points):
-            with plan.guard_repeat(point * plan.replicates):
-                model = plan.start(point * plan.replicates)
+            first_run = point * plan.replicates
+            with plan.guard_repeat(first_run):
+                model = plan.start(first_run)
             if not (has_network(model) and model.has_names):
                 continue
             if not example or example in (model.network.labels or ()):

@@ -1,7 +1,7 @@
 """Differences between the matching runs of two results: missing runs, single values, and means."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -24,7 +24,7 @@ _ROUNDING = 1e-12  # smaller relative differences between replicates are roundin
 
 # The arguments `runs`, `points`, `pairs`, `places` and `columns` have two entries: one for result a, and one for b.
 # `points` numbers the setting of each run, with equal numbers for equal settings. `pairs` has the row numbers of the
-# matching runs: row `pairs[0][i]` of a matches row `pairs[1][i]` of b.
+# matching runs: row `pairs[0][i]` of a matches row `pairs[1][i]` of b. `Places` is an array of integers.
 
 
 def missing_runs(
@@ -39,6 +39,8 @@ def missing_runs(
         run_numbers = frame["run"].to_numpy()[rows]
         unmatched.append(pd.DataFrame({"point": point[rows], run_column: run_numbers}, dtype="Int64"))
 
+    # For each setting, "run_a" and "run_b" are examples of runs that only this result has. "differing" counts the runs
+    # without a match, and "runs" adds the pairs of matching runs.
     groups = pd.concat(unmatched).groupby("point")
     table = groups[["run_a", "run_b"]].first().assign(column="run", differing=groups.size())
     point_of_pair = points[0][pairs[0]]
@@ -57,22 +59,29 @@ def exact_differences(
     """Return a row for each setting at which values of matching runs differ. `point` is the setting of each pair."""
     import pandas as pd
 
-    one = columns[0].iloc[pairs[0]].reset_index(drop=True)
-    other = columns[1].iloc[pairs[1]].reset_index(drop=True)
-    numeric = [pd.api.types.is_numeric_dtype(column) for column in (one, other)]
-    if numeric[0] != numeric[1]:
-        one, other = one.astype(object), other.astype(object)
-    if has_lists(one) or has_lists(other):
-        equal = pd.Series([*map(is_same, one, other)], dtype=bool)
+    (column_a, column_b), (rows_a, rows_b) = columns, pairs
+    values_a = column_a.iloc[rows_a].reset_index(drop=True)
+    values_b = column_b.iloc[rows_b].reset_index(drop=True)
+    is_a_numeric = pd.api.types.is_numeric_dtype(values_a)
+    is_b_numeric = pd.api.types.is_numeric_dtype(values_b)
+    if is_a_numeric != is_b_numeric:
+        values_a, values_b = values_a.astype(object), values_b.astype(object)
+    if has_lists(values_a) or has_lists(values_b):
+        equal = pd.Series([*map(is_same, values_a, values_b)], dtype=bool)
     else:
-        equal = (one == other).fillna(False).astype(bool) | (one.isna() & other.isna())
+        are_both_missing = values_a.isna() & values_b.isna()
+        equal = (values_a == values_b).fillna(False).astype(bool) | are_both_missing
     if equal.all():
         return pd.DataFrame()
 
-    gaps = (other.astype(float) - one.astype(float)).abs() if all(numeric) else pd.Series(np.nan, one.index)
+    if is_a_numeric and is_b_numeric:
+        gaps = (values_b.astype(float) - values_a.astype(float)).abs()
+    else:
+        gaps = pd.Series(np.nan, values_a.index)
     # Each setting shows one example: the pair with the largest difference, which the sorting puts first.
     unequal = np.flatnonzero(~equal)
-    by_point_and_gap = np.lexsort((-gaps.fillna(0).to_numpy()[unequal], point[unequal]))
+    unequal_gaps = gaps.fillna(0).to_numpy()[unequal]
+    by_point_and_gap = np.lexsort((-unequal_gaps, point[unequal]))
     unequal = unequal[by_point_and_gap]
     points, first_of_point, counts = np.unique(point[unequal], return_index=True, return_counts=True)
     examples = unequal[first_of_point]
@@ -81,9 +90,18 @@ def exact_differences(
     table = pd.DataFrame({"column": name, "runs": pair_counts[points], "differing": counts}, index=points)
     for run_column, frame, rows in zip(("run_a", "run_b"), runs, pairs, strict=True):
         table[run_column] = pd.array(frame["run"].to_numpy()[rows][examples], "Int64")
-    table["a"] = one.iloc[examples].astype(object).to_numpy()
-    table["b"] = other.iloc[examples].astype(object).to_numpy()
+    table["a"] = values_a.iloc[examples].astype(object).to_numpy()
+    table["b"] = values_b.iloc[examples].astype(object).to_numpy()
     return table.assign(largest=gaps.iloc[examples].to_numpy())
+
+
+class _Estimate(NamedTuple):
+    """What the confidence interval of a difference needs, at each setting."""
+
+    centre: "pd.Series[Any]"  # with padding, this is not the plain difference of the means
+    error: "pd.Series[Any]"  # the standard error
+    freedom: "pd.Series[Any]"  # the degrees of freedom
+    is_padded: "pd.Series[Any]"
 
 
 def _read_numbers(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
@@ -122,32 +140,12 @@ def mean_differences(
     # Padding adds two imaginary, extreme replicates to a sample, so that its interval allows for a rare collapse.
     # `SHARE` has these two values for shares, and `CHANGE` for their differences.
     can_pad = is_share and allows_padding()
-
-    if paired:
-        frame = pd.DataFrame({"mean_a": values[0], "mean_b": values[1], "difference": values[1] - values[0]})
-        has_both = frame.notna().all(axis=1)
-        table = frame[has_both].groupby(points[0][has_both]).mean()
-        changes = describe_samples(frame["difference"], points[0], CHANGE if can_pad else None)
-        changes = changes.loc[table.index]
-        is_padded = changes["is_padded"]
-        centre = changes["mean"]
-        error = changes["sem"]
-        freedom = changes["count"] - 1
-    else:
-        mean_a, mean_b = (side.groupby(point).mean() for side, point in zip(values, points, strict=True))
-        table = pd.DataFrame({"mean_a": mean_a, "mean_b": mean_b, "difference": mean_b - mean_a})
-        one = describe_samples(values[0], points[0], SHARE if can_pad else None)
-        other = describe_samples(values[1], points[1], SHARE if can_pad else None)
-        is_padded = one["is_padded"] | other["is_padded"]
-        centre = other["mean"] - one["mean"]
-        variance_a, variance_b = one["sem"] ** 2, other["sem"] ** 2  # of the two means
-        error = (variance_a + variance_b) ** 0.5
-        # the degrees of freedom, by the formula of Welch and Satterthwaite
-        freedom = error**4 / (variance_a**2 / (one["count"] - 1) + variance_b**2 / (other["count"] - 1))
+    compare_means = _compare_paired_means if paired else _compare_independent_means
+    table, estimate = compare_means(values, points, can_pad)
 
     # If the replicates differ only by rounding, the standard error becomes NaN, and there is no interval.
-    error = error.where(error > _ROUNDING * table["difference"].abs())
-    ends = np.asarray(t.interval(0.95, freedom, centre, error))
+    error = estimate.error.where(estimate.error > _ROUNDING * table["difference"].abs())
+    ends = np.asarray(t.interval(0.95, estimate.freedom, estimate.centre, error))
     if is_share:
         # Two shares differ by at most 1, so the interval is clipped. The exception is a setting at which a share has
         # left the range from 0 to 1, as the efficiency does after bad trades.
@@ -155,7 +153,7 @@ def mean_differences(
         is_unbounded = table.index.isin(np.concatenate(points)[is_outside])
         ends = np.where(is_unbounded, ends, np.clip(ends, -1, 1))
     table["low"], table["high"] = ends
-    table["is_padded"] = is_padded & table["low"].notna()
+    table["is_padded"] = estimate.is_padded & table["low"].notna()
 
     # Count the runs without a clear result, in columns such as `untested_a` and `unfinished_b`.
     counts = {
@@ -164,3 +162,50 @@ def mean_differences(
         for reason, is_unclear in gaps_of(frame, name).items()
     }
     return table.join(pd.DataFrame(counts), how="outer") if counts else table
+
+
+def _compare_paired_means(
+    values: Sequence["pd.Series[Any]"], points: Sequence[Places], can_pad: bool
+) -> tuple["pd.DataFrame", _Estimate]:
+    """Return a table of the means and their difference, and its estimate. Only pairs with both values count."""
+    import pandas as pd
+
+    values_a, values_b = values
+    point_of_pair = points[0]
+    frame = pd.DataFrame({"mean_a": values_a, "mean_b": values_b, "difference": values_b - values_a})
+    has_both = frame.notna().all(axis=1)
+    table = frame[has_both].groupby(point_of_pair[has_both]).mean()
+
+    changes = describe_samples(frame["difference"], point_of_pair, CHANGE if can_pad else None)
+    changes = changes.loc[table.index]
+    return table, _Estimate(
+        centre=changes["mean"],
+        error=changes["sem"],
+        freedom=changes["count"] - 1,
+        is_padded=changes["is_padded"],
+    )
+
+
+def _compare_independent_means(
+    values: Sequence["pd.Series[Any]"], points: Sequence[Places], can_pad: bool
+) -> tuple["pd.DataFrame", _Estimate]:
+    """Return a table of the means and their difference, and its estimate from two independent samples."""
+    import pandas as pd
+
+    values_a, values_b = values
+    points_a, points_b = points
+    mean_a, mean_b = values_a.groupby(points_a).mean(), values_b.groupby(points_b).mean()
+    table = pd.DataFrame({"mean_a": mean_a, "mean_b": mean_b, "difference": mean_b - mean_a})
+
+    sample_a = describe_samples(values_a, points_a, SHARE if can_pad else None)
+    sample_b = describe_samples(values_b, points_b, SHARE if can_pad else None)
+    variance_a, variance_b = sample_a["sem"] ** 2, sample_b["sem"] ** 2  # of the two means
+    error = (variance_a + variance_b) ** 0.5
+    # the degrees of freedom, by the formula of Welch and Satterthwaite
+    freedom = error**4 / (variance_a**2 / (sample_a["count"] - 1) + variance_b**2 / (sample_b["count"] - 1))
+    return table, _Estimate(
+        centre=sample_b["mean"] - sample_a["mean"],
+        error=error,
+        freedom=freedom,
+        is_padded=sample_a["is_padded"] | sample_b["is_padded"],
+    )

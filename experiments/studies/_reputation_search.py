@@ -23,7 +23,8 @@ __all__ = ["attacks", "measure_kept_share", "search"]
 
 Attack = tuple[str, str]  # conduct and placement
 
-# Each round of the search has the total number of runs of an attack, and the most attacks that remain afterwards.
+# A round of the search is a pair: the number of runs of each attack, including those of earlier rounds, and the
+# largest number of attacks that go on to the next round.
 _ROUNDS = ((1, 14), (3, 4), (8, 1))
 _LONG_MARKET_ROUNDS = ((1, 4), (3, 1))  # a run of the market "long" is as precise as eight short ones
 _FIRST_SEED = 100
@@ -37,22 +38,25 @@ def _format_breach(*options: str) -> str:
 def attacks(market: str, rule: str, traitors: int) -> list[Attack]:
     """Return the attacks that the search tries. It leaves out options that the rule cannot notice."""
     periods = _MARKETS[market]["periods"]
-    # These are options of the conduct `breach`. An empty text stands for no option.
+    # These are options of the conduct `breach`. An empty text stands for no option. With `rename=0`, a thief takes a
+    # new name after every breach. A quota limits the accusations of a trader, and with `prey`, a thief seeks traders
+    # that have none left. `start` is the first period in which it steals.
     rename = "rename=0" if market == "free names" else ""
     has_quota = rule in ("quota", "both", "forgetful")
-    preys = ["", "prey=true"] if has_quota else [""]
+    prey_options = ["", "prey=true"] if has_quota else [""]
     middle_start, late_start = f"start={periods // 2}", f"start={periods * 4 // 5}"
 
-    thefts = [_format_breach(option, rename) for option in (*preys, middle_start, late_start)]
-    if rule == "quota" and market != "long":  # long runs take too long for more attacks
+    thefts = [_format_breach(option, rename) for option in (*prey_options, middle_start, late_start)]
+    if rule == "quota" and market != "long":  # runs of the market "long" are too slow for more attacks
         thefts += [_format_breach(start, "prey=true", rename) for start in (middle_start, late_start)]
     conducts = [
         *thefts,
-        _format_breach("p=0.5", rename),
-        _format_breach("above=2", rename),
-        f"breach({rename})" if rename else "breach",
+        _format_breach("p=0.5", rename),  # breaks a deal with the probability 0.5
+        _format_breach("above=2", rename),  # breaks only deals with a price of at least 2
+        f"breach({rename})" if rename else "breach",  # does not lure victims with good prices
     ]
 
+    # False accusations (slander) matter only under a rule that counts accusers.
     if "accusers" in _RULES[rule]["reputation"]:
         slanders = ("slander", "slander(patient=true)")
         conducts += [f"{theft} + {slander}" for theft, slander in product(thefts, slanders)]
@@ -60,21 +64,25 @@ def attacks(market: str, rule: str, traitors: int) -> list[Attack]:
             conducts += slanders
         conducts += [f"{_format_breach(late_start, 'careful=true', rename)} + slander(quiet=true)"]
         if has_quota:
-            drains = [
-                _format_breach(f"start={periods * fifths // 5}", "drain=true", rename) for fifths in (1, 2, 3)
-            ]
+            # With `drain`, thieves deal only to use up the accusations of their victims.
+            starts = [periods * fifths // 5 for fifths in (1, 2, 3)]
+            drains = [_format_breach(f"start={start}", "drain=true", rename) for start in starts]
             conducts += [f"slander + {drain}" for drain in drains]
 
         # Only some traitors steal, or only some slander. The share and the rest each need at least one traitor.
         shares = [share for share in (0.25, 0.5, 0.75) if 1 <= share * traitors <= traitors - 1]
-        for prey, share in product(preys, shares):
+        for prey, share in product(prey_options, shares):
             conducts.append(f"{_format_breach(prey, rename, f'share={share}')} + slander(share={1 - share})")
             conducts.append(f"{_format_breach(prey, rename)} + slander(share={share})")
 
     # The 20 buyers have the first nodes, so "first" places buyers, and "last" and "first(after=20)" place sellers.
     # If there is only one seller, it stays honest.
-    placements = {"one seller": ["first"], "fixed values": ["last", "first", "first(after=20)", "random"]}
-    return [*product(conducts, placements.get(market, ["last", "first", "random"]))]
+    placements_by_market = {
+        "one seller": ["first"],
+        "fixed values": ["last", "first", "first(after=20)", "random"],
+    }
+    placements = placements_by_market.get(market, ["last", "first", "random"])
+    return [*product(conducts, placements)]
 
 
 @cache
@@ -98,11 +106,13 @@ def measure_kept_share(market: str, rule: str, traitors: int, attack: Attack, ru
 def search(market: str, rule: str, traitors: int, rounds: Sequence[tuple[int, int]] = _ROUNDS) -> Attack:
     """Return the most harmful attack. Each round has a number of runs, and the number of attacks that remain."""
     candidates = attacks(market, rule, traitors)
-    for runs, most in rounds:
-        shares = {attack: measure_kept_share(market, rule, traitors, attack, runs) for attack in candidates}
-        most_harmful_first = sorted(candidates, key=shares.__getitem__)
+    for runs, max_remaining in rounds:
+        kept_shares = {
+            attack: measure_kept_share(market, rule, traitors, attack, runs) for attack in candidates
+        }
+        most_harmful_first = sorted(candidates, key=kept_shares.__getitem__)
         half = max(1, len(candidates) // 2)
-        candidates = most_harmful_first[: min(most, half)]
+        candidates = most_harmful_first[: min(max_remaining, half)]
         if len(candidates) == 1:
             break
     return candidates[0]

@@ -30,16 +30,20 @@ _PROPOSERS = [f"time-dependent(k={k})" for k in (0.1, 0.2, 0.3, 0.4, 0.5)]
 
 # The first party uses `tactic` and the second `rivals`, unless `tactics` puts the language model in its place. The text
 # of `tactics` starts with "{0" if the model is the first party, and with "{1" if it is the second.
-# With one round, the division of the pie is the ultimatum game. The three lines of the condition mean:
-# 1. The pie has one round, and the other domains have more.
-# 2. Either both parties have the same baseline. All baselines offer nothing in the ultimatum game, so the model
-#    responds to only one of them, `equilibrium`.
-# 3. Or the model responds to one of `_PROPOSERS`, in the place of `equilibrium`.
-_WHERE = (
-    "(deadline == 1) == domain.str.startswith('pie') and ("
-    "(tactic == rivals and (deadline > 1 or tactics.str.startswith('{0') or tactic == 'equilibrium')) or "
-    "(deadline == 1 and tactics.str.startswith('{1') and rivals == 'equilibrium' and tactic.str.contains('k=')))"
+
+# With a deadline of one round, the division of the pie is the ultimatum game. The other domains have more rounds.
+_DEADLINE_FITS_DOMAIN = "(deadline == 1) == domain.str.startswith('pie')"
+# All baselines offer nothing in the ultimatum game, so there the model responds to only one of them, `equilibrium`.
+_SAME_BASELINE = (
+    "(tactic == rivals and (deadline > 1 or tactics.str.startswith('{0') or tactic == 'equilibrium'))"
 )
+# In the ultimatum game, the model takes the place of `equilibrium` and responds to one of `_PROPOSERS`.
+_RESPONDS_TO_PROPOSER = (
+    "(deadline == 1 and tactics.str.startswith('{1') and rivals == 'equilibrium' "
+    "and tactic.str.contains('k='))"
+)
+# The study runs only the combinations of levels that meet this condition.
+_WHERE = f"{_DEADLINE_FITS_DOMAIN} and ({_SAME_BASELINE} or {_RESPONDS_TO_PROPOSER})"
 
 
 class _WithLanguageModel(Study):
@@ -73,6 +77,7 @@ class _WithLanguageModel(Study):
         ]
         factors = {name: levels for name, levels in self.factors.items() if name not in speaker_levels}
         factors["tactics"] = [{party: speaker} for speaker in speakers for party in ("0", "1")]
+        # A plain study with the same fields and the new factors does the runs.
         fields = {**dict(self), "factors": factors}
         with scripted_server() if is_scripted else nullcontext():
             return Study(**fields).run(**options)
@@ -95,7 +100,7 @@ language_models = _WithLanguageModel(
         "information": "complete",
     },
     where=_WHERE,
-    control={"tactics": "{}"},
+    control={"tactics": "{}"},  # no party is replaced by the language model
     replicates=10,
     seed=1,
     record=("offers",),
@@ -105,7 +110,9 @@ language_models = _WithLanguageModel(
         "On average, {speaker} earns more than a tactic in its place in {higher} of {settings} settings, and less in "
         "{lower}. These counts include differences that are not significant. If the model is named scripted, it is a "
         "test script rather than a language model.",
-        # `speaker` and `last` are the first and the last name in the table; they are equal if there is only one speaker
+        # Each `cell` computes a value for the text from a column of the study's table, and `holds` says when the text
+        # applies. `speaker` and `last` are the first and the last name in alphabetical order, so they are equal if
+        # there is only one speaker.
         speaker=cell("speaker", of_rows="least"),
         last=cell("speaker", of_rows="greatest"),
         settings=cell("advantage", of_rows="count"),

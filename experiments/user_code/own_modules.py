@@ -26,8 +26,8 @@ __all__ = ["FINDER", "compiled", "is_own_module", "module_name", "offer"]
 class _Finder(MetaPathFinder):
     """Finds the modules that the user's files import from their folders, and no others.
 
-    `folders` has the folder of each module or package. For each folder, `renamed` has the new names of modules whose
-    name was taken.
+    `folders` maps the name of each module or package to its folder. `renamed` maps a folder to the old and new names of
+    its modules whose name was taken, such as {"helpers": "accord_model_1f0e.helpers"}.
     """
 
     def __init__(self) -> None:
@@ -52,7 +52,8 @@ class _Finder(MetaPathFinder):
 
     def folder_of(self, module: str) -> str | None:
         """Return the folder from which a module, or the package that contains it, is imported."""
-        # The key of "helpers.rules" is "helpers". After a renaming, it has two parts: "accord_model_1f0e.helpers".
+        # `folders` has no submodules, so "helpers.rules" is looked up as "helpers". If this package was renamed, its
+        # name has two parts: "accord_model_1f0e.helpers".
         depth = 2 if module.startswith(OWN_PACKAGE) else 1
         key = ".".join(module.split(".")[:depth])
         return self.folders.get(key)
@@ -95,14 +96,17 @@ class _ImportRenamer(ast.NodeTransformer):
             if top_level not in self._new_names:
                 aliases.append(alias)
                 continue
-            aliases.append(ast.alias(f"{self._new_names[top_level]}{dot}{rest}", alias.asname or top_level))
-            if dot and not alias.asname:  # `import a.b` loads `a.b`, but defines `a`
-                aliases.append(ast.alias(self._new_names[top_level], top_level))
+            new_top_level = self._new_names[top_level]
+            aliases.append(ast.alias(f"{new_top_level}{dot}{rest}", asname=alias.asname or top_level))
+            # `import a.b` loads `a.b`, but defines `a`. It therefore becomes `import NEW.a.b as a, NEW.a as a`.
+            if dot and not alias.asname:
+                aliases.append(ast.alias(new_top_level, asname=top_level))
         return ast.copy_location(ast.Import(aliases), node)
 
     def visit_ImportFrom(self, node: ast.ImportFrom) -> ast.ImportFrom:
         top_level, dot, rest = str(node.module).partition(".")
-        if node.level == 0 and top_level in self._new_names:
+        is_absolute = node.level == 0
+        if is_absolute and top_level in self._new_names:
             node.module = f"{self._new_names[top_level]}{dot}{rest}"
         return node
 
@@ -116,8 +120,8 @@ def offer(folder: Path, names: Iterable[str]) -> None:
     folder_name = str(folder)
     renamed = dict(FINDER.renamed.get(folder_name, {}))
     for name in names:
-        is_offered = name in renamed or FINDER.folders.get(name) == folder_name
-        if not is_offered and _is_taken(name):
+        was_offered_before = name in renamed or FINDER.folders.get(name) == folder_name
+        if not was_offered_before and _is_taken(name):
             renamed[name] = f"{_name_package(folder)}.{name}"
     folders = {renamed.get(name, name): folder_name for name in names}
     FINDER.add(folders, {folder_name: renamed})
@@ -125,7 +129,8 @@ def offer(folder: Path, names: Iterable[str]) -> None:
 
 def compiled(source: str | bytes, path: Path | str, folder: str) -> CodeType:
     """Return the code of a user's file. It imports modules of the given folder under their new names."""
-    tree = _ImportRenamer(FINDER.renamed.get(folder, {})).visit(ast.parse(source, path))
+    new_names = FINDER.renamed.get(folder, {})
+    tree = _ImportRenamer(new_names).visit(ast.parse(source, path))
     code: CodeType = compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
     return code
 
@@ -145,6 +150,7 @@ def _name_package(folder: Path) -> str:
 
 
 def _is_taken(name: str) -> bool:
+    """Return whether Python has already imported a module with this name, or could import one."""
     return name in sys.modules or any(finder.find_spec(name, None) for finder in sys.meta_path)
 
 

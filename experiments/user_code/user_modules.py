@@ -22,13 +22,16 @@ def loaded_source(module: ModuleType, source: str | None = None) -> str:
     # The text is stored in the module itself, together with the module's spec. A reload gives the module a new spec,
     # which shows that the stored text is outdated.
     variables = vars(module)
-    stored_spec = variables.setdefault("__accord_spec__", module.__spec__)
+    stored_spec = variables.get("__accord_spec__", module.__spec__)
+    variables["__accord_spec__"] = module.__spec__
     if stored_spec is not module.__spec__:
-        variables["__accord_spec__"] = module.__spec__
         variables.pop("__accord_source__", None)
-    if source is None and "__accord_source__" not in variables:
-        source = Path(str(module.__file__)).read_text(encoding="utf-8", errors="replace")
-    return str(variables.setdefault("__accord_source__", source))
+
+    if "__accord_source__" not in variables:
+        if source is None:
+            source = Path(str(module.__file__)).read_text(encoding="utf-8", errors="replace")
+        variables["__accord_source__"] = source
+    return str(variables["__accord_source__"])
 
 
 def is_outdated(module: ModuleType) -> bool:
@@ -48,7 +51,8 @@ def imported_names(tree: ast.Module, package: str) -> set[str]:
         if isinstance(node, ast.Import):
             names |= {alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom):
-            with suppress(ImportError):
-                base = resolve_name("." * node.level + (node.module or ""), package or None)
+            written_name = "." * node.level + (node.module or "")  # such as "numpy" or "..rules"
+            with suppress(ImportError):  # a relative import can lead outside the package
+                base = resolve_name(written_name, package or None)
                 names |= {base, *(f"{base}.{alias.name}" for alias in node.names)}
     return names

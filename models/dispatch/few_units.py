@@ -23,10 +23,12 @@ from .units import Units
 __all__ = ["FewUnits"]
 
 Values = NDArray[np.float64]
+_Row = list[tuple[int, float]]  # pairs of an index and a weight
+_UnitData = tuple[int, _Row, list[int], _Row, list[float]]  # see `FewUnits.__init__`
 
-_MOST_WEIGHTS = 100  # with more weights, numpy is faster
+_MOST_WEIGHTS = 100  # with more entries in the matrix of weights, numpy is faster
 _AT_ONCE = 1024  # number of rounds whose quotes are computed together
-_BLIND = Drift, Random
+_BLIND_CONDUCTS = Drift, Random
 """Conducts whose quotes do not depend on the current prices, and that also work with an array of steps."""
 
 
@@ -44,30 +46,25 @@ class FewUnits:
         self._feedback = feedback
         self._future_quotes = _generate_quotes(quotes, opening, step)
 
-        # For each unit, `heard` has a pair for each neighbour: the index of its quote in the list `said` of the method
-        # `after`, and its weight. The arrays of `quotes` have a column for each unit and a slot for each neighbour.
+        # `_units` has a tuple for each unit, with the plain numbers that the method `after` needs.
+        self._units: list[_UnitData] = []
         weights = matrix.toarray()
-        heard = [
-            [
-                (int(quotes.sources[slot, node]), float(weights[node, quotes.neighbours[slot, node]]))
-                for slot in np.flatnonzero(~quotes.silent[:, node])
-            ]
-            for node in range(units.n)
-        ]
-        # A traitor has one quote for each neighbour in the array of all false quotes. An honest unit has none there.
-        lie_indices = [np.flatnonzero(quotes.lies.speakers == node).tolist() for node in range(units.n)]
-        # The marginal cost of a unit is b + 2a * power, for powers from `low` to `high`.
-        costs = np.array([units.b, 2 * units.a, units.low, units.high]).T.tolist()
-        self._units = [
-            *zip(range(units.n), heard, lie_indices, _list_sparse_rows(matrix), costs, strict=True)
-        ]
+        matrix_rows = _list_sparse_rows(matrix)
+        # The marginal cost of a unit is b + curvature * power, for powers from `low` to `high`.
+        curvatures = 2 * units.a
+        costs = np.array([units.b, curvatures, units.low, units.high]).T.tolist()
+        for node in range(units.n):
+            heard = _list_heard_quotes(quotes, weights, node)
+            # A traitor has one quote for each neighbour in the array of all false quotes. An honest unit has none.
+            lie_indices = np.flatnonzero(quotes.lies.speakers == node).tolist()
+            self._units.append((node, heard, lie_indices, matrix_rows[node], costs[node]))
 
     @staticmethod
     def fits(units: Units, rule: Rule, conduct: Conduct, quotes: Quotes, matrix: csr_array) -> bool:
         """Return whether these rounds can replace those of `Dispatch`, and are faster."""
         return (
             type(rule) is Linear
-            and (type(conduct) in _BLIND or not len(quotes.lies.speakers))
+            and (type(conduct) in _BLIND_CONDUCTS or not len(quotes.lies.speakers))
             and units.is_quadratic
             and matrix.nnz <= _MOST_WEIGHTS
             and _rounds_alike(matrix)
@@ -78,6 +75,7 @@ class FewUnits:
         said = prices.tolist() + self._lies.quoted.tolist()  # all prices, then the latest false quotes
         old_powers = powers.tolist()
         old_mismatches = mismatches.tolist()
+        # `note` stores the false quotes of this round as the latest ones, and returns them
         new_lies = self._lies.note(next(self._future_quotes)).tolist()
 
         new_prices, new_powers, new_mismatches = [], [], []
@@ -87,7 +85,7 @@ class FewUnits:
                 for index in lie_indices:
                     total += new_lies[index]
                 price = total / len(lie_indices)
-            else:
+            else:  # an honest unit moves towards the quotes of its neighbours, and reacts to its mismatch
                 own_price = said[node]
                 for source, weight in heard:
                     pull = weight * (said[source] - own_price)
@@ -95,6 +93,7 @@ class FewUnits:
                         total += pull
                 price = own_price + total + self._feedback * old_mismatches[node]
 
+            # The unit schedules the power at which its marginal cost equals its price, within its limits.
             wanted = (price - b) / curvature
             if wanted < low:
                 scheduled = low
@@ -105,23 +104,36 @@ class FewUnits:
 
             new_prices.append(price)
             new_powers.append(scheduled)
+            # The mismatch is the unit's estimate of the missing power. It is averaged with those of the neighbours, and
+            # falls by the power that the unit has added.
             new_mismatches.append(_multiply_row(row, old_mismatches) + old_powers[node] - scheduled)
         return np.array(new_prices), np.array(new_powers), np.array(new_mismatches)
 
 
+def _list_heard_quotes(quotes: Quotes, weights: Values, node: int) -> _Row:
+    """Return for each neighbour of a node the index of its quote in the list `said` of `after`, and its weight."""
+    # The arrays of `quotes` have a column for each node, and a slot (a row) for each neighbour. `silent` marks the
+    # unused slots of nodes with few neighbours.
+    heard = []
+    for slot in np.flatnonzero(~quotes.silent[:, node]):
+        neighbour = quotes.neighbours[slot, node]
+        heard.append((int(quotes.sources[slot, node]), float(weights[node, neighbour])))
+    return heard
+
+
 def _generate_quotes(quotes: Quotes, opening: Values, step: int) -> Iterator[Values]:
-    """Yield the traitors' quotes in each step from a given one, (l,)."""
+    """Yield the false quotes of each step from `step` on, with one quote for each traitor and neighbour."""
     for first in count(step, _AT_ONCE):
         yield from quotes.in_advance(np.arange(first, first + _AT_ONCE), opening)
 
 
-def _list_sparse_rows(matrix: csr_array) -> list[list[tuple[int, float]]]:
+def _list_sparse_rows(matrix: csr_array) -> list[_Row]:
     """Return the columns and entries of each row, in the order in which scipy adds them."""
     entries = [*zip(matrix.indices.tolist(), matrix.data.tolist(), strict=True)]
     return [entries[matrix.indptr[row] : matrix.indptr[row + 1]] for row in range(matrix.shape[0])]
 
 
-def _multiply_row(row: list[tuple[int, float]], values: list[float]) -> float:
+def _multiply_row(row: _Row, values: list[float]) -> float:
     total = 0.0  # the function `sum` rounds differently since Python 3.12
     for column, entry in row:
         total += entry * values[column]

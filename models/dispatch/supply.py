@@ -21,7 +21,8 @@ Values = NDArray[np.float64]
 
 MEMORY = 0.05
 """The share of the way to the scheduled power that a reference moves in each round."""
-# The largest unit crosses its range if the price changes by a quarter of the range of marginal costs.
+# A unit with linear costs reacts so steeply that a quarter of the range of all marginal costs, as a change of its
+# price, would move the largest unit from its lowest to its highest power.
 _STEEPNESS = 4
 
 
@@ -53,10 +54,11 @@ class Supply:
         self.slopes: Values = np.divide(0.5, units.a, out=np.zeros(units.n), where=~self._is_flat)
         if self._is_flat.any():
             costs_at_limits = units.marginal(np.array([units.low, units.high]))
-            # The alternatives after `or` keep both ranges positive.
+            # Neither range may be 0. If all marginal costs are equal, their size replaces their range, or else 1 does.
             cost_range = float(np.ptp(costs_at_limits)) or float(np.abs(costs_at_limits).max()) or 1.0
             power_range = float((units.high - units.low).max()) or 1.0
-            # The steepest unit limits the feedback, so a smaller slope would only cost time.
+            # The steepest unit limits how strongly prices may react to missing power. Flat units are at least as steep,
+            # because a smaller slope would not raise this limit, and would only make them slower.
             self.slopes[self._is_flat] = max(_STEEPNESS * power_range / cost_range, self.slopes.max())
         self.reference: Values = np.clip(units.demand / units.n, units.low, units.high)
         self.pull = 0.0
@@ -75,9 +77,11 @@ class Supply:
         wanted = self.reference + self.slopes * (prices - units.b)
         for unit, curve in units.curves.items():
             # A piecewise linear curve has a marginal cost for each piece in `slopes`, and the ends of the pieces in
-            # `powers`. A dearer piece leads to a lower wanted power, so at most one piece is partly used.
+            # `powers`. A dearer piece leads to a lower wanted power, so at most one piece is partly used. With each
+            # wanted power capped at the end of its piece, the largest one is that of the last piece in use.
             wanted_by_piece = self.reference[unit] + self.slopes[unit] * (prices[unit] - curve.slopes)
-            wanted[unit] = np.minimum(wanted_by_piece, curve.powers[1:]).max()
+            piece_ends = curve.powers[1:]
+            wanted[unit] = np.minimum(wanted_by_piece, piece_ends).max()
 
         is_still_flat = self._is_flat & (units.a == 0)  # the claimed costs must be flat as well
         powers = np.where(is_still_flat, np.clip(wanted, units.low, units.high), powers)

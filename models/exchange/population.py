@@ -5,7 +5,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from ...agents.exchange.exchanges._base import Units
-from .encounters import Encounters, Terms
+from .encounters import Encounters, Outcome, Terms
 from .pairs import Nodes
 
 __all__ = ["Population"]
@@ -34,21 +34,16 @@ class Population:
 
     def play(self, step: Encounters, wave: Nodes, clock: int) -> None:
         """Play some encounters that have no party in common."""
+        # `step` has all encounters of a step, and gets their results. `wave` has the indices of those to play now.
         terms = self.terms
         outcome = terms.meet(self.units, step, wave, clock)
         step.moved[wave] = outcome.moved[0]  # only the first good is recorded
-        if terms.rule.priced:
+        if terms.rule.priced:  # the parties barter goods; an exchange of money has no price
             step.price[wave] = outcome.price
 
         delivered = outcome.moved
         if terms.any_lie:
-            met_honest, spoke, defaulted = self.flags
-            # Look at each encounter from the side of its first party, and then from that of its second party.
-            for side, (nodes, partners) in enumerate((outcome.ends, outcome.ends[::-1])):
-                traitor_meets_honest = terms.lies[nodes] & ~terms.lies[partners]
-                met_honest[nodes[traitor_meets_honest]] = True
-                spoke[nodes[traitor_meets_honest & ~np.isnan(outcome.price)]] = True
-                defaulted[nodes[traitor_meets_honest & outcome.breaks[side]]] = True
+            self._update_flags(outcome)
             broken = outcome.breaks.any(axis=0)
             step.broken[wave] = broken
             delivered = np.where(broken, 0, outcome.moved)
@@ -58,3 +53,16 @@ class Population:
         for good, amounts in enumerate(self.units):
             amounts[first] = first_held[good] - delivered[good]
             amounts[second] = second_held[good] + delivered[good]
+
+    def _update_flags(self, outcome: Outcome) -> None:
+        """Note which traitors have met an honest party in these encounters, and what they did to it."""
+        met_honest, spoke, defaulted = self.flags  # views of its rows
+        is_traitor = self.terms.lies
+        first, second = outcome.ends
+        # Look at each encounter from the side of its first party, and then from that of its second party.
+        for side, (nodes, partners) in enumerate([(first, second), (second, first)]):
+            traitor_meets_honest = is_traitor[nodes] & ~is_traitor[partners]
+            met_honest[nodes[traitor_meets_honest]] = True
+            has_quoted = ~np.isnan(outcome.price)  # the price is NaN if a party stayed silent
+            spoke[nodes[traitor_meets_honest & has_quoted]] = True
+            defaulted[nodes[traitor_meets_honest & outcome.breaks[side]]] = True
