@@ -48,21 +48,26 @@ def market_options(scenario: Scenario, conduct: Conduct) -> Options:
 
     If the conduct joins several others, the traitors can take different roles.
     """
-    if not isinstance(scenario, MarketScenario) or (scenario.escrow and not scenario.remembers):
+    if not isinstance(scenario, MarketScenario):
+        return {}
+    if scenario.escrow and not scenario.remembers:  # escrow prevents theft, and there is no reputation
         return {}
 
     periods = min(scenario.periods, scenario.max_steps)
     traitors = scenario.traitors
+    # `low` and `high` limit the prices in the last stage of the market.
     schedules = build(scenario.valuation, np.random.default_rng(0)).stages[-1]
     # Prices and probabilities leave out both ends of their ranges.
     prices = np.linspace(schedules.low, schedules.high, _DIVISIONS + 1)[1:-1]
-    short_prices = [float(f"{price:.4g}") for price in prices]
+    rounded_prices = [float(f"{price:.4g}") for price in prices]
     probabilities = [step / _DIVISIONS for step in range(1, _DIVISIONS)]
-    # There is a share for each number of traitors that can take a role. It is rounded down to three decimals, because
-    # a conduct rounds its number of traitors up.
+
+    # In a joined conduct such as "breach + slander", `share` is the share of the traitors that take one of the roles.
+    # The shares 1/traitors, 2/traitors, ... are rounded down to three decimals, because a conduct rounds its number of
+    # traitors up.
     shares = []
     if len(conduct.joined) > 1:
-        shares = [1000 * count // traitors / 1000 for count in range(1, traitors)]
+        shares = [((1000 * count) // traitors) / 1000 for count in range(1, traitors)]
 
     has_accusations = takes_accusations(scenario)
     has_quota = has_accusations and getattr(scenario.reputation, "quota", None) is not None
@@ -72,7 +77,7 @@ def market_options(scenario: Scenario, conduct: Conduct) -> Options:
     return {
         (Breach, "p"): probabilities,
         (Breach, "start"): range(2, periods + 1),
-        (Breach, "above"): short_prices,
+        (Breach, "above"): rounded_prices,
         (Breach, "prey"): true_with_accusations,
         (Breach, "rename"): range(periods - 1) if scenario.remembers else [],
         (Breach, "lure"): [True],

@@ -48,7 +48,8 @@ class Optimiser:
         self._optuna = optuna
         self._space = space
         self._seed = seed
-        self._trials: list[Any] = []  # those of the latest proposals, which wait for their results
+        # the trials of the latest proposals, whose results `learn` will get
+        self._pending_trials: list[Any] = []
         self._proposal_count = 0
         with self._silence_optuna():
             self._study = optuna.create_study(direction="maximize")
@@ -64,11 +65,13 @@ class Optimiser:
             File for the proposals. If it exists, the strategies in this file are proposed again. A search can therefore
             continue with another version of Optuna, which might make other proposals.
         """
-        names = list(self._space.candidates)
+        conduct_count = len(self._space.candidates)
         # each group has its own random numbers, so that a search can continue after any group
         seed = np.random.SeedSequence([self._seed, self._proposal_count]).generate_state(1)[0]
+        # the sampler proposes at random until it has this many results
+        random_trial_count = max(10, 2 * conduct_count)
         self._study.sampler = self._optuna.samplers.TPESampler(
-            n_startup_trials=max(10, 2 * len(names)), seed=int(seed)
+            n_startup_trials=random_trial_count, seed=int(seed)
         )
 
         planned = self._space.starts[self._proposal_count : self._proposal_count + size]
@@ -79,12 +82,12 @@ class Optimiser:
             unset = {key: False for key in keys if key.endswith(" is set")}
             planned = [unset | stored for stored in read_search_file(file)]
 
-        all_trials: list[Any] = []
+        all_trials: list[Any] = []  # includes the trials whose strategies the model refuses
         with self._silence_optuna():
             for parameters in planned:
                 self._study.enqueue_trial(parameters)
             proposals = [self._ask_until_accepted(all_trials) for _ in range(size)]
-        self._trials = [trial for trial, _ in proposals]
+        self._pending_trials = [trial for trial, _ in proposals]
         self._proposal_count += size
         if file is not None:
             content = json.dumps([trial.params for trial in all_trials]).encode()
@@ -95,11 +98,11 @@ class Optimiser:
     def learn(self, damage: Iterable[float]) -> None:
         """Learn the damage that each of the strategies proposed last has done. NaN means that it is unknown."""
         with self._silence_optuna():
-            for trial, value in zip(self._trials, damage, strict=True):
+            for trial, value in zip(self._pending_trials, damage, strict=True):
                 self._report_damage(trial, value)
 
     def _ask_until_accepted(self, all_trials: list[Any]) -> tuple[Any, Strategy]:
-        """Return the next trial with a strategy that the model accepts. Add all trials until then to `tried`."""
+        """Return the next trial with a strategy that the model accepts. Append each new trial to `all_trials`."""
         for _ in range(_MAX_REFUSALS):
             trial = self._study.ask()
             all_trials.append(trial)

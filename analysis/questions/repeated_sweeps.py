@@ -65,7 +65,8 @@ def notes_once() -> Iterator[None]:
 
     def is_new(record: LogRecord) -> bool:
         note = record.getMessage()
-        if hasattr(record, "caution"):  # only the first caution about failed runs passes, with a new wording
+        # A record can carry a caution. Those about failed runs all count as the same note, and the others are dropped.
+        if hasattr(record, "caution"):
             if record.caution.kind != CautionKind.FAILED_RUNS:
                 return False
             note = CautionKind.FAILED_RUNS
@@ -117,10 +118,22 @@ def round_seed(seed: int, number: int) -> int:
 def _is_same_entry(name: str, stored: Any, current: Any) -> bool:
     """Return whether the stored and the current question agree in their entry with this name."""
     stored, current = unify_paths([stored, current])
-    if name != "factors" or not isinstance(stored, dict) or stored.keys() != current.keys():
-        return bool(stored == current)
-    # A level that an earlier version stored can lack a new parameter, so only shared parameters are compared.
-    return bool(common(stored, current) == common(current, stored))
+    has_same_factors = name == "factors" and isinstance(stored, dict) and stored.keys() == current.keys()
+    if has_same_factors:
+        # A level that an earlier version stored can lack a new parameter. `common` returns its first argument without
+        # the parameters that the second one lacks, if they have their defaults.
+        return bool(common(stored, current) == common(current, stored))
+    return bool(stored == current)
+
+
+def _refuse_other_question(folder: Path, stored: Mapping[str, Any], current: Mapping[str, Any]) -> None:
+    """Raise CannotContinueError if the question that is stored in a folder differs from the current one."""
+    for name, value in current.items():
+        # The checksums of the user's files may differ by their line ends, which git can convert.
+        variants = line_end_variants(value)
+        if not any(_is_same_entry(name, stored.get(name), variant) for variant in variants):
+            change = difference(stored.get(name), value, name) or f"{name} has changed"
+            raise CannotContinueError(f"{folder} contains another search: {change}", ANOTHER_FOLDER, folder)
 
 
 def claim(folder: Path, question: Mapping[str, Any]) -> None:
@@ -133,20 +146,10 @@ def claim(folder: Path, question: Mapping[str, Any]) -> None:
     """
     refuse_symbolic_links(folder)
     path = folder / QUESTION
-    current = json.loads(
-        json.dumps(question)
-    )  # the form that it would have in the file, with lists for tuples
+    # Give the question the form that it would have in the file, with lists in place of tuples.
+    current = json.loads(json.dumps(question))
     if path.exists():
-        stored = read_search_file(path)
-        for name, value in current.items():
-            # The checksums of the user's files may differ by their line ends, which git can convert.
-            if not any(
-                _is_same_entry(name, stored.get(name), variant) for variant in line_end_variants(value)
-            ):
-                change = difference(stored.get(name), value, name) or f"{name} has changed"
-                raise CannotContinueError(
-                    f"{folder} contains another search: {change}", ANOTHER_FOLDER, folder
-                )
+        _refuse_other_question(folder, read_search_file(path), current)
     elif (folder / MANIFEST).exists():
         raise CannotContinueError(f"{folder} contains a sweep", ANOTHER_FOLDER, folder)
     else:

@@ -65,26 +65,33 @@ class Threshold:
     @property
     def runs(self) -> int:
         """Number of runs of the search."""
-        return int(self.table["runs"].sum() + self.table["failed"].sum()) + count_undecided(self.tally)
+        decided_or_failed = int(self.table["runs"].sum() + self.table["failed"].sum())
+        return decided_or_failed + count_undecided(self.tally)
 
     @property
     def caution(self) -> str:
         """How many runs did not end normally, and what to do about them; empty if all did."""
+        has_undecided_runs = count_undecided(self.tally) > 0
         # A cluster that has stopped answering runs until any limit, so the advice to allow more steps would mislead.
-        may_be_outage = self.has_clients and count_undecided(self.tally) > 0
-        sentences = [describe_tally(self.tally, advice=not may_be_outage)]
-        if count_undecided(self.tally):
-            undecided_levels = sorted(set(self.shares.loc[self.shares["runs"] == 0, self.factor]))
-            if undecided_levels:
-                start = "In some settings, no" if len(self.table) > 1 else "No"
-                levels = ", ".join(f"{level:g}" for level in undecided_levels)
-                sentences.append(f"{start} run decided it at {self.factor} = {levels}.")
-            # The advice needs a plain column, and not a condition or one of the derived `quantities`.
-            is_column = self.response.isidentifier() and self.response not in quantities
-            if may_be_outage:
-                sentences.append(OUTAGE_ADVICE)
-            elif self.tally.get("inconclusive") and is_column:
-                sentences.append(
-                    f"To count inconclusive runs as failures, use the response \"{self.response} == 'held'\"."
-                )
+        may_be_outage = self.has_clients and has_undecided_runs
+        tally_text = describe_tally(self.tally, advice=not may_be_outage)
+        if not has_undecided_runs:
+            return tally_text
+
+        sentences = [tally_text]
+        is_undecided = self.shares["runs"] == 0  # `runs` counts only the runs that decided the response
+        undecided_levels = sorted(set(self.shares.loc[is_undecided, self.factor]))
+        if undecided_levels:
+            start = "In some settings, no" if len(self.table) > 1 else "No"
+            levels = ", ".join(f"{level:g}" for level in undecided_levels)
+            sentences.append(f"{start} run decided it at {self.factor} = {levels}.")
+
+        # Only a plain column can be compared with 'held', and not a condition or one of the derived `quantities`.
+        is_column = self.response.isidentifier() and self.response not in quantities
+        if may_be_outage:
+            sentences.append(OUTAGE_ADVICE)
+        elif self.tally.get("inconclusive") and is_column:
+            sentences.append(
+                f"To count inconclusive runs as failures, use the response \"{self.response} == 'held'\"."
+            )
         return " ".join(sentences)

@@ -27,12 +27,14 @@ def font_for(text: str, font: FontProperties) -> FontProperties:
     If no installed font has a letter, the log says so once. matplotlib would warn of each letter in each drawing.
     """
     # only letters other than printable ASCII can be missing
-    missing = {letter for letter in set(text) - {"\n"} if not " " <= letter <= "~"}
+    letters = set(text) - {"\n"}
+    missing = {letter for letter in letters if not (letter.isascii() and letter.isprintable())}
     families = font.get_family()
     if missing:
         for family in families:
             missing -= _find_letters(family, frozenset(missing))
 
+    # No font is searched for unprintable characters, such as tabs.
     _silence_glyph_warnings({letter for letter in missing if not letter.isprintable()})
     missing = {letter for letter in missing if letter.isprintable()}
     # Add the family with most of the missing letters, until none is missing or no family helps.
@@ -70,6 +72,7 @@ def _families() -> list[str]:
     names = {font.name for font in upright if font.weight == 400}  # the regular weight
     # "Last Resort" claims to have all letters, but it shows only boxes
     usable_names = (name for name in names if "lastresort" not in name.replace(" ", "").lower())
+    # False sorts before True: "Sans" families come first, and within both groups, "Mono" families come last.
     return sorted(usable_names, key=lambda name: ("Sans" not in name, "Mono" in name, name))
 
 

@@ -32,11 +32,11 @@ def keep_as_text(drawn: Artist, but: Collection[str] = ()) -> None:
     The texts in `but` stay formulas. `formulas_in` finds those that the user has put into a figure.
     """
     for texts, artists in _walk_texts(drawn):
-        is_literal = any("$" in text and text not in but for text in texts)
+        has_literal_dollar = any("$" in text and text not in but for text in texts)
         letters = "".join(texts)
         is_plain_ascii = letters.isascii() and letters.replace("\n", "").isprintable()
         for artist in artists:
-            if is_literal:
+            if has_literal_dollar:
                 artist.set_parse_math(False)
             if not is_plain_ascii:
                 artist.set_fontproperties(font_for(letters, artist.get_fontproperties()))
@@ -56,7 +56,7 @@ def formulas_in(drawn: Artist) -> set[str]:
     formulas: set[str] = set()
     for texts, artists in _walk_texts(drawn):
         for text in texts:
-            if "$" in text and artists[0].get_parse_math():
+            if "$" in text and artists[0].get_parse_math():  # the first artist stands for its group
                 formulas.add(text)
     return formulas
 
@@ -64,16 +64,15 @@ def formulas_in(drawn: Artist) -> set[str]:
 def text_width(text: str, size: float) -> float:
     """Return the width of a text in points, as `keep_as_text` shows it. `size` is that of the font."""
     with rc_context({"text.parse_math": False}):
-        return float(
-            TextPath((0, 0), text, size=size, prop=font_for(text, FontProperties())).get_extents().width
-        )
+        outline = TextPath((0, 0), text, size=size, prop=font_for(text, FontProperties()))
+        return float(outline.get_extents().width)
 
 
 def _walk_texts(artist: Artist) -> Iterator[tuple[list[str], list[Text]]]:
-    """Yield texts, with the artists that show them.
+    """Yield groups of texts, each with the artists that show them.
 
-    The names on an axis form one group, because they move between its ticks. Axes with numbers are left out, because
-    matplotlib writes powers of ten as formulas.
+    Most groups have one text and one artist. The names on an axis form one group, because a name can move from one tick
+    to another. The ticks of an axis with numbers are left out, because matplotlib writes powers of ten as formulas.
     """
     if isinstance(artist, Text):
         yield [artist.get_text()], [artist]

@@ -24,6 +24,7 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
     steps = steps[steps["step"] > 0]
     setting_columns = [name for name in LINES if name in steps.columns]
     varied = [name for name in setting_columns if steps[name].nunique(dropna=False) > 1]
+    # Each group is a pair of the levels and their rows. If no setting varies, all rows form one group.
     groups = steps.groupby(varied, sort=False, dropna=False, observed=True) if varied else [((), steps)]
 
     lines = []
@@ -40,7 +41,8 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
         low, high = values.quantile(0.05), values.quantile(0.95)
         ax.fill_between(mean.index, low, high, color=colour, alpha=0.18, linewidth=0)
         # a band has no width in a period whose neighbours have no values, so this period gets a bar
-        isolated = mean.index[mean.notna() & mean.shift(1).isna() & mean.shift(-1).isna()]
+        lacks_neighbours = mean.shift(1).isna() & mean.shift(-1).isna()
+        isolated = mean.index[mean.notna() & lacks_neighbours]
         if len(isolated):
             ax.vlines(isolated, low[isolated], high[isolated], color=colour, alpha=0.18, linewidth=8)
         lines.append((colour, rows))

@@ -38,7 +38,9 @@ def stress_layout(links: csr_array) -> Places:
         return _place_nodes(links)
 
     sizes = np.bincount(component)
+    # The nodes are sorted by their component, and cut into one array for each component.
     members = np.split(np.argsort(component, kind="stable"), np.cumsum(sizes)[:-1])
+    # The components stand in rows. These are a little wider than a square whose area is the number of all nodes.
     row_width = 1.2 * max(np.sqrt(links.shape[0]), np.sqrt(sizes.max()))
     positions = np.empty((links.shape[0], 2))
 
@@ -53,7 +55,8 @@ def stress_layout(links: csr_array) -> Places:
         component_layout = _place_nodes(links[nodes][:, nodes])
         span = max(float(np.ptp(component_layout, axis=0).max()), 1e-9)
         centred = component_layout - (component_layout.min(axis=0) + component_layout.max(axis=0)) / 2
-        positions[nodes] = 0.85 * side * centred / span + [left + side / 2, -top - side / 2]
+        square_centre = [left + side / 2, -top - side / 2]
+        positions[nodes] = 0.85 * side * centred / span + square_centre
         left += side
         row_height = max(row_height, side)
     return positions
@@ -68,33 +71,45 @@ def _place_nodes(links: csr_array) -> Places:
     positions = _scale_from_pivots(distances)
     # nodes with equal distances from all pivots have the same position, so move all nodes slightly
     positions += 0.02 * distances.mean() * np.random.default_rng(0).standard_normal((n, 2))
-    return _push_nodes_apart(_reduce_stress(links, positions, pivots, distances), links)
+    positions = _reduce_stress(links, positions, pivots, distances)
+    return _push_nodes_apart(positions, links)
+
+
+def _count_neighbours(links: csr_array) -> NDArray[np.intp]:
+    """Return the number of links of each node, which is the number of stored elements in its row."""
+    return np.asarray(np.diff(links.indptr), dtype=np.intp)
 
 
 def _choose_pivots(links: csr_array) -> tuple[NDArray[np.intp], Places]:
     """Return pivots that are far from each other, (k,), and the distance of each node from each pivot, (n, k)."""
     n = links.shape[0]
     # The first pivot has the most neighbours. Each further one is the node that is farthest from all earlier pivots.
-    pivots = [int(np.diff(links.indptr).argmax())]
+    next_pivot = int(_count_neighbours(links).argmax())
+    pivots = []
     distances = []
     to_nearest_pivot = np.full(n, np.inf)
     for _ in range(min(_PIVOTS, n)):
-        distances.append(dijkstra(links, indices=pivots[-1:], unweighted=True)[0])
-        to_nearest_pivot = np.minimum(to_nearest_pivot, distances[-1])
-        pivots.append(int(to_nearest_pivot.argmax()))
-    return np.array(pivots[:-1]), np.stack(distances, axis=1)
+        to_pivot = dijkstra(links, indices=[next_pivot], unweighted=True)[0]
+        pivots.append(next_pivot)
+        distances.append(to_pivot)
+        to_nearest_pivot = np.minimum(to_nearest_pivot, to_pivot)
+        next_pivot = int(to_nearest_pivot.argmax())
+    return np.array(pivots), np.stack(distances, axis=1)
 
 
 def _scale_from_pivots(distances: Places) -> Places:
-    """Return the positions from pivot multidimensional scaling."""
+    """Return the positions from pivot multidimensional scaling (Brandes and Pich), given the distances, (n, k)."""
+    # Centre the rows and the columns of the squared distances, and project the nodes on the two principal axes.
     squares = distances**2
     centred = squares - squares.mean(axis=0) - squares.mean(axis=1, keepdims=True) + squares.mean()
     _, vectors = np.linalg.eigh(centred.T @ centred)
-    positions: Places = centred @ vectors[:, -2:]  # those with the two largest eigenvalues
+    positions: Places = centred @ vectors[:, -2:]  # `eigh` puts the largest eigenvalues last
     # the sign of an eigenvector is arbitrary, so make the coordinate with the largest absolute value positive
-    positions *= np.sign(positions[np.abs(positions).argmax(axis=0), [0, 1]])
+    outermost_nodes = np.abs(positions).argmax(axis=0)  # one for each axis
+    positions *= np.sign(positions[outermost_nodes, [0, 1]])
     # scale the root mean square of the coordinates to the mean distance
-    positions *= distances.mean() / max(float(np.sqrt((positions**2).mean())), 1e-9)
+    root_mean_square = float(np.sqrt((positions**2).mean()))
+    positions *= distances.mean() / max(root_mean_square, 1e-9)
     return positions
 
 
@@ -108,20 +123,23 @@ def _reduce_stress(
     """
     n = len(positions)
     if links.nnz > _MAX_MEAN_DEGREE * n:
-        links = csr_array((n, n))
-    sources = np.repeat(np.arange(n), np.diff(links.indptr))
+        links = csr_array((n, n))  # in a dense network, only the pivots make proposals
+    # Link i leads from the node `sources[i]` to its neighbour `targets[i]`.
+    sources = np.repeat(np.arange(n), _count_neighbours(links))
     targets = links.indices
 
     # A pivot's weight grows with the number of nodes for which it is the nearest pivot, and falls with the square of
     # its distance. It is 0 for the pivot itself. A neighbour has the weight 1.
     region_sizes = np.bincount(distances.argmin(axis=1), minlength=len(pivots))
     weights = 0.5 * region_sizes / np.where(distances > 0, distances, np.inf) ** 2
-    total_weights = weights.sum(axis=1) + np.diff(links.indptr)
+    total_weights = weights.sum(axis=1) + _count_neighbours(links)
 
     for _ in range(_ROUNDS):
         weighted_sums = np.empty_like(positions)
+        # For each axis, the offsets of the nodes from the pivots, (n, k), and from their neighbours, one for each link.
         from_pivots = [positions[:, [axis]] - positions[pivots, axis] for axis in (0, 1)]
         from_neighbours = [positions[sources, axis] - positions[targets, axis] for axis in (0, 1)]
+        # These factors stretch each offset to the distance in the network, which is 1 for a neighbour.
         pivot_factors = distances / np.maximum(np.hypot(*from_pivots), 1e-9)
         link_factors = 1 / np.maximum(np.hypot(*from_neighbours), 1e-9)
         for axis in (0, 1):
@@ -136,12 +154,14 @@ def _reduce_stress(
 def _push_nodes_apart(positions: Places, links: csr_array) -> Places:
     """Move nodes apart that are too close to each other, so that their markers do not overlap."""
     n = len(positions)
-    sources = np.repeat(np.arange(n), np.diff(links.indptr))
-    link_length = float(np.median(np.hypot(*(positions[sources] - positions[links.indices]).T)))
+    sources = np.repeat(np.arange(n), _count_neighbours(links))
+    link_offsets = positions[sources] - positions[links.indices]
+    link_length = float(np.median(np.hypot(*link_offsets.T)))
     # the distance between the nodes if they filled their bounding box as a square grid
     grid_spacing = float(np.sqrt(np.ptp(positions, axis=0).prod() / n))
     min_gap = min(0.75 * grid_spacing, 0.8 * link_length)
     for _ in range(_PUSHES):
+        # the two nodes of each pair that is too close
         first, second = KDTree(positions).query_pairs(min_gap, output_type="ndarray").T
         if not len(first):
             break
@@ -149,6 +169,7 @@ def _push_nodes_apart(positions: Places, links: csr_array) -> Places:
         distance = np.maximum(np.hypot(*offsets.T), 1e-9)[:, None]
         # both nodes of a pair move by 30 % of the missing distance
         push = 0.3 * offsets * (min_gap - distance) / distance
+        # Each node sums its pushes. The second node of a pair is pushed in the opposite direction.
         moves = np.column_stack(
             [np.bincount(first, push[:, axis], n) - np.bincount(second, push[:, axis], n) for axis in (0, 1)]
         )

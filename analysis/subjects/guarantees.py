@@ -58,22 +58,31 @@ def guaranteed(runs: DataFrame) -> "Series[Any]":
     [(), ('validity', 'agreement')]
     """
     model_class = find_model_class(runs)
-    # the column `covered` says whether a run is within the assumptions of its proof
     if model_class is not None and "covered" in runs.columns:
-        safety = (declared.name for declared in model_class.properties if declared.kind is Kind.SAFETY)
-        names = tuple(name for name in safety if name not in _SESSION_PROPERTIES)
-        if Feature.MESSAGES not in (model_class.has or ()):  # a settlement
-            names = _LEDGER_PROPERTIES
-        guarantees = [names if covered else () for covered in runs["covered"].eq(True).fillna(False)]
-        if "imbalance_bound" in runs.columns:
-            for index, has_bound in enumerate(runs["imbalance_bound"].notna()):
-                if has_bound:
-                    guarantees[index] += ("balance",)
+        guarantees = _list_covered_properties(runs, model_class)
     elif model_class is not None and Feature.OPINIONS in (model_class.has or ()):
-        return _resilient.of(runs)  # `of` applies the function to the settings of each run
+        return _resilient.of(runs)  # the guarantees of W-MSR, computed from the settings of each run
     else:
         guarantees = [()] * len(runs)
     return Series(guarantees, index=runs.index, dtype=object)
+
+
+def _list_covered_properties(runs: DataFrame, model_class: "type[AgreementModel]") -> list[tuple[str, ...]]:
+    """Return the guarantees of runs whose column `covered` says whether they meet the assumptions of their proof."""
+    if Feature.MESSAGES in (model_class.has or ()):
+        safety = (declared.name for declared in model_class.properties if declared.kind is Kind.SAFETY)
+        names = tuple(name for name in safety if name not in _SESSION_PROPERTIES)
+    else:  # a settlement
+        names = _LEDGER_PROPERTIES
+    is_covered = runs["covered"].eq(True).fillna(False)  # a missing value counts as False
+    guarantees = [names if covered else () for covered in is_covered]
+
+    # A settlement also guarantees "balance" in the runs that have a bound on the imbalance.
+    if "imbalance_bound" in runs.columns:
+        for index, has_bound in enumerate(runs["imbalance_bound"].notna()):
+            if has_bound:
+                guarantees[index] += ("balance",)
+    return guarantees
 
 
 @prediction(Theory.ROBUSTNESS, otherwise=())
@@ -89,6 +98,7 @@ def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[st
         least_weight, own_weight = matrix.other, matrix.own
     else:
         least_weight, own_weight = matrix.data.min(), matrix.diagonal().min()
+    # The proof needs at most f traitors, a constant network, no negative weight, and a positive weight on oneself.
     if traitors > f or not is_constant or least_weight < 0 or own_weight <= 0:
         return ()
 
@@ -120,7 +130,7 @@ def expected_share(model: "AgreementModel", response: str) -> float:
     0.056
     """
     if response in _SAFETY_PROPERTIES and "covered" in model.outcomes:
-        return float(not model.uncovered)
+        return 0.0 if model.uncovered else 1.0  # an uncovered run is outside the proven bounds
     if response in ("agreement", "tolerated"):
         if not has_robustness_theory(model):
             return nan
@@ -128,7 +138,8 @@ def expected_share(model: "AgreementModel", response: str) -> float:
         return nan if isnan(tolerated) else float(model.scenario.traitors <= tolerated)
     if response == "double_spent" and has_mining_theory(model):
         settings = model.scenario
-        return double_spend(settings.attack, settings.share, settings.confirmations, settings.delay).rosenfeld
+        probabilities = double_spend(settings.attack, settings.share, settings.confirmations, settings.delay)
+        return probabilities.rosenfeld  # Rosenfeld's formula is the exact one
     return nan
 
 
@@ -145,7 +156,7 @@ def guarantee_counts(
         kept = judge_safety(runs)
         broken = is_unsafe(runs) | (runs["termination"] == "violated")
     else:
-        broken = kept.values == 0
+        broken = kept.values == 0  # 1 if the properties held, 0 if not, and NaN if this is unknown
 
     flags_by_column = {"covered": covered, "broken": covered & broken}
     # A gap is a reason why a run did not decide the properties, such as "untested".
@@ -154,6 +165,7 @@ def guarantee_counts(
         if flags.any():
             flags_by_column[f"covered_{gap}"] = flags
 
-    counts = DataFrame(flags_by_column).groupby(number_groups(runs, by)).sum().reset_index(drop=True)
+    groups = number_groups(runs, by)
+    counts = DataFrame(flags_by_column).groupby(groups).sum().reset_index(drop=True)
     columns = sorted(flags_by_column, key=lambda name: name == "broken")  # `broken` comes last
     return {name: counts[name].astype(int) for name in columns}

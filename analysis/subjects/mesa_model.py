@@ -36,12 +36,7 @@ def agents_in(model: "mesa.Model") -> "list[tuple[mesa.Agent, Any]]":
 
 def find_ground(model: "mesa.Model") -> set[type]:
     """Return the classes of agents that others stand on, such as grass: they are fixed, or have one in each cell."""
-    space = space_of(model)
-    # a network has its graph in `G`, and a grid has a width and a height
-    cell_count = (
-        len(space.G) if hasattr(space, "G") else getattr(space, "width", 0) * getattr(space, "height", 0)
-    )
-
+    cell_count = _count_cells(space_of(model))
     ground_classes = set()
     other_classes = set()
     for agent_class, agents in model.agents_by_type.items():
@@ -49,12 +44,21 @@ def find_ground(model: "mesa.Model") -> set[type]:
         if len(agents) and not places:  # this class lives outside the space
             continue
         # places are compared as texts, because arrays of coordinates cannot be in a set
-        has_one_in_each_cell = 0 < cell_count == len(places) == len({*map(str, places)})
+        distinct_places = {str(place) for place in places}
+        has_one_in_each_cell = cell_count > 0 and len(places) == len(distinct_places) == cell_count
         if has_one_in_each_cell or issubclass(agent_class, FixedAgent):
             ground_classes.add(agent_class)
         else:
             other_classes.add(agent_class)
+    # A class counts as ground only if there are other agents that stand on it.
     return ground_classes if other_classes else set()
+
+
+def _count_cells(space: Any) -> Any:
+    """Return the number of nodes of a network, or else the width times the height; 0 if the space has neither."""
+    if hasattr(space, "G"):  # a network has its graph in `G`
+        return len(space.G)
+    return getattr(space, "width", 0) * getattr(space, "height", 0)
 
 
 def place_of(agent: "mesa.Agent") -> Any:
@@ -68,14 +72,15 @@ def place_of(agent: "mesa.Agent") -> Any:
 
 def scaled(where: Any, places: NDArray[np.float64]) -> NDArray[np.float64]:
     """Return the places of agents in a square with the side 1, (n, 2). `where` is the grid or the plane."""
-    if hasattr(where, "width") and not hasattr(where, "x_max"):  # a grid
-        low, high = np.zeros(2), np.array([where.width, where.height]) - 1.0
-    elif hasattr(where, "x_max"):  # a continuous space
+    if hasattr(where, "x_max"):  # a continuous space
         low, high = np.array([where.x_min, where.y_min]), np.array([where.x_max, where.y_max])
-    else:
+    elif hasattr(where, "width"):  # a grid, whose cells count from 0
+        low, high = np.zeros(2), np.array([where.width, where.height]) - 1.0
+    else:  # the limits are unknown, so take a box that contains the places and the unit square
         low, high = places.min(axis=0, initial=0), places.max(axis=0, initial=1)
-    inside: NDArray[np.float64] = (places - low) / max((high - low).max(), 1e-9)
-    return inside
+    longest_side = max((high - low).max(), 1e-9)  # never 0
+    scaled_places: NDArray[np.float64] = (places - low) / longest_side
+    return scaled_places
 
 
 def trait_name(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> str:

@@ -25,7 +25,8 @@ __all__ = [
     "rounds",
 ]
 
-# if a proof covers the parameters for the smallest number of parties and for this number, it covers all numbers between
+# `proven_bound` checks a proof only for the smallest number of parties and for this large number. If the proof covers
+# a protocol's parameters in both cases, it covers them for all numbers in between.
 _MANY_PARTIES = 10**6
 
 
@@ -71,9 +72,11 @@ def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Serie
     """
     groups = number_groups(table, by)
     sizes = table[size].astype(float)
-    largest_failed_size = sizes.where(failures > 0).groupby(groups).transform("max").fillna(-inf)
-    larger_passed_sizes = sizes.where((failures == 0) & (sizes > largest_failed_size))
-    return larger_passed_sizes.groupby(groups).transform("min")
+    failed_sizes = sizes.where(failures > 0)  # NaN in the other rows
+    # For each row, the largest size that failed in its group, or -inf if none did.
+    largest_failed_size = failed_sizes.groupby(groups).transform("max").fillna(-inf)
+    is_pass_after_last_failure = (failures == 0) & (sizes > largest_failed_size)
+    return sizes.where(is_pass_after_last_failure).groupby(groups).transform("min")
 
 
 def is_lockstep(runs: DataFrame, **settings: Any) -> "Series[bool]":
@@ -81,7 +84,7 @@ def is_lockstep(runs: DataFrame, **settings: Any) -> "Series[bool]":
     assumed = Series({"channel": "constant", "scheduler": "earliest", "pace": 1, "relay": False, **settings})
     columns = assumed.index.intersection(runs.columns)
     has_assumed_settings = runs[columns].eq(assumed[columns]).all(axis=1)
-    is_complete = runs["network"].str.match(r"complete(\(|$)")
+    is_complete = runs["network"].str.match(r"complete(\(|$)")  # "complete" or "complete(...)"
     return has_assumed_settings & is_complete
 
 
@@ -130,9 +133,11 @@ def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening, trai
         return Rounds()
 
     n, f = int(nodes), int(f)
-    # These arrays have an element for each number of parties with the input 1. `cases` follows the fields of `Rounds`.
+    # Each of these arrays has an element for each number of parties with the input 1, from 0 to n.
     probabilities = binom.pmf(np.arange(n + 1), n, initial.p)
-    cases = [best_rounds(n), random_rounds(n, f)]
+    rounds_by_field = {"best": best_rounds(n), "chance": random_rounds(n, f)}
     if n <= LARGEST:
-        cases += [worst_rounds(n, f), worst_rounds(n, f, sees_coins=True)]
-    return Rounds(*(float(probabilities @ mean_rounds) for mean_rounds in cases))
+        rounds_by_field["worst"] = worst_rounds(n, f)
+        rounds_by_field["worst_seeing_coins"] = worst_rounds(n, f, sees_coins=True)
+    means = {field: float(probabilities @ mean_rounds) for field, mean_rounds in rounds_by_field.items()}
+    return Rounds(**means)

@@ -56,6 +56,7 @@ def _describe_rule(rule: Any, text: str, escrow: bool) -> str:
     kind = text if rule is UNKNOWN else get_public_name(type(rule))
     name = {"none": "No memory", "own": "Own experience"}.get(kind, text)
     if rule is not UNKNOWN and kind == "accusers":
+        # This rule bans a trader whom `q` others accuse. `quota` limits the accusations that each trader may make.
         limit = ", no limit" if rule.quota is None else f", {plural(rule.quota, 'accusation')} each"
         name = f"Ban by {plural(rule.q, 'accuser')}{limit}"
         if not rule.record:
@@ -82,10 +83,13 @@ def _describe_market(valuation: Any, periods: int, conduct: Any) -> str:
         with suppress(InputError):  # the file of a market can be lost
             schedules = valuation.build(np.random.default_rng(0))
             phrases = [plural(schedules.buyers, "buyer"), plural(schedules.sellers, "seller"), *phrases]
-            changes = "shocks" if schedules.shocks else "fixed values"
-            phrases.append("new values in each period" if getattr(valuation, "redraw", False) else changes)
+            if getattr(valuation, "redraw", False):
+                phrases.append("new values in each period")
+            else:
+                phrases.append("shocks" if schedules.shocks else "fixed values")
     if conduct is not UNKNOWN:
         for single_conduct in conduct.singles:  # a conduct can combine several
+            # `rename` is the number of periods that a traitor waits for a new name, or None if it takes none.
             wait = getattr(single_conduct, "rename", None)
             if wait is not None:
                 phrases.append(f"new names after {plural(wait, 'period')}" if wait else "free new names")
@@ -97,23 +101,26 @@ def with_rules(runs: DataFrame) -> DataFrame:
 
     If the runs have control runs without lies, these are left out, and `honest_due` is their honest gain.
     """
-    runs = described(runs)
+    runs = described(runs)  # adds a column for every setting
     if "control" in runs.columns:
+        # The column `control` has the number of each run's control run. A control run is its own control.
         is_control = runs["run"] == runs["control"]
         is_without_lies = (runs["conduct"] == "honest") | (runs["traitors"] == 0)
         if is_without_lies[is_control].all():
+            # A gain minus its change from the control run is the gain in the control run.
             change = subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
             control_gain = runs["honest_gain"].astype(float) - change
             runs = runs.assign(honest_due=control_gain)[~is_control]
 
     # Each different market is described only once.
-    by = ["valuation", "periods", "conduct"]
-    distinct = runs.drop_duplicates(by)
+    market_columns = ["valuation", "periods", "conduct"]
+    distinct = runs.drop_duplicates(market_columns)
     valuations = read_field_values(distinct, "valuation")
     conducts = read_field_values(distinct, "conduct")
     descriptions = map(_describe_market, valuations, distinct["periods"], conducts)
-    description_by_setting = dict(zip(distinct[by].itertuples(index=False), descriptions, strict=True))
-    markets = [description_by_setting[setting] for setting in runs[by].itertuples(index=False)]
+    distinct_settings = distinct[market_columns].itertuples(index=False)
+    description_by_setting = dict(zip(distinct_settings, descriptions, strict=True))
+    markets = [description_by_setting[setting] for setting in runs[market_columns].itertuples(index=False)]
     return runs.assign(rule=rule_names(runs), market=markets)
 
 
@@ -125,7 +132,8 @@ def with_profits(runs: DataFrame) -> DataFrame:
     if "control" in runs.columns:
         # `peace` is the share of their theoretical gain that honest traders keep in the control run
         control_gain = runs["honest_gain"] - subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
-        runs = runs.assign(peace=control_gain / runs["honest_due"])[runs["run"] != runs["control"]]
+        is_ordinary_run = runs["run"] != runs["control"]
+        runs = runs.assign(peace=control_gain / runs["honest_due"])[is_ordinary_run]
     return runs
 
 
@@ -133,18 +141,22 @@ def kept_gains(runs: DataFrame, by: Sequence[str], *counts: str) -> DataFrame:
     """Return `gain`, the ratio of the means of `honest_gain` and `honest_due`, some counts, and other gains."""
     honest_gain = runs["honest_gain"].astype(float)
     honest_due = runs["honest_due"].astype(float)
-    # one term for each run, such that the mean of the terms in a group is the ratio of the two means
+    honest_due = honest_due.where(honest_gain.notna())  # runs without a gain count in neither mean
     groups = [runs[name] for name in by]
-    gain = compute_ratio_terms(honest_gain, honest_due.where(honest_gain.notna()), groups)
+    # `gain` has one term for each run, such that the mean of the terms in a group is the ratio of the two means.
+    gain = compute_ratio_terms(honest_gain, honest_due, groups)
+
     means = {"gain": gain, **{name: runs[name].astype(float) for name in counts}}
     means |= {name: runs[name].astype(float) for name in ("traitor_gain", "profit", "peace") if name in runs}
-    return summarise(runs, by, means=means, ranges=dict.fromkeys(counts, (0, np.inf)))
+    count_ranges = dict.fromkeys(counts, (0, np.inf))  # a count is never negative
+    return summarise(runs, by, means=means, ranges=count_ranges)
 
 
 def table_of(runs: DataFrame) -> DataFrame:
     """Return the gains and the bans for each market, rule, number of traitors and attack."""
     runs = with_rules(runs)
-    # the columns `market` and `rule` stand for these settings
+    # The columns `market` and `rule` stand for these settings. `factors` adds one of them only if the other columns do
+    # not tell its levels apart.
     described_settings = ("reputation", "escrow", "valuation", "periods", "network", "roles")
     by = factors(runs, "market", "rule", "traitors", named=described_settings)
     return kept_gains(runs, by, "banned_honest", "banned_traitors")
@@ -153,6 +165,7 @@ def table_of(runs: DataFrame) -> DataFrame:
 def settings_of(table: DataFrame) -> list[str]:
     """Return the columns of a table that neither the rule nor the traitors choose."""
     excluded = ("rule", "traitors", *ATTACK_FACTORS)
+    # A column such as "conduct.p" belongs to the setting before the dot.
     return [name for name in list_key_columns(table) if name.partition(".")[0] not in excluded]
 
 

@@ -32,7 +32,8 @@ __all__ = [
 DEFENCES = ("rule", "quorum", "proofs")
 """The settings that the column `defences` describes."""
 
-_W_MSR = re.compile(r"w-msr\(f=(\d+)\)")  # f is the number of prices that the rule ignores on each side
+# This matches a text such as "w-msr(f=3)", where f is the number of prices that the rule ignores on each side.
+_W_MSR = re.compile(r"w-msr\(f=(?P<f>\d+)\)")
 
 
 @prediction(Theory.FALSE_BIDS, otherwise=nan)
@@ -63,8 +64,11 @@ class Defences(NamedTuple):
         """Return the defences of a run. Traders do not average if w-msr ignores the prices of all others."""
         w_msr = _W_MSR.fullmatch(str(row["rule"]))
         averaging = "plain" if row["rule"] == "linear" else "trimmed"
-        if w_msr and "nodes" in row and int(w_msr[1]) >= row["nodes"] - 1:
-            averaging = "no"
+        if w_msr and "nodes" in row:
+            ignored_prices = int(w_msr["f"])
+            other_traders = row["nodes"] - 1
+            if ignored_prices >= other_traders:
+                averaging = "no"
         return cls(averaging, bool(row["quorum"]), bool(row["proofs"]))
 
     @property
@@ -92,10 +96,11 @@ class Defences(NamedTuple):
         return f"only {used[0]}" if used else "no defences"
 
 
-BY_NAME = {
-    defences.name: defences
-    for defences in map(Defences._make, product(("no", "trimmed", "plain"), (True, False), (True, False)))
-}
+_ALL_DEFENCES = [
+    Defences(averaging, quorum, proofs)
+    for averaging, quorum, proofs in product(("no", "trimmed", "plain"), (True, False), (True, False))
+]
+BY_NAME = {defences.name: defences for defences in _ALL_DEFENCES}
 """All sets of defences, by their values in the column `defences`."""
 
 
@@ -117,8 +122,10 @@ def named_defences(runs: DataFrame) -> "Series[str]":
     # failed runs lack the number of traders, which other runs in the same market have
     nodes = runs["nodes"].astype(float)
     if "valuation" in runs.columns:
-        nodes = nodes.fillna(nodes.groupby(runs["valuation"], observed=True).transform("first"))
-    return runs[[*DEFENCES]].assign(nodes=nodes).apply(missing_defences, axis=1)
+        nodes_in_market = nodes.groupby(runs["valuation"], observed=True).transform("first")
+        nodes = nodes.fillna(nodes_in_market)
+    settings = runs[list(DEFENCES)].assign(nodes=nodes)
+    return settings.apply(missing_defences, axis=1)
 
 
 def with_lies(runs: DataFrame) -> DataFrame:
@@ -133,12 +140,14 @@ def with_lies(runs: DataFrame) -> DataFrame:
     if "control" in runs.columns:
         columns = ["honest_gain", "surplus", "trades"]
         # a value minus its difference from the control run is the value of the control run
-        of_control = runs[columns].astype(float) - subtract_control_runs(runs, columns)
-        of_control = of_control.set_axis(["honest_before", "surplus_before", "trades_before"], axis=1)
-        runs = runs.join(of_control)[runs["run"] != runs["control"]]
+        control_values = runs[columns].astype(float) - subtract_control_runs(runs, columns)
+        control_values = control_values.set_axis(["honest_before", "surplus_before", "trades_before"], axis=1)
+        is_ordinary_run = runs["run"] != runs["control"]  # a control run is its own control
+        runs = runs.join(control_values)[is_ordinary_run]
     else:
         # `honest_due` and `traitor_due` are the mean gains that theory predicts for the two groups
-        surplus = honest_count * runs["honest_due"] + (liar_count * runs["traitor_due"]).fillna(0.0)
+        traitor_surplus = (liar_count * runs["traitor_due"]).fillna(0.0)
+        surplus = honest_count * runs["honest_due"] + traitor_surplus
         runs = runs.assign(honest_before=runs["honest_due"], surplus_before=surplus, trades_before=nan)
     return runs.assign(defences=named_defences(runs))
 

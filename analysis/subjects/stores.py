@@ -68,12 +68,13 @@ def by_protocol(table: DataFrame, *results: str) -> DataFrame:
     0      4             4             5
     """
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
-    # `spread_levels` makes a column for each protocol, with a name such as "protocol=Raft"
-    columns = {
-        str(name).replace("protocol=", f"{result}: "): column
-        for result in results
-        for name, column in spread_levels(table, "protocol", result).to_dict("series").items()
-    }
+    columns = {}
+    for result in results:
+        # `spread_levels` makes a column for each protocol, with a name such as "protocol=Raft"
+        wide_table = spread_levels(table, "protocol", result)
+        for name, column in wide_table.to_dict("series").items():
+            heading = str(name).replace("protocol=", f"{result}: ")
+            columns[heading] = column
     return DataFrame(columns)
 
 
@@ -88,7 +89,7 @@ def nemeses(runs: DataFrame) -> "Series[str]":
     >>> nemeses(runs.assign(model="servers", conduct="hunting(recover=9)")).tolist()
     ['Calm', 'Leaders hunted, bridge', 'Leaders hunted, one-way partition']
     """
-    conduct_texts = runs["conduct"].where(runs["traitors"] > 0, "")
+    conduct_texts = runs["conduct"].where(runs["traitors"] > 0, "")  # empty without traitors
     settings = DataFrame({"conduct": conduct_texts, "channel": runs["channel"]})
     conducts = read_field_values(runs, "conduct")
     channels = read_field_values(runs, "channel")
@@ -97,10 +98,14 @@ def nemeses(runs: DataFrame) -> "Series[str]":
         for faults in zip(conducts, channels, conduct_texts, runs["channel"], strict=True)
     ]
 
+    # A name is ambiguous if one protocol has it for several different settings.
     distinct = settings.assign(name=names, protocol=runs["protocol"]).drop_duplicates()
-    ambiguous_names = set(distinct.loc[distinct.duplicated(["protocol", "name"]), "name"])
-    labels = level_labels([text for text in (*conduct_texts.unique(), *runs["channel"].unique()) if text])
+    is_repeated = distinct.duplicated(["protocol", "name"])
+    ambiguous_names = set(distinct.loc[is_repeated, "name"])
 
+    # An ambiguous name is followed by the labels of its conduct and its channel, in parentheses.
+    all_texts = [*conduct_texts.unique(), *runs["channel"].unique()]
+    labels = level_labels([text for text in all_texts if text])
     for index, texts in enumerate(settings.itertuples(index=False, name=None)):
         if names[index] in ambiguous_names:
             names[index] += f" ({', '.join(labels[text] for text in texts if text)})"
@@ -115,6 +120,7 @@ def _name_faults(conduct: Any, channel: Any, conduct_text: str, channel_text: st
     if channel is UNKNOWN:
         faults.append(channel_text)
     else:
+        # A channel is a row of stages, as in "uniform + bridge". A stage that sets the delays is no fault.
         faults += [_name_channel(stage) for stage in Row.of(channel).stages if not stage.delays]
     name = ", ".join(faults) or "calm"
     return name[:1].upper() + name[1:]

@@ -33,34 +33,45 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     if factor not in result.factors:
         raise UnknownNameError("factor", factor, list(result.factors))
     levels = [level if isinstance(level, Hashable) else str(level) for level in result.factors[factor]]
-    objects = _build_parts(result, factor)
-    also = _list_shown_parameters(result, factor, objects.values())
-    texts = {level: spelled(objects[level], also) if level in objects else level for level in levels}
+    objects = _build_level_objects(result, factor)
+    shown_parameters = _list_shown_parameters(result, factor, objects.values())
+    # `spelled` writes an object as a text such as "ring(n=10)". It writes the shown parameters even at their defaults.
+    texts = {
+        level: spelled(objects[level], shown_parameters) if level in objects else level for level in levels
+    }
 
-    short = {level: "none" if text is None else number(text) for level, text in texts.items()}
-    short |= {level: _visible(short[level]) for level in levels if isinstance(level, str)}
-    is_distinct = len({*short.values()}) == len(short)
-    labels = short if is_distinct else {level: _visible(str(level)) for level in levels}
+    labels = {}
+    for level, text in texts.items():
+        label = "none" if text is None else number(text)  # `number` shortens numbers
+        labels[level] = _quote_if_needed(label) if isinstance(level, str) else label
+    are_labels_distinct = len(set(labels.values())) == len(labels)
+    if not are_labels_distinct:
+        labels = {level: _quote_if_needed(str(level)) for level in levels}
 
-    names = result._levels.get_differences(factor) | result._levels.get_names(factor)
-    labels = {level: names.get(str(level), label) for level, label in labels.items()}
-    # the frame has only texts if the levels have different types
-    return {str(level): label for level, label in labels.items()} if factor_dtype(levels) == "str" else labels
+    # A level that is an object with settings is labelled by the entries in which it differs from the others, such as
+    # "tax=2". A name that the user has given to a level takes precedence.
+    preferred_labels = result._levels.get_differences(factor) | result._levels.get_names(factor)
+    labels = {level: preferred_labels.get(str(level), label) for level, label in labels.items()}
+    if factor_dtype(levels) == "str":  # the frame has only texts if the levels have different types
+        return {str(level): label for level, label in labels.items()}
+    return labels
 
 
 def define_named_levels(result: Result, factor: str) -> dict[str, str]:
     """Return what each named level of a factor stands for, by its name. Parameters with defaults are written too."""
-    objects = _build_parts(result, factor)
+    objects = _build_level_objects(result, factor)
     definitions = {}
     for level, name in result._levels.get_names(factor).items():
         if level not in objects:
             definitions[name] = level
             continue
-        parameters = {}
-        for part in objects[level].joined:
-            fixed = [field for field in type(part).model_fields if f"{factor}.{field}" not in result.factors]
-            parameters[get_public_name(type(part))] = fixed
-        definitions[name] = spelled(objects[level], parameters)
+        # An object can join several components, as in "bluff + breach". Each shows the parameters that are no factors.
+        shown_parameters = {}
+        for component in objects[level].joined:
+            fields = type(component).model_fields
+            fixed_fields = [field for field in fields if f"{factor}.{field}" not in result.factors]
+            shown_parameters[get_public_name(type(component))] = fixed_fields
+        definitions[name] = spelled(objects[level], shown_parameters)
     return definitions
 
 
@@ -68,9 +79,9 @@ def run_labels(result: Result, factors: Sequence[str], places: Sequence[int]) ->
     """Return the labels of some factors for the runs at some places. These places are the index."""
     labels = pd.DataFrame(index=list(places))
     for factor in factors:
-        known = factor_labels(result, factor)
+        label_by_level = factor_labels(result, factor)
         levels = result.runs[factor].iloc[list(places)]
-        labels[factor] = [find_level_label(level, known) for level in levels]
+        labels[factor] = [find_level_label(level, label_by_level) for level in levels]
     return labels
 
 
@@ -93,32 +104,41 @@ def setting_name(levels: Mapping[Any, str]) -> str:
 def _list_shown_parameters(result: Result, factor: str, levels: Iterable[Parameters]) -> dict[str, set[str]]:
     """Return the parameters that the labels of each class show, by its name. Those that are factors are left out."""
     shown = find_changed_parameters(levels)
-    # only the size means the same in different classes: the `share` of a bluff is not that of a breach
+    # If one class shows the size `n`, all do. Other parameters are not shared like this, because their meaning depends
+    # on the class: the `share` of a bluff is not that of a breach.
     if any("n" in names for names in shown.values()):
-        shown = {entry: names | {"n"} for entry, names in shown.items()}
+        shown = {class_name: names | {"n"} for class_name, names in shown.items()}
     swept = {name.removeprefix(f"{factor}.") for name in result.factors if name.startswith(f"{factor}.")}
-    return {entry: names - swept for entry, names in shown.items()}
+    return {class_name: names - swept for class_name, names in shown.items()}
 
 
-def _visible(text: str) -> str:
+def _quote_if_needed(text: str) -> str:
     """Return a text in quotes if it is empty, or if readers would miss its blanks or line breaks."""
-    return text if text and text == " ".join(text.split()) else repr(text)
+    has_plain_spacing = text == " ".join(text.split())  # only single blanks, and only between words
+    return text if text and has_plain_spacing else repr(text)
 
 
-def _build_parts(result: Result, factor: str) -> dict[Any, Parameters]:
+def _build_level_objects(result: Result, factor: str) -> dict[Any, Parameters]:
     """Return the objects that the levels describe. Levels with files or code of the user remain texts."""
-    kind = find_known_model(result.model)
-    info = None if kind is None else kind.Scenario.model_fields.get(factor)
-    if info is None or not list_entry_names(info):
+    model_class = find_known_model(result.model)
+    if model_class is None:
         return {}
+    field = model_class.Scenario.model_fields.get(factor)
+    # Only a field that accepts named entries, such as "ring" for a network, has objects as levels.
+    if field is None or not list_entry_names(field):
+        return {}
+
     objects = {}
     for level in result.factors[factor]:
-        if not isinstance(level, str) or ":" in level or "path=" in level:
+        if not isinstance(level, str):
+            continue
+        needs_user_file = ":" in level or "path=" in level  # a colon refers to code, as in "rules.py:Mine"
+        if needs_user_file:
             continue
         try:
-            part = build_part(info, level)
+            level_object = build_part(field, level)
         except InputError:  # a later version can have other parameters
             continue
-        if isinstance(part, Parameters):
-            objects[level] = part
+        if isinstance(level_object, Parameters):
+            objects[level] = level_object
     return objects

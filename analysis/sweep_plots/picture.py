@@ -5,7 +5,6 @@ means, and `drawing` fills the panels.
 """
 
 from collections.abc import Mapping, Sequence
-from contextlib import nullcontext, suppress
 from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError
@@ -67,15 +66,20 @@ def draw(
         return _draw_from_catalogue(result, figure, ax=ax, width=width, shows_cautions=shows_cautions)
 
     choice = choose_factors(x, by, options)
+    # In place of a result, `y` can name a figure of the catalogue, or a factor for the horizontal axis.
     if not x and _may_name_figure_or_factor(result, names):
-        is_factor = names[0] in list_varied_factors(result)
-        if figures.get(names[0]) and not has_options:
-            with suppress(InputError) if is_factor else nullcontext():
-                return _draw_from_catalogue(
-                    result, names[0], ax=ax, width=width, shows_cautions=shows_cautions
-                )
+        name = names[0]
+        is_factor = name in list_varied_factors(result)
+        if figures.get(name) and not has_options:
+            try:
+                return _draw_from_catalogue(result, name, ax=ax, width=width, shows_cautions=shows_cautions)
+            except InputError:
+                # If the figure cannot be drawn and a factor has the same name, that factor is used below.
+                if not is_factor:
+                    raise
         if is_factor:
-            choice = choice._replace(x=names.pop())
+            choice = choice._replace(x=name)
+            names = []  # `plan_picture` then chooses the results
 
     picture = plan_picture(
         result,
@@ -110,13 +114,16 @@ def _may_name_figure_or_factor(result: Result, names: Sequence[str]) -> bool:
     """Return whether the user has given a single name, which is not that of a result."""
     if len(names) != 1 or names[0] in quantities:
         return False
-    stored = {
+    # A result can be a column of the runs or of the steps, a reporter of the agents, or an issue of a negotiation.
+    stored_names = {
         *add_trade_names(result.runs).columns,
         *list_step_columns(result),
         *find_reporters(result),
         *issues([*result.runs.columns]),
     }
-    return names[0] not in stored - {*result.design.levels}
+    # The factors have columns too, but they are not results.
+    result_names = stored_names - set(result.design.levels)
+    return names[0] not in result_names
 
 
 def without_pooling(result: Result, x: str = "", y: str = "") -> tuple[Result, str]:
@@ -124,12 +131,15 @@ def without_pooling(result: Result, x: str = "", y: str = "") -> tuple[Result, s
     runs = result.runs
     factors = [name for name in list_varied_factors(result) if runs[name].nunique(dropna=False) > 1]
     roles = assign_roles(result, Choice(x), factors, has_one_panel=False)
-    averaged = roles.combined
+    averaged = roles.combined  # the factors that have no axis, colour or panel
+    # If it is known whether high or low values of `y` are bad, a picture shows the worst attack, and not their mean.
     if y and find_worst_end(runs, y):
         averaged = [name for name in roles.combined if name not in roles.attacks]
 
-    separate = number_groups(runs, [name for name in factors if name not in averaged])
-    if has_sampled_design(result) or separate.equals(number_groups(runs, factors)):
+    # `number_groups` gives each run the number of its combination of levels. The first run is in group 0.
+    shown_groups = number_groups(runs, [name for name in factors if name not in averaged])
+    is_nothing_averaged = shown_groups.equals(number_groups(runs, factors))
+    if has_sampled_design(result) or is_nothing_averaged:
         return result, ""
-    first = runs["run"][number_groups(runs, averaged) == 0]
-    return result.only(first), name_setting(result, averaged, 0)
+    has_first_levels = number_groups(runs, averaged) == 0
+    return result.only(runs["run"][has_first_levels]), name_setting(result, averaged, place=0)

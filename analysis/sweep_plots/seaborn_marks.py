@@ -29,17 +29,19 @@ def observations(runs: pd.DataFrame, y: str, estimates: Estimates) -> pd.DataFra
     keys = [runs[name] for name in (*factors, "seed", "replicate")]
     means = estimates.values.groupby(keys, sort=False, dropna=False).mean()
     if STEP in estimates.levels.columns:
-        return means.melt(var_name=STEP, value_name=y, ignore_index=False).reset_index().astype({STEP: float})
+        # Curves have a column for each step, but seaborn needs a row for each.
+        rows_by_step = means.melt(var_name=STEP, value_name=y, ignore_index=False)
+        return rows_by_step.reset_index().astype({STEP: float})
     return means.set_axis([y], axis=1).reset_index()
 
 
 def can_draw_rings(options: Mapping[str, Any]) -> bool:
     """Return whether seaborn draws the means as points, at places that accord knows."""
-    moves_points = {"estimator", "dodge", "native_scale", "orient"} & {*options}
+    moves_points = any(name in options for name in ("estimator", "dodge", "native_scale", "orient"))
     return options.get("kind", "line") in ("line", "point") and not moves_points
 
 
-def _ring_means(
+def _draw_rings_around_means(
     ax: Axes,
     frame: pd.DataFrame,
     numbers: pd.DataFrame,
@@ -48,34 +50,74 @@ def _ring_means(
     shades: Sequence[Any],
     kind: str,
 ) -> None:
-    """Draw the rings of a line plot or a point plot. `numbers` has a row for each observation in the frame."""
+    """Draw a ring around each mean of a line plot or a point plot that has a run outside the proven bounds.
+
+    `numbers` is the result of `_look_up_estimates`. The other arguments are those of `seaborn_marks`.
+    """
     if along is None or (along.is_numeric and kind == "line"):
         x = frame[STEP if along is None else along.name]
-    else:
+    else:  # the levels stand at 0, 1, 2, ...; `places` gives -1 for a level that is not shown
         x = pd.Series(along.places(frame), index=frame.index).replace(-1, np.nan)
     points = numbers.assign(x=x, group=0 if hue is None else hue.places(frame))
+    # All observations of a point have the same numbers, so one row for each point is enough.
     points = points.dropna(subset=["x", "mean"]).drop_duplicates(["x", "group"]).sort_values("x")
 
     dodge = _DODGE if kind == "point" and len(shades) > 1 else 0
-    for place, offset in enumerate(np.linspace(-dodge / 2, dodge / 2, len(shades))):
-        members = points[points["group"] == place]
+    for group, offset in enumerate(np.linspace(-dodge / 2, dodge / 2, len(shades))):
+        members = points[points["group"] == group]
         draw_rings(
-            ax, members["x"].to_numpy(dtype=float) + offset, members, shades[place], is_curve=along is None
+            ax, members["x"].to_numpy(dtype=float) + offset, members, shades[group], is_curve=along is None
         )
 
 
-def _find_numbers(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
-    """Return for each observation the numbers of its point, so that seaborn draws the intervals of a summary."""
+def _look_up_estimates(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
+    """Return a row for each observation, with the mean of its point and the interval from `low` to `high`."""
     factors = list(estimates.levels.columns)
-    points = number_groups(
-        pd.concat([estimates.levels, frame[factors]], ignore_index=True), factors
-    ).to_numpy()
-    numbers = estimates.numbers.set_axis(points[: len(estimates.levels)])
-    return numbers.reindex(points[len(estimates.levels) :]).set_axis(frame.index)
+    # Points and observations are numbered together, so that those with the same levels get the same id.
+    all_levels = pd.concat([estimates.levels, frame[factors]], ignore_index=True)
+    ids = number_groups(all_levels, factors).to_numpy()
+    point_count = len(estimates.levels)
+    point_ids, observation_ids = ids[:point_count], ids[point_count:]
+    numbers_by_id = estimates.numbers.set_axis(point_ids)
+    return numbers_by_id.reindex(observation_ids).set_axis(frame.index)
+
+
+def _choose_look(
+    kind: str, y: str, along: Factor | None, hue: Factor | None, shades: Sequence[Any]
+) -> dict[str, Any]:
+    """Return the default arguments for seaborn's function of this kind: the columns, the markers and the colours."""
+    look: dict[str, Any] = {"x": STEP if along is None else along.name, "y": y}
+    if kind == "line" and along is not None:
+        look |= {"marker": "o", "err_style": "bars"}
+    if kind == "point":
+        look |= {"linestyle": "none", "dodge": _DODGE if len(shades) > 1 else False}
+    if hue is not None:
+        look |= {"hue": hue.name, "hue_order": hue.labels, "palette": list(shades)}
+    else:
+        look["color"] = shades[0]
+    return look
+
+
+def _label_levels(frame: pd.DataFrame, along: Factor | None, hue: Factor | None, kind: str) -> pd.DataFrame:
+    """Return the frame with labels in place of the levels of both factors. Levels on a numeric axis stay numbers."""
+    factors = [] if hue is None else [hue]
+    if along is not None:
+        has_numeric_axis = along.is_numeric and kind in ("line", "scatter")
+        if not has_numeric_axis:
+            factors.append(along)
+
+    labelled = frame
+    for factor in factors:
+        labels = pd.Categorical.from_codes(factor.places(frame), pd.Index(factor.labels))
+        labelled = labelled.assign(**{factor.name: labels})
+    return labelled
 
 
 def _refuse_unknown_option(error: Exception, options: Mapping[str, Any], kind: str) -> None:
-    """Raise InputError if an option caused an error. No signature lists them all, as seaborn passes them on."""
+    """Raise InputError if the message of an error names one of the user's options as a wrong argument.
+
+    The options cannot be checked in advance, because seaborn passes unknown ones on to matplotlib.
+    """
     match = re.search(r"(?:unexpected keyword|multiple values for) argument '(\w+)'", str(error))
     if match and match[1] in options:
         raise InputError(
@@ -95,39 +137,37 @@ def seaborn_marks(
     options: Mapping[str, Any],
 ) -> dict[str, Any]:
     """Draw observations with a function of seaborn, and return the mark of each group by its label."""
-    numbers = _find_numbers(frame, estimates)
+    # `along` is the factor on the horizontal axis, or None for curves over the steps. The levels of `hue` are the
+    # groups, and `shades` has a colour for each of them. Without `hue`, there is one group.
+    numbers = _look_up_estimates(frame, estimates)
     intervals = numbers[["low", "high"]]
 
-    def interval(values: Any) -> tuple[float, float]:
+    def get_interval(values: Any) -> tuple[float, float]:
+        """Return accord's interval for the observations of one point, so that seaborn does not compute its own."""
         low, high = intervals.loc[values.index[0]]
         mean = float(np.mean(values))  # it can exceed a bound by a rounding error
-        return (min(float(low), mean), max(float(high), mean)) if np.isfinite(low) else (mean, mean)
+        if not np.isfinite(low):
+            return mean, mean
+        return min(float(low), mean), max(float(high), mean)
 
     user_options = dict(options)
-    kind = user_options.pop("kind", "line" if along is None or along.is_numeric else "point")
-    look: dict[str, Any] = {"x": STEP if along is None else along.name, "y": y}
-    if kind in ("line", "point", "bar"):
-        look["errorbar"] = interval
-    if kind == "line" and along is not None:
-        look |= {"marker": "o", "err_style": "bars"}
-    if kind == "point":
-        look |= {"linestyle": "none", "dodge": _DODGE if len(shades) > 1 else False}
-    if hue is not None:
-        look |= {"hue": hue.name, "hue_order": hue.labels, "palette": list(shades)}
-    else:
-        look["color"] = shades[0]
-
-    has_names = along is not None and not (along.is_numeric and kind in ("line", "scatter"))
-    labelled = frame
-    for factor in filter(None, (hue, along if has_names else None)):
-        labelled = labelled.assign(
-            **{factor.name: pd.Categorical.from_codes(factor.places(frame), pd.Index(factor.labels))}
-        )
+    default_kind = "line" if along is None or along.is_numeric else "point"
+    kind = user_options.pop("kind", default_kind)
+    look = _choose_look(kind, y, along, hue, shades)
+    draws_means = kind in ("line", "point", "bar")
+    if draws_means:
+        look["errorbar"] = get_interval
+    labelled = _label_levels(frame, along, hue, kind)
     if frame.empty:
         return {}
 
-    is_log = "errorbar" in look and (bool(user_options.pop("log_scale", False)) or ax.get_yscale() == "log")
-    if is_log:  # on such an axis, seaborn would take the mean of the logarithms
+    # On a logarithmic axis, seaborn would take the mean of the logarithms. It therefore draws the means on a linear
+    # axis, which becomes logarithmic afterwards.
+    is_log = False
+    if draws_means:
+        asks_for_log = bool(user_options.pop("log_scale", False))
+        is_log = asks_for_log or ax.get_yscale() == "log"
+    if is_log:
         ax.set_yscale("linear")
     try:
         getattr(sns, f"{kind}plot")(labelled, ax=ax, **(look | user_options))
@@ -135,7 +175,7 @@ def seaborn_marks(
         _refuse_unknown_option(error, user_options, kind)
         raise
     if can_draw_rings(options):
-        _ring_means(ax, frame, numbers, along, hue, shades, kind)
+        _draw_rings_around_means(ax, frame, numbers, along, hue, shades, kind)
     if is_log:
         ax.set_yscale("log")
 

@@ -49,8 +49,11 @@ def handshake(rounds: int, lost: float, cut: int = 0) -> Attack:
     [0.32768, 0.08192]
     """
     arrives = 1 - lost
+    # One general attacks alone if all messages arrive except the last one.
+    if cut == 1:
+        return Attack(both=0.0, alone=arrives ** (rounds - 1))
     if cut:
-        return Attack(both=0.0, alone=arrives ** (rounds - 1) if cut == 1 else 0.0)
+        return Attack(both=0.0, alone=0.0)
     return Attack(both=arrives**rounds, alone=lost * arrives ** (rounds - 1))
 
 
@@ -107,10 +110,12 @@ def received(general: int, arrived: frozenset[tuple[int, int]], rounds: int) -> 
     >>> received(0, frozenset({(1, 0), (2, 1)}), rounds=2)  # general 1 confirms that it was told
     (None, ((),))
     """
-    heard: list[Heard] = [(), ()]
+    heard: list[Heard] = [(), ()]  # by general
     for round_number in range(1, rounds + 1):
-        # Each general appends all that the other one (1 - me) had heard before this round, or None for a lost message.
-        heard = [(*heard[me], heard[1 - me] if (round_number, 1 - me) in arrived else None) for me in (0, 1)]
+        # A message contains all that its sender had heard before this round. None stands for a lost message.
+        from_0 = heard[0] if (round_number, 0) in arrived else None
+        from_1 = heard[1] if (round_number, 1) in arrived else None
+        heard = [(*heard[0], from_1), (*heard[1], from_0)]
     return heard[general]
 
 
@@ -136,7 +141,9 @@ def failing_run(attacks: Callable[[int, Heard], bool], rounds: int) -> Run:
     for run in runs:
         decisions = {attacks(general, received(general, run.arrived, rounds)) for general in (0, 1)}
         one_attacks_alone = len(decisions) == 2
-        if one_attacks_alone or (run is runs[0] and decisions == {False}):
+        all_messages_arrive = run is runs[0]
+        nobody_attacks = decisions == {False}
+        if one_attacks_alone or (all_messages_arrive and nobody_attacks):
             return run
     # The generals attack in the first run and always agree, so they also attack in the last run, without any message.
     return runs[-1]

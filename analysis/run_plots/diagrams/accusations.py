@@ -23,6 +23,7 @@ _MAX_LINKS = 1_000  # more links would be a grey area, so none are drawn then
 
 
 def _has_community(model: object) -> "TypeGuard[Market]":
+    """Return whether a model is a market with a reputation. Its `community` records the accusations and the bans."""
     return getattr(model, "community", None) is not None
 
 
@@ -54,6 +55,7 @@ class Accusations(NamedTuple):
             if accusation.counted:
                 kind = TRUE if accusation.is_true else FALSE
             arrows[kind].add((accusation.accuser, accusation.accused))
+        # A pair with a counted accusation gets no second arrow for an ignored one.
         arrows[IGNORED] -= arrows[TRUE] | arrows[FALSE]
 
         drawn = {kind: sorted(pairs) for kind, pairs in arrows.items() if pairs}
@@ -69,30 +71,32 @@ def _describe_ban(model: "Market") -> str:
         return ""
     ban = next((ban for ban in bans if ban.accused not in traitors), bans[-1])
     who = "a traitor" if ban.accused in traitors else "an honest trader"
+    # A ban holds for one trader, its listener, or for everybody if the listener is None.
     by = "" if ban.listener is None else f" by {party_name(model.label(ban.listener))}"
     return f"In period {ban.period}, {who}, {party_name(model.label(ban.accused))}, was banned{by}."
 
 
-def _has_few_accusers(model: object, most: int) -> bool:
-    """Return whether the traders of a model can accuse each other, and number at most `most`."""
-    return has_accusations(model) and model.network.n <= most
+def _can_draw_accusations(model: object, max_traders: int) -> bool:
+    """Return whether the traders of a model can accuse each other, and there are at most `max_traders` of them."""
+    return has_accusations(model) and model.network.n <= max_traders
 
 
 @diagram(
     "Accusations",
     features=("network",),
-    fits=lambda model: _has_few_accusers(model, _MAX_TRADERS_IN_BROWSER),
+    fits=lambda model: _can_draw_accusations(model, _MAX_TRADERS_IN_BROWSER),
     place=0,
-    main=lambda model: _has_few_accusers(model, _MAX_TRADERS_IN_FIGURE),
+    main=lambda model: _can_draw_accusations(model, _MAX_TRADERS_IN_FIGURE),
 )
 def accusations(model: "Market") -> Plot:
     """Arrows lead from accusers to the accused, for all periods so far. Other traders cannot see which are false."""
     summary = Accusations.of(model)
     network = model.network
-    buys = model.session.buys
+    is_buyer = model.session.buys
     positions = layout(network)
+    # Nodes get smaller as the network grows. Sizes are multiples of the usual size of a symbol.
     node_size = float(np.clip(8 / np.sqrt(network.n), 0.4, 1.9))
-    names = np.array([shortened(model.label(node), 16) for node in range(network.n)])
+    labels = np.array([shortened(model.label(node), 16) for node in range(network.n)])
 
     sources = targets = np.empty(0, dtype=int)
     if network.m <= _MAX_LINKS:
@@ -115,23 +119,35 @@ def accusations(model: "Market") -> Plot:
             )
         )
 
+    # The last entry of a role selects its nodes, as a mask or as their numbers.
     roles: Any = (
-        ("dot", "Buyer", "#b8b8b8", buys),
-        ("square", "Seller", "#b8b8b8", ~buys),
+        ("dot", "Buyer", "#b8b8b8", is_buyer),
+        ("square", "Seller", "#b8b8b8", ~is_buyer),
         ("ring", "Traitor", VERMILION, model.traitors),
         ("cross", "Banned", BLACK, summary.banned),
     )
     for symbol, name, colour, nodes in roles:
         # In a small network, names stand next to the nodes. Otherwise, only the browser shows them, as tooltips.
-        side: Any = "around" if network.n <= NAMED and symbol in ("dot", "square") else "tooltip"
+        shows_names = network.n <= NAMED and name in ("Buyer", "Seller")
+        side: Any = "around" if shows_names else "tooltip"
         symbol_size = node_size * (0.6 if symbol == "cross" else 1)
-        marks.append(Mark(symbol, name, colour, positions[nodes], names[nodes].tolist(), symbol_size, side))
+        marks.append(
+            Mark(
+                symbol,
+                name,
+                colour,
+                positions[nodes],
+                texts=labels[nodes].tolist(),
+                size=symbol_size,
+                side=side,
+            )
+        )
 
     title = f"Period {model.clock}: {plural(len(summary.banned), 'banned trader')}"
     return Plot(
         title,
-        Axis.around("", positions[:, 0], 0.1),
-        Axis.around("", positions[:, 1], 0.1),
+        Axis.around("", positions[:, 0], below=0.1),
+        Axis.around("", positions[:, 1], below=0.1),
         marks,
         nodes=positions,
     )

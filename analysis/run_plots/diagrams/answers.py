@@ -35,31 +35,33 @@ def answers(model: "StoreModel") -> Sketch:
     wrong_answers = set(wrong_reads(history, initial=0, overlapping=not is_safe))
 
     clients = [client for client in model.party_setup.clients if client not in model.party_setup.liars]
-    commands = {}
+    commands_by_client = {}
     for client in clients:
-        commands[client] = [command for command in history if command.client == client]
-    longest_history = max(map(len, commands.values()), default=0)
+        commands_by_client[client] = [command for command in history if command.client == client]
+    longest_history = max(map(len, commands_by_client.values()), default=0)
     first_shown = max(longest_history - _MAX_COMMANDS, 0)
-    has_keys = len({command.key for command in history}) > 1
+    has_several_keys = len({command.key for command in history}) > 1
 
-    columns = {}
+    cells_by_label = {}
     for client in clients:
-        shown = commands[client][first_shown:]
+        shown = commands_by_client[client][first_shown:]
         cells = [
-            _build_cell(command, is_wrong=command in wrong_answers, has_keys=has_keys) for command in shown
+            _build_cell(command, is_wrong=command in wrong_answers, has_several_keys=has_several_keys)
+            for command in shown
         ]
-        columns[model.label(client)] = cells
+        cells_by_label[model.label(client)] = cells
 
     sketch = Sketch()
     colours = {_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _OPEN: GREY}
-    sketch.grid([f"command {index + 1}" for index in range(first_shown, longest_history)], columns, colours)
+    headings = [f"command {index + 1}" for index in range(first_shown, longest_history)]
+    sketch.grid(headings, cells_by_label, colours)
     return sketch
 
 
-def _build_cell(command: Operation, *, is_wrong: bool, has_keys: bool) -> tuple[str, str]:
+def _build_cell(command: Operation, *, is_wrong: bool, has_several_keys: bool) -> tuple[str, str]:
     """Return the meaning of a command's cell, which decides its colour, and its text."""
-    key = f"key {command.key}: " if has_keys else ""
-    is_open = command.returned is None
+    key = f"key {command.key}: " if has_several_keys else ""
+    is_open = command.returned is None  # the command has no answer yet
     if command.access is not Access.READ:
         return (_OPEN if is_open else _WRITE, f"{key}writes {command.value}")
     if is_open:

@@ -24,9 +24,11 @@ class Incidents:
 
     events: int = 0  # number of events that have been read
     choices: int = 0  # number of entries of the trace that have been read, which include coin flips
+    # by party: (begin, end, whether it lost its disk); the end is infinite until the party restarts
     outages: defaultdict[int, list[tuple[float, float, bool]]] = field(
         default_factory=lambda: defaultdict(list)
     )
+    # by server: the latest numbers that it sent to clients
     said: defaultdict[int, deque[Any]] = field(
         default_factory=lambda: defaultdict(lambda: deque(maxlen=_MAX_VALUES))
     )
@@ -37,16 +39,18 @@ class Incidents:
         assert trace is not None
         # A `Choice` is an event: a start, a message or a timer. `deeds` has a list of effects for each event.
         new_events = [entry for entry in trace[self.choices :] if isinstance(entry, Choice)]
-        for event, effects in zip(new_events, run.simulation.deeds[self.events :], strict=True):
+        new_effects = run.simulation.deeds[self.events :]
+        for event, effects in zip(new_events, new_effects, strict=True):
             # The servers are the nodes below n, and the clients follow them. Starts and timers have a negative sender.
-            is_from_server_to_client = 0 <= event.sender < run.network.n <= event.node
-            if is_from_server_to_client:
-                value = getattr(event.what, "about", None)
+            is_from_server = 0 <= event.sender < run.network.n
+            is_to_client = event.node >= run.network.n
+            if is_from_server and is_to_client:
+                value = getattr(event.what, "about", None)  # `what` is the message, and `about` its value
                 if isinstance(value, Real):
                     self.said[event.sender].append(value)
 
             for effect in effects:
-                if isinstance(effect, Stop):  # the end of the outage is infinite until the party restarts
+                if isinstance(effect, Stop):
                     self.outages[event.node].append((event.time, inf, effect.loses == "disk"))
                 elif isinstance(effect, Restart) and self.outages[event.node]:
                     begin, _, lost_disk = self.outages[event.node][-1]
@@ -62,7 +66,9 @@ _INCIDENTS: WeakKeyDictionary[Any, Incidents] = WeakKeyDictionary()
 
 def read_incidents(run: "MessageModel") -> Incidents:
     """Return the incidents of a traced run so far."""
-    return _INCIDENTS.setdefault(run, Incidents()).read(run)
+    if run not in _INCIDENTS:
+        _INCIDENTS[run] = Incidents()
+    return _INCIDENTS[run].read(run)
 
 
 def find_crashed_parties(run: "MessageModel") -> list[int]:

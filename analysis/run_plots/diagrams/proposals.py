@@ -19,9 +19,16 @@ __all__ = ["proposals"]
 @diagram("Proposals", model="legislature", place=0, main=True)
 def proposals(model: "Legislature") -> list[Plot]:
     """Bars show the share that each member would get from the latest proposal, and how it votes."""
+    bars = _plot_shares(model)
+    if len(model.proposals) < 2:
+        return [bars]
+    return [bars, _plot_votes(model)]
+
+
+def _plot_shares(model: "Legislature") -> Plot:
+    """Return the panel with a bar for each member, which shows its share in the latest proposal."""
     n = model.network.n
     history = model.proposals
-    weights = model.continuation.weights.tolist()
     # A member wants a multiple of its continuation value, which is what it expects if the proposal fails. Shares are
     # in per cent.
     latest_round = max(len(history) - 1, 0)
@@ -37,13 +44,13 @@ def proposals(model: "Legislature") -> list[Plot]:
         title = f"Proposal {len(history)} {'passes' if model.passed else 'fails'} with "
         title += f"{plural(model.count(latest.votes), 'vote')}; it needs {model.quota}"
         shares = 100 * latest.shares
-        wanted_shares = np.where(is_proposer, np.nan, wanted_shares)
+        wanted_shares = np.where(is_proposer, np.nan, wanted_shares)  # the proposer gets no mark
         bar_groups = {
             "Proposer": (GREEN, is_proposer),
             "Votes yes": (BLUE, latest.votes & ~is_proposer),
             "Votes no": (GREY, ~latest.votes),
         }
-        should_vote_yes = is_proposer | (shares >= wanted_shares - 1e-6)
+        should_vote_yes = is_proposer | (shares >= wanted_shares - 1e-6)  # allows for rounding errors
         notes = {}
         for node, vote in enumerate(latest.votes.tolist()):
             notes[node] = " %, yes" if vote else " %, no"
@@ -52,20 +59,28 @@ def proposals(model: "Legislature") -> list[Plot]:
 
     benchmarks: Any = [("diamond", "Least share that it wants", ORANGE, wanted_shares)]
     bars = rows(title, "Share (%)", model, shares, bar_groups, benchmarks, role="member", notes=notes)
-    if set(weights) != {1} and n <= NAMED:
+
+    # Unless each member has one vote, the name of each row states its member's votes. Many rows have no names.
+    weights = model.continuation.weights.tolist()
+    has_weighted_votes = set(weights) != {1}
+    if has_weighted_votes and n <= NAMED:
         members = zip(bars.y.names, weights, strict=True)
         names = [f"{name} ({plural(weight, 'vote')})" for name, weight in members]
         bars = bars._replace(y=Axis("", names=names))
-    if len(history) < 2:
-        return [bars]
+    return bars
 
+
+def _plot_votes(model: "Legislature") -> Plot:
+    """Return the panel with the number of votes for each proposal so far."""
+    history = model.proposals
     shown = some(len(history), POINTS).tolist()  # evenly spaced indices
     votes = [(index + 1, model.count(history[index].votes)) for index in shown]
+    axis_end = max(len(history), 4)  # `course` shows at least 4 steps
     marks = [
-        Mark("dashed", "Votes needed", GREY, [(0, model.quota), (max(len(history), 4), model.quota)]),
+        Mark("dashed", "Votes needed", GREY, [(0, model.quota), (axis_end, model.quota)]),
         Mark("dot", "Votes for a proposal", BLUE, votes, size=0.7),
     ]
     failures = len(history) - 1 if model.passed else len(history)
-    story = f"{plural(failures, 'proposal')} failed"
-    # The second panel runs over the proposals, and its vertical axis reaches from 0 to the number of all votes.
-    return [bars, course(story, "Votes", marks, len(history), 0, sum(weights), counts=True)]
+    title = f"{plural(failures, 'proposal')} failed"
+    y_limits = (0, sum(model.continuation.weights.tolist()))  # up to the number of all votes
+    return course(title, "Votes", marks, len(history), *y_limits, counts=True)

@@ -15,36 +15,37 @@ if TYPE_CHECKING:
 
 __all__ = ["schedule"]
 
-_MAX_LIARS = 3  # whose lies appear in the legend
-_MAX_LINES = 12  # of the honest units, and of the traitors
+_MAX_LIARS = 3  # largest number of lies in the legend
+_MAX_LINES = 12  # largest number of price lines for the honest units, and again for the traitors
 
 
 @diagram("Schedule", model="dispatch", place=0, main=True)
 def schedule(model: "Dispatch") -> list[Plot]:
     """Each unit chooses its power by its own price. The schedule is cheapest when all have the same, right price."""
-    power = model.delivered
+    delivered_powers = model.delivered
+    agreed_powers = model.powers[-1]
     surplus = round(model.mismatch, 1)
     balance = "the demand is met"
     if surplus:
         balance = f"{number(abs(surplus), short=True)} MW too {'much' if surplus > 0 else 'little'}"
-    breaking_units = np.flatnonzero(
-        power != model.powers[-1]
-    ).tolist()  # they deliver another power than agreed
+    breaking_units = np.flatnonzero(delivered_powers != agreed_powers).tolist()
     notes = dict.fromkeys(breaking_units, ", breaks the deal")
     benchmarks: Any = [("diamond", "Cheapest schedule", GREY, model.best.powers)]
     heading = f"Step {model.clock}: {balance}"
-    bars = rows(heading, "Power (MW)", model, power, sides(model), benchmarks, role="unit", notes=notes)
+    bars = rows(
+        heading, "Power (MW)", model, delivered_powers, sides(model), benchmarks, role="unit", notes=notes
+    )
 
-    true_costs = model.units.marginal(model.powers[-1])
-    claimed_costs = model.claimed.marginal(model.powers[-1])
+    true_costs = model.units.marginal(agreed_powers)
+    claimed_costs = model.claimed.marginal(agreed_powers)
     liars = np.flatnonzero(~np.isclose(true_costs, claimed_costs)).tolist()
-    if len(power) <= NAMED:
+    if len(delivered_powers) <= NAMED:  # only then does each unit have its own row, with its name
         for node in liars[:_MAX_LIARS]:
             lie = f"{party_name(model.label(node), 'unit')} claims a cost of "
             lie += f"{number(claimed_costs[node], short=True)}, truly {number(true_costs[node], short=True)}"
-            bars.marks.append(Mark("ring", lie, VERMILION, [(power[node], node)], size=0.6))
+            bars.marks.append(Mark("ring", lie, VERMILION, [(delivered_powers[node], node)], size=0.6))
 
-    return [bars, _plot_prices(model, len(power))]
+    return [bars, _plot_prices(model, len(delivered_powers))]
 
 
 def _plot_prices(model: "Dispatch", unit_count: int) -> Plot:
@@ -57,7 +58,7 @@ def _plot_prices(model: "Dispatch", unit_count: int) -> Plot:
         units = np.flatnonzero(is_on_side)
         shown_units = units[some(len(units), _MAX_LINES)]
         lines = [np.column_stack([[*steps, np.nan], prices[:, unit]]) for unit in shown_units]
-        latest_points = [line[-2] for line in lines]
+        latest_points = [line[-2] for line in lines]  # the last point before the NaN
         marks.append(Mark("line", name, colour, lines, size=0.7))
         marks.append(Mark("dot", "", colour, latest_points, size=0.6))
 

@@ -25,9 +25,13 @@ def sides(model: "AgreementModel") -> dict[str, Any]:
 
 def course(title: str, name: str, marks: list[Mark], steps: int, *also: float, counts: bool = False) -> Plot:
     """Return a panel over time, whose vertical axis `also` contains some values."""
-    values = np.concatenate([also, *(mark.xy[:, 1] for mark in marks)])
+    # The vertical axis is called `name`. It covers the marks and the numbers in `also`, such as 0. With `counts`, its
+    # ticks are whole numbers.
+    y_values = np.concatenate([also, *(mark.xy[:, 1] for mark in marks)])
+    y_axis = Axis.around(name, y_values)._replace(counts=counts)
+    # The horizontal axis has at least 4 steps, and a margin of 3 % at its end.
     step_axis = Axis("Step", 0, 1.03 * max(steps, 4), counts=True)
-    return Plot(title, step_axis, Axis.around(name, values)._replace(counts=counts), marks)
+    return Plot(title, step_axis, y_axis, marks)
 
 
 def by_step(values: Any) -> Any:

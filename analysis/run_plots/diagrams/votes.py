@@ -28,9 +28,12 @@ def votes(model: "Treaty") -> Plot:
     honest = set(model.honest)
     n = model.network.n
     draft_names = dict(enumerate(map(str, setup.drafts)))  # draft 0 is the proposer's first choice
-    yes, other, no = f"For deal {draft_names[0]}", "For another deal", "Against, or nothing yet"
+
     # Each cell of the table has a kind, which is its text in the legend and decides its colour.
-    colours = {yes: BLUE, other: GREEN, no: GREY, "Traitor": VERMILION}
+    for_first_draft = f"For deal {draft_names[0]}"
+    for_other_draft = "For another deal"
+    against = "Against, or nothing yet"
+    colours = {for_first_draft: BLUE, for_other_draft: GREEN, against: GREY, "Traitor": VERMILION}
     # the point (column, row) and the text of each cell, by kind
     cells: dict[str, list[tuple[tuple[int, int], str]]] = {kind: [] for kind in colours}
     shown = some(n, _MAX_ROWS).tolist()  # evenly spaced nodes
@@ -39,16 +42,19 @@ def votes(model: "Treaty") -> Plot:
     def describe_cell(drafts: Sequence[Any]) -> tuple[str, str]:
         """Return the kind and the text of a cell that shows some drafts."""
         if not drafts:
-            return no, "none"
-        text = ", ".join(dict.fromkeys(draft_names.get(draft, "invented") for draft in drafts))
-        kind = yes if 0 in drafts else other
+            return against, "none"
+        distinct_names = dict.fromkeys(draft_names.get(draft, "invented") for draft in drafts)
+        text = ", ".join(distinct_names)
+        kind = for_first_draft if 0 in drafts else for_other_draft
         return kind, text or "none"
 
     for row, node in enumerate(shown):
-        gain = float(setup.surplus[0][node])
+        gain = float(setup.surplus[0][node])  # from draft 0
+        gain_kind = for_first_draft if gain >= 0 else against
         voted = model.drafts_of(node) if node in honest else traitor_votes.get(node, [])
+        # The first decision of a country, if it has made one, is the draft that it has ratified.
         ratified = [decision.value for decision in model.simulation.decisions[node][:1]]
-        columns = [(yes if gain >= 0 else no, f"{gain:+.2f}"), describe_cell(voted), describe_cell(ratified)]
+        columns = [(gain_kind, f"{gain:+.2f}"), describe_cell(voted), describe_cell(ratified)]
         for column, (kind, text) in enumerate(columns):
             # the first column keeps its colour, because a traitor's gain is true, whatever it says
             is_traitor_cell = node not in honest and column > 0
@@ -62,7 +68,9 @@ def votes(model: "Treaty") -> Plot:
         texts = [text for _, text in entries] if has_labels else []
         marks.append(Mark("dot", kind, colours[kind], points, texts, side="right", size=dot_size))
 
-    x_axis = Axis("", -0.15, 2.7, [f"Gain from\ndeal {draft_names[0]}", "Votes\nfor deal", "Has\nratified"])
+    headings = [f"Gain from\ndeal {draft_names[0]}", "Votes\nfor deal", "Has\nratified"]
+    # The columns are at 0, 1 and 2, and their texts need room on the right.
+    x_axis = Axis("", low=-0.15, high=2.7, names=headings)
     y_axis = Axis("", names=names_of(model, shown, "country"))
     if not has_labels:
         countries = f"{n} countries"
@@ -70,25 +78,33 @@ def votes(model: "Treaty") -> Plot:
             countries = f"{len(shown)} of {countries}"
         y_axis = Axis(countries, names=[""] * len(shown))
 
+    return Plot(_compose_title(model), x_axis, y_axis, marks)
+
+
+def _compose_title(model: "Treaty") -> str:
+    """Return how many countries have ratified, how many approve of draft 0, and how many votes are needed."""
+    setup = model.party_setup
     deals = model.deals
-    summary = f"{sum(len(deal.parties) for deal in deals)} of {len(honest)} honest countries ratify"
+    summary = f"{sum(len(deal.parties) for deal in deals)} of {len(model.honest)} honest countries ratify"
     if len(deals) > 1:
         summary = f"{len(deals)} different treaties are ratified"
-    title = (
+    return (
         f"Step {model.clock}: {summary}; {setup.approving(0)} approve, {plural(setup.needed, 'vote')} needed"
     )
-    return Plot(title, x_axis, y_axis, marks)
 
 
 def _read_traitor_votes(model: "Treaty") -> dict[int, list[Any]]:
-    """Return the drafts in the votes of each traitor that have arrived. Its state does not show what it has sent."""
+    """Return the drafts that each traitor has voted for, in the messages that have arrived.
+
+    They are read from the trace, because the state of a traitor does not show what it has sent.
+    """
     drafts: dict[int, list[Any]] = {node: [] for node in model.traitors.tolist()}
     if not drafts:
         return drafts
 
     for event in model.simulation.trace or ():
         if isinstance(event, Choice) and event.sender in drafts:
-            # traitors wrap their messages to each other
+            # `what` is the message that arrives. Between traitors, it is a wrapper with the attribute `message`.
             message: Any = getattr(event.what, "message", event.what)
             if getattr(message, "is_vote", False):
                 drafts[event.sender].append(message.about)
