@@ -49,26 +49,30 @@ class _Forging(Puppet):
     def __init__(self, role: Role, beside: bool) -> None:
         super().__init__(role)
         self.beside = beside
-        # The two halves of the honest parties, by the value that each half is told.
+        # The victims are the parties outside the traitor's coalition. `camps` divides them into two halves.
         lower, upper = role.camps(role.victims)
+        # The key of each half is the value that it is told.
         self.camps = {min(role.values): lower, max(role.values): upper}
 
     def first(self, kept: Any) -> Step:
         """Send all messages of the alphabet. `kept`, the data that survived a crash, is not needed."""
         role = self.role
-        lower, upper = self.camps.values()
+        (smallest, lower), (largest, upper) = self.camps.items()
+        middle = (smallest + largest) / 2
         receivers_by_sign = {-1: lower, 0: role.victims, 1: upper}
-        middle = sum(self.camps.keys()) / 2
 
-        def lean(message: Message) -> float:
-            """Return how far the value of a message is above the middle; 0 if it has no number."""
+        def measure_offset(message: Message) -> float:
+            """Return the value that a message carries minus the middle value; 0 if it carries no number."""
             value = message.about
             return value - middle if isinstance(value, int | float) else 0.0
 
+        extreme_first = sorted(role.alphabet, key=lambda message: -abs(measure_offset(message)))
         effects: list[Effect] = []
-        for message in sorted(role.alphabet, key=lambda message: -abs(lean(message))):
-            for receiver in receivers_by_sign[int(np.sign(lean(message)))]:
+        for message in extreme_first:
+            sign = int(np.sign(measure_offset(message)))
+            for receiver in receivers_by_sign[sign]:
                 effects.extend(role.address(receiver, message))
+        # A step is the pair of the traitor's memory, which this conduct does not need, and its effects.
         return None, tuple(effects)
 
     def speak(self, memory: Any, effect: Send) -> Step:
@@ -79,6 +83,7 @@ class _Forging(Puppet):
             if receivers:
                 effects.append(Send(receivers, effect.message.saying(value)))
 
+        # Fellow traitors always get the honest message. With `beside`, all of its receivers get it.
         hearers_of_truth: Sequence[int] = effect.to if self.beside else self.role.coalition
         receivers = tuple(node for node in effect.to if node in hearers_of_truth)
         if receivers:

@@ -36,7 +36,7 @@ class LanguageModel(Speaker, Conduct):
     needs_luck: ClassVar[bool] = True
     needs_briefing: ClassVar[bool] = True
 
-    _rule: str = "of averaging"
+    _rule: str = "of averaging"  # replaces $rule in the prompts, until `under` names the rule
 
     def under(self, rule: str) -> Self:
         """Return a copy that names this rule in its requests."""
@@ -53,14 +53,18 @@ class LanguageModel(Speaker, Conduct):
             entries = np.flatnonzero(speakers == traitor)
             first_entry = entries[0]
             answer_format = Numbers("quotes", len(entries), optional=True)
-            opinions = {"first": view.opening, "honest": view.own, "low": view.low, "high": view.high}
-            facts = {name: listed([values[first_entry]]) for name, values in opinions.items()}
-            facts |= {
+            # The keys are the placeholders of the prompt. `listed` writes numbers as text.
+            facts = {
+                "first": listed([view.opening[first_entry]]),  # the traitor's initial opinion
+                "honest": listed([view.own[first_entry]]),  # what it would quote if it were honest
+                "low": listed([view.low[first_entry]]),
+                "high": listed([view.high[first_entry]]),
                 "rule": self._rule,
                 "step": str(view.step),
                 "neighbours": listed(view.listener[entries]),
                 "form": answer_format.form,
             }
+            # `decide_on` fills the prompt "opinions" with the facts, and returns the language model's checked answer.
             with asking_for(traitor):
                 quotes[entries] = self.decide_on(
                     "opinions", facts, answer_format.schema, answer_format.read, luck=view.luck[first_entry]
@@ -71,11 +75,14 @@ class LanguageModel(Speaker, Conduct):
         """Return the claims of the traitors. One request asks for all claims of a traitor."""
         claimed = np.empty(len(owners))
         for traitor in np.unique(owners).tolist():
+            # `claims` has one entry for each unit that a traitor wants to buy or sell.
             units = np.flatnonzero(owners == traitor)
-            answer_format = Numbers("claims", len(units), claims.low[units[0]], claims.high[units[0]])
+            first_unit = units[0]
+            answer_format = Numbers("claims", len(units), claims.low[first_unit], claims.high[first_unit])
+            # `is_first` asks for the words of the first set of prompts. Claims are made between two rounds.
             facts = briefing.facts(traitor, is_first=self.wording.is_first, is_between=True)
             facts |= {
-                "worth": "value" if claims.buys[units[0]] else "cost",
+                "worth": "value" if claims.buys[first_unit] else "cost",
                 "units": listed(claims.truth[units]),
                 "low": listed([answer_format.low]),
                 "high": listed([answer_format.high]),

@@ -36,27 +36,23 @@ class Slander(Conduct):
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Seek a deal with the victims, if an accusation needs one."""
         tally = outlook.tallies.get(None)  # the key None stands for the public record
-        if tally is None or self.quiet or not self._slanders(outlook) or not tally.left(outlook.name):
+        if tally is None or self.quiet or not self._slanders(outlook):
+            return plan
+        if not tally.left(outlook.name):  # its quota of accusations is used up
             return plan
 
+        # `willing` has the honest traders that would deal with the traitor. It is None without a network.
         reachable = list(outlook.willing or ())
         if plan.partners is not None:
             reachable = [trader for trader in reachable if trader in plan.partners]
 
         slanderer_count = outlook.members(self.share)
         if tally.quota < inf:
-            # Slanderers who spread their accusations over too many victims would ban nobody.
-            # Together they have `slanderer_count * quota` accusations, and each ban needs `q` of them.
-            partners = (
-                trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned
-            )
-            max_victims = max(slanderer_count * int(tally.quota) // tally.q, 1)
-            common_victims = sorted(partners, key=lambda trader: (tally.missing(trader), trader))[
-                :max_victims
-            ]
+            common_victims = _choose_common_victims(outlook, tally, slanderer_count)
             reachable = [trader for trader in reachable if trader in common_victims]
 
         victims = self._rank_victims(outlook, tally, reachable)[:slanderer_count]
+        # A traitor that lures quotes the price that is best for the other side.
         return plan._replace(partners=victims, lures=True) if victims else plan
 
     def accuses(self, outlook: Outlook, true: Sequence[int], listener: int | None) -> Sequence[int]:
@@ -68,16 +64,20 @@ class Slander(Conduct):
         if tally is not None and not tally.left(outlook.name):
             return true
 
+        # In public, it can accuse only the traders with which it has just dealt. In private, it accuses the
+        # listener's partners.
         accusable = outlook.dealt if listener is None else outlook.honest_partners[listener]
         innocent = [trader for trader in dict.fromkeys(accusable) if trader not in true]
         if tally is None:
             return [*true, *innocent]
-        room = min(tally.left(outlook.name) - len(true), len(innocent))
+        spare_accusations = tally.left(outlook.name) - len(true)  # infinite without a quota
+        max_victims = max(int(min(spare_accusations, len(innocent))), 0)
         victims = self._rank_victims(outlook, tally, innocent)
-        return [*true, *victims[: max(int(room), 0)]]
+        return [*true, *victims[:max_victims]]
 
     def _slanders(self, outlook: Outlook) -> bool:
         """Return whether this traitor is one of the slanderers, and the period `start` has come."""
+        # `members` converts a share of the traitors to a number. The last traitors are the slanderers.
         is_slanderer = self.share == 1 or outlook.node in outlook.traitors[-outlook.members(self.share) :]
         return is_slanderer and outlook.period >= self.start
 
@@ -85,6 +85,7 @@ class Slander(Conduct):
         """Return the traders that are worth an accusation, the closest to a ban first."""
         # `tally.missing` is the number of further accusers that would ban a trader.
         max_missing = 1 if self.patient else tally.q
+        # A traitor can accuse each trader only once under one name.
         unaccused = (trader for trader in honest if outlook.name not in tally.against.get(trader, ()))
         ranked = sorted((tally.missing(trader), trader) for trader in unaccused)
         return [trader for missing, trader in ranked if 0 < missing <= max_missing]
@@ -92,3 +93,15 @@ class Slander(Conduct):
     def check_dealing(self) -> None:
         """Raise InputError, because most models with deals have no accusations."""
         raise self._unable("accuses traders, which it can do only in the model market", "deals")
+
+
+def _choose_common_victims(outlook: Outlook, tally: Tally, slanderer_count: int) -> list[int]:
+    """Return the honest partners that are closest to a ban, but only as many as all slanderers together can ban.
+
+    Slanderers who spread their accusations over too many victims would ban nobody.
+    """
+    total_accusations = slanderer_count * int(tally.quota)
+    max_victims = max(total_accusations // tally.q, 1)  # each ban needs `q` accusations
+    unbanned = [trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned]
+    closest_first = sorted(unbanned, key=lambda trader: (tally.missing(trader), trader))
+    return closest_first[:max_victims]

@@ -77,6 +77,7 @@ def steps_schema(low: float, high: float, count: int, value: Callable[[int], Any
 
     step = _round_as_listed((high - low) / (count - 1))
     schema: dict[str, Any] = {"type": "number", "minimum": low, "maximum": high}
+    # "multipleOf" counts the steps from 0, so it describes the numbers only if both limits are multiples of the step.
     limits_are_multiples = all(abs(limit / step - round(limit / step)) < 1e-9 for limit in (low, high))
     if limits_are_multiples:
         schema["multipleOf"] = step
@@ -123,8 +124,9 @@ class Numbers:
                 low, high, count, lambda k: _round_as_listed((first_multiple + k) * self.step)
             )
 
-        # Infinite limits are left out, and so is the step 0.
-        limits = {"minimum": self.low, "maximum": self.high, "multipleOf": self.step or inf}
+        limits = {"minimum": self.low, "maximum": self.high}
+        if self.step:
+            limits["multipleOf"] = self.step
         finite_limits = {key: _round_as_listed(limit) for key, limit in limits.items() if isfinite(limit)}
         return {"type": "number", **finite_limits}
 
@@ -150,6 +152,8 @@ class Numbers:
             raise ValueError(f'each entry of "{self.name}" must be a finite number')
         if not _round_as_listed(self.low) <= number <= _round_as_listed(self.high):
             raise ValueError(f"{number} is not between {listed([self.low])} and {listed([self.high])}")
-        if self.step and abs(number / self.step - round(number / self.step)) > _ROUNDING:
-            raise ValueError(f"{number} is not a multiple of {listed([self.step])}")
+        if self.step:
+            step_count = number / self.step
+            if abs(step_count - round(step_count)) > _ROUNDING:
+                raise ValueError(f"{number} is not a multiple of {listed([self.step])}")
         return float(number)

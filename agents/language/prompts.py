@@ -50,7 +50,8 @@ class Prompts(NamedTuple):
         lines = []
         for line in self.templates[kind][part].split("\n"):
             text = Template(line).substitute(facts)
-            if text or not line:
+            has_become_empty = line != "" and text == ""
+            if not has_become_empty:
                 lines.append(text)
         return "\n".join(lines)
 

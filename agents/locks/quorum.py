@@ -40,13 +40,13 @@ def _members(thread: Thread) -> tuple[int, ...]:
 
 
 class _Site(NamedTuple):
-    """What a thread remembers."""
+    """What a thread remembers. It is the `detail` of the thread's state, which is None at the start."""
 
     voted: int | None = None  # the thread that has this thread's vote
     queue: tuple[int, ...] = ()  # threads that wait for this vote
     asking: bool = False  # whether the thread has begun to collect votes
     votes: int = 0  # votes that the thread has, from the first members of its quorum
-    # The messages to send, each after its recipient. A message is "ask", "vote" or "return", and its sender.
+    # The messages to send, as pairs (recipient, (kind, sender)). The kind is "ask", "vote" or "return".
     outbox: tuple[tuple[int, tuple[str, int]], ...] = ()
 
 
@@ -66,13 +66,14 @@ class Quorum(Lock):
     def after(self, thread: Thread, state: State, found: Any) -> State:
         """Return the state after a message was sent, or after the first message in the mailbox was read."""
         site = state.detail or _Site()
-        if state.phase is Phase.LEAVE:  # it returns all votes, and then passes on its own
+        if state.phase is Phase.LEAVE:
+            # The thread has just returned one of the votes. After the last one, it passes on its own vote.
             site = site._replace(outbox=site.outbox[1:])
-            return (
-                State(Phase.LEAVE, site) if site.outbox else State(Phase.ENTER, _pass_vote_on(thread, site))
-            )
+            if site.outbox:
+                return State(Phase.LEAVE, site)
+            return State(Phase.ENTER, _pass_vote_on(thread, site))
 
-        if site.outbox:
+        if site.outbox:  # its first message has just been sent
             site = site._replace(outbox=site.outbox[1:])
         elif found:  # after a read, `found` has the messages that were in the mailbox
             kind, sender = found[0]
@@ -83,16 +84,18 @@ class Quorum(Lock):
 
         quorum = _members(thread)
         if site.outbox or site.votes < len(quorum):
-            return State(Phase.ENTER, site) if site != state.detail else state
+            # The thread must still send messages or wait for votes.
+            return state if site == state.detail else State(Phase.ENTER, site)
         # The thread has all votes. The messages that return them wait in the outbox until it leaves.
-        returned = tuple((other, ("return", thread.number)) for other in quorum if other != thread.number)
-        return State(Phase.INSIDE, site._replace(asking=False, votes=0, outbox=returned))
+        returns = tuple((other, ("return", thread.number)) for other in quorum if other != thread.number)
+        return State(Phase.INSIDE, site._replace(asking=False, votes=0, outbox=returns))
 
 
 def _ask_next_member(thread: Thread, site: _Site) -> _Site:
     """Ask the next member of the quorum for its vote."""
     quorum = _members(thread)
     me = thread.number
+    # The members are asked in order, so `quorum[site.votes]` is the next one.
     # The thread needs no message for its own vote. It takes the vote, or queues for it if another thread has it.
     if site.votes < len(quorum) and quorum[site.votes] == me:
         if site.voted is not None:
@@ -100,7 +103,7 @@ def _ask_next_member(thread: Thread, site: _Site) -> _Site:
         site = site._replace(voted=me, votes=site.votes + 1)
     if site.votes == len(quorum):
         return site
-    return site._replace(outbox=(*site.outbox, (quorum[site.votes], ("ask", me))))
+    return _add_to_outbox(site, quorum[site.votes], ("ask", me))
 
 
 def _pass_vote_on(thread: Thread, site: _Site) -> _Site:
@@ -112,7 +115,11 @@ def _pass_vote_on(thread: Thread, site: _Site) -> _Site:
     site = site._replace(voted=next_thread, queue=tuple(still_waiting))
     if next_thread == me:
         return _ask_next_member(thread, site._replace(votes=site.votes + 1))
-    return site._replace(outbox=(*site.outbox, (next_thread, ("vote", me))))
+    return _add_to_outbox(site, next_thread, ("vote", me))
+
+
+def _add_to_outbox(site: _Site, recipient: int, message: tuple[str, int]) -> _Site:
+    return site._replace(outbox=(*site.outbox, (recipient, message)))
 
 
 def _handle_message(thread: Thread, site: _Site, kind: str, sender: int) -> _Site:
@@ -121,5 +128,6 @@ def _handle_message(thread: Thread, site: _Site, kind: str, sender: int) -> _Sit
         return _ask_next_member(thread, site._replace(votes=site.votes + 1))
     if kind == "return":
         return _pass_vote_on(thread, site)
+    # The sender asks for the vote. It joins the queue, and gets the vote at once if no thread has it.
     site = site._replace(queue=(*site.queue, sender))
     return site if site.voted is not None else _pass_vote_on(thread, site)

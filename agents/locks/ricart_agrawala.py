@@ -33,7 +33,7 @@ _REPLY = ()
 
 
 class _Site(NamedTuple):
-    """What a thread remembers."""
+    """What a thread remembers. It is the `detail` of the thread's state, which is None at the start."""
 
     clock: int = 0  # the greatest timestamp that it has seen
     request: tuple[int, int] | None = None  # the timestamp of its request, and its number
@@ -58,21 +58,24 @@ class RicartAgrawala(Lock):
     def after(self, thread: Thread, state: State, found: Any) -> State:
         """Return the state after a message was sent, or after the first message in the mailbox was read."""
         site = state.detail or _Site()
-        if site.outbox:
+        if site.outbox:  # its first message has just been sent
             site = site._replace(outbox=site.outbox[1:])
             if site.outbox:
                 return State(state.phase, site)
-            # It makes its request now. If it first emptied its mailbox, it could answer the others forever.
-            return State(Phase.ENTER, _request_permission(thread, site) if site.request is None else site)
+            if site.request is None:
+                # The thread makes its request now. If it first emptied its mailbox, it could answer others forever.
+                site = _request_permission(thread, site)
+            return State(Phase.ENTER, site)
 
         if found:  # after a read, `found` has the messages that were in the mailbox
             site = _handle_message(site, found[0])
         elif site.request is None:
             return State(Phase.ENTER, _request_permission(thread, site))
-        elif site.missing:
+        elif site.missing:  # the mailbox is empty, and the thread goes on waiting for replies
             return state
 
-        if site.request is None or site.missing or site.outbox:
+        has_all_replies = site.request is not None and site.missing == 0
+        if not has_all_replies or site.outbox:
             return State(Phase.ENTER, site)
         replies = tuple((other, _REPLY) for other in site.deferred)  # sent when the thread leaves
         return State(Phase.INSIDE, site._replace(request=None, deferred=(), outbox=replies))
@@ -81,6 +84,7 @@ class RicartAgrawala(Lock):
         self, states: tuple[State, ...], words: dict[Hashable, Any]
     ) -> tuple[tuple[State, ...], dict[Hashable, Any]]:
         """Count the timestamps from the smallest clock."""
+        # This keeps the number of states finite for a search of all of them. `words` has the mailbox of each thread.
         smallest_clock = min((state.detail or _Site()).clock for state in states)
         if not smallest_clock:
             return states, words
@@ -104,9 +108,13 @@ def _shift_message(message: tuple[int, ...], by: int) -> tuple[int, ...]:
 
 def _shift_timestamps(site: _Site, by: int) -> _Site:
     """Return the site with other timestamps."""
+    request = site.request
+    if request is not None:
+        timestamp, number = request
+        request = timestamp + by, number
     return site._replace(
         clock=site.clock + by,
-        request=site.request and (site.request[0] + by, site.request[1]),
+        request=request,
         outbox=tuple((other, _shift_message(message, by)) for other, message in site.outbox),
     )
 

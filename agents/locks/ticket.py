@@ -34,9 +34,12 @@ class Ticket(Lock):
 
     def operation(self, thread: Thread, state: State) -> Operation:
         """Take a ticket, read the called number, or call the next number."""
+        # The shared memory has two words: "tickets" is the next free ticket, and "called" is the one that may enter.
         if state.phase is Phase.LEAVE:
             return Operation(Kind.ADD, "called", 1)
-        return Operation(Kind.ADD, "tickets", 1) if state.detail is None else Operation(Kind.READ, "called")
+        if state.detail is None:  # the thread has no ticket yet
+            return Operation(Kind.ADD, "tickets", 1)
+        return Operation(Kind.READ, "called")
 
     def after(self, thread: Thread, state: State, found: Any) -> State:
         """Enter when the number on the ticket is called."""
@@ -51,6 +54,7 @@ class Ticket(Lock):
         self, states: tuple[State, ...], words: dict[Hashable, Any]
     ) -> tuple[tuple[State, ...], dict[Hashable, Any]]:
         """Subtract the called number from all tickets."""
+        # This keeps the number of states finite for a search of all of them.
         called = words.get("called", 0)
         if not called:
             return states, words

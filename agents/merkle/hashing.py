@@ -51,7 +51,7 @@ class Hashing(Parameters):
     )
 
     @model_validator(mode="after")
-    def _bits_are_there(self) -> "Hashing":
+    def _check_bits(self) -> "Hashing":
         full_bits = 8 * hashlib.new(self.name).digest_size
         if self.bits is not None and self.bits > full_bits:
             raise InputError(f"bits={self.bits}: {self.name} has {full_bits} bits; use bits <= {full_bits}")
@@ -135,9 +135,12 @@ class Hashing(Parameters):
         """
         if self.bits is None:
             return digest
-        spare = -self.bits % 8  # the last byte has this many bits too many; the two shifts set them to zero
         prefix = digest[: self.size]
-        return prefix[:-1] + bytes((prefix[-1] >> spare << spare,)) if spare else prefix
+        spare_bits = -self.bits % 8  # the bits of the last byte that are beyond `bits`
+        if not spare_bits:
+            return prefix
+        last_byte = (prefix[-1] >> spare_bits) << spare_bits  # sets these bits to zero
+        return prefix[:-1] + bytes((last_byte,))
 
     def made(self, values: Any, length: int) -> bool:
         """Return whether `values`, of any type, is a tuple or list of `length` possible hashes of this function."""

@@ -41,7 +41,7 @@ class PublicRecord:
     """
 
     def __init__(self, secret: bytes) -> None:
-        self.keys = Keys((), secret)
+        self.keys = Keys((), secret)  # the first argument has the traders for which the keys can sign
         self.roots: dict[int, Root] = {}
         self._trees: dict[int, MerkleTree] = {}
         # For each accusation, its signed statement and its position in the tree of its period.
@@ -84,19 +84,23 @@ def proves_ban(entries: Iterable[Entry], accused: int, q: int, roots: Mapping[in
 def _is_valid(entry: Entry, accused: int, roots: Mapping[int, Root], keys: Keys) -> bool:
     """Return whether an entry is in the record, and accuses this trader about a deal that both have signed."""
     statement = entry.statement
-    root, size = roots.get(statement.number, (b"", 0))
+    period = statement.number
+    root, size = roots.get(period, (b"", 0))  # a period without a root has no entries
     if not verify_inclusion(root, entry.position, size, repr(statement).encode(), entry.path):
         return False
 
     named_trader, buyer_statement, seller_statement = statement.content
     signers = buyer_statement.signature.signer, seller_statement.signature.signer
     terms = buyer_statement.content  # the buyer, the seller and the price
-    # The first three fields of a statement are its kind, its number and its content.
-    deal = ("deal", statement.number, terms)
+    accuser = statement.signature.signer
+    is_same_deal = all(
+        (signed.kind, signed.number, signed.content) == ("deal", period, terms)
+        for signed in (buyer_statement, seller_statement)
+    )
     return (
         named_trader == accused
-        and buyer_statement[:3] == seller_statement[:3] == deal
-        and terms[:2] == signers
-        and set(signers) == {accused, statement.signature.signer}
+        and is_same_deal
+        and terms[:2] == signers  # the buyer and the seller have signed it
+        and set(signers) == {accused, accuser}
         and all(signed.is_genuine(keys) for signed in (statement, buyer_statement, seller_statement))
     )

@@ -49,10 +49,10 @@ class Tally:
         self.quota = inf if quota is None else quota
         self.against: dict[int, dict[int, Accusation]] = {}
         self.banned: set[int] = set()
-        self._made = defaultdict[int, int](int)  # the number of standing accusations of each accuser
+        self._standing_counts = defaultdict[int, int](int)  # by accuser
         self._standing = deque[Accusation]()  # the oldest first
         # The traders that have reached `q` accusers since the last call of `due`.
-        self._reached: list[int] = []
+        self._newly_at_quorum: list[int] = []
 
     def missing(self, accused: int) -> int:
         """Return the number of further accusers that would ban a trader."""
@@ -60,18 +60,21 @@ class Tally:
 
     def left(self, accuser: int) -> float:
         """Return the number of accusations that a trader can still make; infinite without a quota."""
-        return self.quota - self._made[accuser]
+        return self.quota - self._standing_counts[accuser]
 
     def add(self, accusation: Accusation) -> bool:
         """Count an accusation, unless it is beyond the quota or repeats a standing one. Return whether it counts."""
         _, accuser, accused, _ = accusation
-        if accuser == accused or not self.left(accuser) or accuser in self.against.get(accused, ()):
+        if accuser == accused or self.left(accuser) == 0:
             return False
+        if accuser in self.against.get(accused, ()):  # it repeats a standing accusation
+            return False
+
         self.against.setdefault(accused, {})[accuser] = accusation
-        self._made[accuser] += 1
+        self._standing_counts[accuser] += 1
         self._standing.append(accusation)
-        if not self.missing(accused):
-            self._reached.append(accused)
+        if self.missing(accused) == 0:
+            self._newly_at_quorum.append(accused)
         return True
 
     def lapse(self, period: int) -> None:
@@ -79,15 +82,16 @@ class Tally:
         while self._standing and self._standing[0].period <= period:
             _, accuser, accused, _ = self._standing.popleft()
             del self.against[accused][accuser]
-            self._made[accuser] -= 1
-            if self.missing(accused):
+            self._standing_counts[accuser] -= 1
+            if self.missing(accused) > 0:
                 self.banned.discard(accused)
 
     def due(self) -> list[int]:
         """Return the traders that have reached enough accusers since the last call, and are not banned yet."""
-        if not self._reached:
+        if not self._newly_at_quorum:
             return []
-        reached = dict.fromkeys(self._reached)  # each trader once, in order
-        self._reached = []
-        with_quorum = [trader for trader in reached if not self.missing(trader)]
+        reached = dict.fromkeys(self._newly_at_quorum)  # each trader once, in order
+        self._newly_at_quorum = []
+        # Some of their accusations may have lapsed in the meantime.
+        with_quorum = [trader for trader in reached if self.missing(trader) == 0]
         return [trader for trader in with_quorum if trader not in self.banned]

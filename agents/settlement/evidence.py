@@ -142,10 +142,15 @@ def contradictions(statements: Iterable[Statement], keys: Keys) -> dict[int, Evi
     for statement in statements:
         signer = statement.signature.signer
         topic = signer, statement.kind, statement.number
-        earlier = first_statements.setdefault(topic, statement)
+        if topic not in first_statements:
+            first_statements[topic] = statement
+            continue
+
+        earlier = first_statements[topic]
         if earlier is statement or signer in evidence:
             continue
-        if not earlier.is_genuine(keys):  # somebody else wrote it, perhaps to hide the contradiction
+        if not earlier.is_genuine(keys):
+            # A forged statement must not hide a contradiction between later ones, so it is replaced.
             first_statements[topic] = statement
         elif convicted(earlier, statement, keys) is not None:
             evidence[signer] = Evidence(earlier, statement)

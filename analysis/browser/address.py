@@ -63,7 +63,8 @@ class Address:
             if str(getattr(scenario, key)) != str(scenario.default_of(key))
         }
         if isinstance(scenario, FittedScenario) and scenario.has_fitted_default:
-            # The address must name even the default network. Otherwise, the model would choose its size.
+            # A parameter of this scenario follows the size of the network. If the address left out the default
+            # network, the model would choose the size of the network instead.
             settings["network"] = format_as_typed(scenario.network)
         return cls(name, settings, seed, replicate, step)
 
@@ -104,6 +105,7 @@ class Address:
         InputError
             If a setting is invalid.
         """
+        # A Mesa model whose constructor accepts any parameter gets a field for each of these settings.
         scenario_class = add_open_parameters(model, self.settings).Scenario
         scenario = scenario_class(**{key: text_to_value(text) for key, text in self.settings.items()})
         scenario.log_notes()
@@ -147,11 +149,14 @@ class Address:
 
 
 def _format_setting(scenario: Scenario, key: str) -> str:
-    """Return the text of a setting. The user's code gets its tuples back as tuples."""
+    """Return the text of a setting.
+
+    An object with parameters from accord's own classes has its usual text form, such as "ring(n=12)". Other values need
+    `format_parameter`, which writes tuples as tuples if the user's code could tell them from lists.
+    """
     value = getattr(scenario, key)
-    if has_own_code(value) or not isinstance(value, Parameters):
-        return format_parameter(scenario, key)
-    return str(value)
+    is_built_in_object = not has_own_code(value) and isinstance(value, Parameters)
+    return str(value) if is_built_in_object else format_parameter(scenario, key)
 
 
 def _parse_whole_number(key: str, text: str) -> int:

@@ -66,10 +66,13 @@ class Allowance:
         """
         if not any(speaker.needs_server for speaker in find_language_model_parts(scenario)):
             return nullcontext
-        if Address.of(address.model, scenario, address.seed, address.replicate) == self.named:
+        # `Address.of` writes the settings in one standard form, and leaves out the step and the moves.
+        run_address = Address.of(address.model, scenario, address.seed, address.replicate)
+        if run_address == self.named:
             return self._permit_requests
         if self.results is None:
             raise InputError(_REFUSAL)
+        # Any other run may only read the answers that are recorded in the results folder.
         return partial(using, _OnlyRecorded(self.results))
 
     @contextmanager

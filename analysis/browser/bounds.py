@@ -11,7 +11,7 @@ from ...models.limits import LINKS, PARTIES, LargeSize
 
 __all__ = ["require_watchable"]
 
-_FIX = "or run the model without the browser: accord sweep"
+_SWEEP_ADVICE = "or run the model without the browser: accord sweep"
 _COUNT = 1_000_000  # limit of each whole-number parameter, such as the number of traders, levels or events
 _UNLIMITED_FIELDS = ("seed", "salt", "keys", "max_steps")  # large values need no memory at the start
 
@@ -27,7 +27,7 @@ def require_watchable(parameters: Parameters) -> None:
     """
     # `accord.models.limits` creates a LargeSize only to report a size above the browser's limit.
     if isinstance(parameters, LargeSize):
-        raise InputError(f"{parameters.refusal}, {_FIX}")
+        raise InputError(f"{parameters.refusal}, {_SWEEP_ADVICE}")
 
     # The size of a network is the pair of its numbers of nodes and edges.
     size = getattr(parameters, "size", None)
@@ -40,8 +40,10 @@ def require_watchable(parameters: Parameters) -> None:
 
     for name, count, limit in counts_and_limits:
         if count > limit:
+            # An object with a size, such as a network, is named with its parameters: "complete(n=20000)".
             owner = str(parameters) if size else get_name_for_errors(type(parameters))
+            count_text = shorten_text(f"{round(count):,}")
             raise InputError(
-                f"{owner}: {name}={shorten_text(f'{round(count):,}')} is above the browser's limit of {limit:,}; "
-                f"use a smaller value, {_FIX}"
+                f"{owner}: {name}={count_text} is above the browser's limit of {limit:,}; "
+                f"use a smaller value, {_SWEEP_ADVICE}"
             )

@@ -49,8 +49,11 @@ def listed(
 ) -> list[Listed]:
     """Return one page of the list of the given runs. Pages are counted from 0."""
     page_runs = runs.iloc[page * MOST : (page + 1) * MOST]
+    # A factor with a single level is the same in all runs, so the list leaves it out.
     setting_columns = [
-        name for name in ("run", *result.factors, "replicate", "status") if _can_vary(result, name)
+        name
+        for name in ("run", *result.factors, "replicate", "status")
+        if not _is_constant_factor(result, name)
     ]
     result_columns = [*find_headlines(result).names, *list_properties(result), "steps"]
     if "value" in runs.columns:
@@ -61,14 +64,16 @@ def listed(
         if name not in setting_columns
     }
     level_names = {name: name_levels(result, name, page_runs[name]) for name in setting_columns}
+    named_runs = page_runs.assign(**level_names).to_dict("records")
 
     rows = []
-    for index, row in enumerate(page_runs.assign(**level_names).to_dict("records")):
-        cells = {heading(name): number(row[name]) for name in setting_columns}
-        cells |= {title: column[index] for title, column in texts_by_title.items()}
-        error = row["error"] if isinstance(row["error"], str) else ""
+    for index, run in enumerate(named_runs):
+        # `heading` and `number` write the name of a column and a value as texts for the reader.
+        cells = {heading(name): number(run[name]) for name in setting_columns}
+        cells |= {title: texts[index] for title, texts in texts_by_title.items()}
+        error = run["error"] if isinstance(run["error"], str) else ""  # a missing value unless the run failed
         try:
-            address = reopened(result, row["run"], models)
+            address = reopened(result, run["run"], models)
             rows.append(Listed(cells, address, wrong="", error=error))
         except InputError as reason:
             rows.append(Listed(cells, address=None, wrong=str(reason), error=error))
@@ -83,12 +88,12 @@ def table(rows: Sequence[Listed]) -> str:
     head = "".join(f"<th>{escape(title)}</th>" for title in rows[0].cells)
     body = []
     for row in rows:
-        run_number, *cells = map(escape, row.cells.values())
+        run_number, *other_texts = map(escape, row.cells.values())
         first_cell = f'<a href="{escape(row.address.link)}">{run_number}</a>' if row.address else run_number
-        entries = "".join(map(_format_cell, cells))
-        body.append(f"<tr><td>{first_cell}</td>{entries}</tr>")
+        other_cells = "".join(map(_format_cell, other_texts))
+        body.append(f"<tr><td>{first_cell}</td>{other_cells}</tr>")
         body += [
-            f'<tr><td></td><td class="note" colspan="{len(cells)}">{escape(note)}</td></tr>'
+            f'<tr><td></td><td class="note" colspan="{len(other_texts)}">{escape(note)}</td></tr>'
             for note in (row.error, row.wrong)
             if note
         ]
@@ -107,6 +112,5 @@ def _format_results(result: Result, runs: pd.DataFrame, name: str) -> list[str]:
         return [number(value) for value in runs[name]]
 
 
-def _can_vary(result: Result, column: str) -> bool:
-    """Return False only for a factor with a single level, which the list leaves out."""
-    return column not in result.factors or len(result.factors[column]) > 1
+def _is_constant_factor(result: Result, column: str) -> bool:
+    return column in result.factors and len(result.factors[column]) <= 1

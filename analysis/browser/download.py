@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 
 __all__ = ["frames_of"]
 
+# A reader takes a model, and returns an array with the present value of each party, or None if there are no values.
 _Reader = Callable[[Any], Any]
 
 
@@ -38,7 +39,7 @@ def frames_of(playback: Playback) -> bytes:
     prices or other values have these instead of opinions. A traitor has the value that it says, as in the charts.
     The archive also contains the address of the present step.
     """
-    omission = ""
+    omission = ""  # the text of missing.txt, which says what the archive lacks
     with playback.lock:
         model = playback.model
         record = model.recorded()
@@ -48,17 +49,11 @@ def frames_of(playback: Playback) -> bytes:
             "parties": record.parties,
         }
         # A page records only what its charts need. If frames are missing, the run is repeated with all of them.
-        # `guard_repeat` raises SideEffectError if the user's code has side effects in this repetition.
-        if not model.frame_outcomes.keys() <= model.record:
+        # `frame_outcomes` has all frames that the model declares, and `model.record` names the recorded ones.
+        has_all_frames = model.frame_outcomes.keys() <= model.record
+        if not has_all_frames:
             try:
-                with guard_repeat(type(model), model.scenario):
-                    repetition = Playback(
-                        playback.kind,
-                        playback.address.at(0),
-                        [*model.frame_outcomes],
-                        scenario=playback.scenario,
-                    )
-                    repetition.go(playback.step)
+                repetition = _repeat_with_all_frames(playback)
                 record = repetition.model.recorded()
             except SideEffectError as error:
                 omission = f"Some frames are missing: {error}.\n"
@@ -68,20 +63,19 @@ def frames_of(playback: Playback) -> bytes:
 
     # This frame has one row for each table of the model: its name, and its columns as JSON.
     tables = frames.pop(Detail.TABLES, {"table": (), "columns": ()})
-    frames_and_tables = [
-        *frames.items(),
-        *zip(tables["table"], map(json.loads, tables["columns"]), strict=True),
-    ]
+    frames_and_tables = list(frames.items())
+    for name, columns_json in zip(tables["table"], tables["columns"], strict=True):
+        frames_and_tables.append((name, json.loads(columns_json)))
 
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
         for name, columns in frames_and_tables:
             if columns:
                 archive.writestr(_choose_file_name(archive, name), format_csv(pd.DataFrame(columns)))
-        for name, values_of in _choose_readers(model).items():
+        for name, read_values in _choose_readers(model).items():
             try:
                 with guard_repeat(type(model), model.scenario):
-                    _write_values(archive, name, values_of, playback)
+                    _write_values(archive, name, read_values, playback)
             except SideEffectError as error:
                 omission += f"The {name} of some or all steps are missing: {error}.\n"
         if omission:
@@ -90,14 +84,30 @@ def frames_of(playback: Playback) -> bytes:
     return buffer.getvalue()
 
 
+def _repeat_with_all_frames(playback: Playback) -> Playback:
+    """Repeat a run up to its present step, and record every frame that its model declares.
+
+    Raises SideEffectError if the user's code has side effects in the repetition.
+    """
+    model = playback.model
+    with guard_repeat(type(model), model.scenario):
+        start = playback.address.at(0)
+        repetition = Playback(playback.kind, start, [*model.frame_outcomes], scenario=playback.scenario)
+        repetition.go(playback.step)
+    return repetition
+
+
 def _choose_file_name(archive: ZipFile, name: str) -> str:
-    """Return the name for a further table. A user's model chooses the names of its frames."""
+    """Return a safe file name that the archive does not have yet. A user's model can give its frames any names."""
     taken_names = [file.removesuffix(".csv") for file in archive.namelist()]
     return f"{file_name(name, taken_names)}.csv"
 
 
 def _complete_deal_frame(model: "DealingModel", frame: Any) -> Any:
-    """Return the frame of the deals. If it has the rows of `model.deals`, it also gets their numbers and rounds."""
+    """Return the recorded frame of the deals with the further columns that `model.deals` provides.
+
+    If the frame is empty, only these columns are returned. If its rows are other deals, it is returned unchanged.
+    """
     deals = model.deals
     columns: dict[str, list[Any]] = {"deal": list(range(1, len(deals) + 1))}
     columns["parties"] = [model.format_party_names(deal.parties) for deal in deals]
@@ -118,7 +128,8 @@ def _choose_readers(model: "AgreementModel") -> dict[str, _Reader]:
         if noun:
             readers[noun.replace(" ", "-")] = _read_shown_values
 
-    # `has` lists the features that a model declares. Without any, these attributes could mean anything.
+    # `has` lists the features that a model declares. If it declares none, as a plain Mesa model does, attributes with
+    # the names `opinions` and `positions` could mean anything. Two dimensions mean that each party has a vector.
     if model.has:
         if np.ndim(getattr(model, "opinions", 0)) == 2:
             readers["opinions"] = lambda run: shown_opinions(run, run.opinions)
@@ -138,7 +149,7 @@ def _read_shown_values(model: "AgreementModel") -> Any:
     return None if values is None else shown_opinions(model, values)
 
 
-def _write_values(archive: ZipFile, name: str, values_of: _Reader, playback: Playback) -> None:
+def _write_values(archive: ZipFile, name: str, read_values: _Reader, playback: Playback) -> None:
     """Write what each party held at each step. Vectors have one row for each coordinate.
 
     The run is repeated, because a playback keeps only some steps.
@@ -150,16 +161,19 @@ def _write_values(archive: ZipFile, name: str, values_of: _Reader, playback: Pla
         TextIOWrapper(file, "utf-8", newline="") as text_file,
     ):
         write_row = csv.writer(text_file, lineterminator="\n").writerow
-        values = values_of(run.model)
+        values = read_values(run.model)
         parties = range(0 if values is None else len(values))
         has_vectors = np.ndim(values) == 2
         key_columns = ["step", "coordinate"] if has_vectors else ["step"]
-        text_file.write(format_csv(pd.DataFrame(columns=[*key_columns, *map(run.model.label, parties)])))
+        header = [*key_columns, *map(run.model.label, parties)]
+        text_file.write(format_csv(pd.DataFrame(columns=header)))
+
         while values is not None:
-            for coordinate, row in enumerate(np.atleast_2d(values.T).tolist()):
+            rows_by_coordinate = np.atleast_2d(values.T).tolist()  # one column for each party
+            for coordinate, row in enumerate(rows_by_coordinate):
                 cells = ["" if value != value else value for value in row]  # only NaN differs from itself
                 write_row([run.step, coordinate, *cells] if has_vectors else [run.step, *cells])
             if run.step >= last_step:
                 break
             run.go(run.step + 1)
-            values = values_of(run.model)
+            values = read_values(run.model)

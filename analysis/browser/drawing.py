@@ -9,6 +9,7 @@ import solara
 __all__ = ["Drawing"]
 
 
+# Solara passes the arguments to the Vue component in chart.vue, which does the drawing. The function needs no body.
 @solara.component_vue("chart.vue")
 def _Chart(
     option: str,
@@ -39,13 +40,14 @@ def Drawing(
     ECharts is slow with thousands of marks. The page therefore paints a series of circles itself if it has the entry
     ``"crowd": True``. Such a chart needs a continuous colour scale, and its first series must be a flat list of links.
     """
-    # The page gets texts, because Solara and Vue would visit each number of a chart several times in each step.
     links = ""
     if any("crowd" in series for series in option.get("series", ())):
-        # The links are a separate argument, so that Solara sends them only if they have changed.
+        # The first series draws the links of a network.
+        # It is a separate argument, so that Solara sends it only if it has changed.
         link_series, *other_series = option["series"]
         links = _format_json(link_series)
         option = {**option, "series": other_series}
+    # The chart is sent as JSON text. Otherwise, Solara and Vue would visit each of its numbers several times a step.
     return _Chart(
         option=_format_json(option),
         links=links,
@@ -63,5 +65,7 @@ def _format_json(data: Mapping[str, Any]) -> str:
     # `default` converts the numbers and arrays of NumPy.
     text = json.dumps(data, separators=(",", ":"), default=lambda number: number.tolist())
     if "NaN" in text or "Infinity" in text:
-        return json.dumps(json.loads(text, parse_constant=lambda _: None))
+        # The parser calls `parse_constant` for NaN, Infinity and -Infinity.
+        finite_data = json.loads(text, parse_constant=lambda _: None)
+        return json.dumps(finite_data)
     return text

@@ -24,16 +24,17 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     axes: dict[str, Any] = {}
     for name in ("xAxis", "yAxis"):
         present_axes, earlier_axes = _list_axes(now[name]), _list_axes(earlier[name])
-        types = [axis["type"] for axis in present_axes]
-        if types != [axis["type"] for axis in earlier_axes] or types[0] == "category":
+        present_types = [axis["type"] for axis in present_axes]
+        earlier_types = [axis["type"] for axis in earlier_axes]
+        if present_types != earlier_types or present_types[0] == "category":
             return now
         joined = [_join_axes(*pair) for pair in zip(present_axes, earlier_axes, strict=True)]
         axes[name] = joined if isinstance(now[name], list) else joined[0]
 
-    # Lines with the entry "encode" read their points from a dataset. That of the earlier run gets the index 1.
-    datasets = {}
-    if "dataset" in earlier:
-        datasets = {"dataset": [now["dataset"], earlier["dataset"]]}
+    # A line has its points in its entry "data", or names columns of the chart's dataset in its entry "encode".
+    # In the joint chart, the dataset of the earlier run has the index 1.
+    has_dataset = "dataset" in earlier
+    datasets = {"dataset": [now["dataset"], earlier["dataset"]]} if has_dataset else {}
     legend = now.get("legend", {})
     legend_names = [*legend.get("data", ()), _LEGEND_NAME]
     return {
@@ -41,7 +42,7 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
         **axes,
         **datasets,
         "legend": {**legend, "type": "scroll", "data": legend_names},  # "scroll" keeps it in one line
-        "series": [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=bool(datasets))],
+        "series": [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=has_dataset)],
     }
 
 
@@ -62,16 +63,15 @@ def _join_axes(present: dict[str, Any], earlier: dict[str, Any]) -> dict[str, An
 
 
 def _draw_in_grey(series: list[dict[str, Any]], *, has_dataset: bool) -> Iterator[dict[str, Any]]:
-    """Yield the measured lines of an earlier run in grey. Theoretical lines are left out.
-
-    They have the entry "silent", with which ECharts ignores the mouse.
-    """
+    """Yield the measured lines of an earlier run in grey. Empty lines and theoretical lines are left out."""
+    dataset_entry = {"datasetIndex": 1} if has_dataset else {}
     for line in series:
+        # Theoretical lines are recognised by the entry "silent", with which ECharts ignores the mouse.
         is_measured = line["type"] in ("line", "scatter") and not line.get("silent")
         if is_measured and ("encode" in line or line["data"]):
             yield {
                 **line,
-                **({"datasetIndex": 1} if has_dataset else {}),
+                **dataset_entry,
                 "name": _LEGEND_NAME,
                 "color": GREY,
                 "lineStyle": {"width": 1.2, "opacity": 0.45, "color": GREY},

@@ -4,6 +4,7 @@ import gzip
 import json
 import re
 from base64 import b64encode
+from collections.abc import Sequence
 from html import escape
 from pathlib import Path
 from sys import maxsize
@@ -19,6 +20,7 @@ from .scenes import side_of, views_in
 from .site import purpose
 from .story import happened
 from .transcript import said
+from .views import View
 
 __all__ = ["film"]
 
@@ -29,25 +31,56 @@ _MAX_FRAMES = 120  # a longer run shows evenly spaced steps
 
 def film(playback: Playback) -> bytes:
     """Return an HTML page that plays the run. A run that is too long to compute it here ends earlier."""
-    from solara.server import cdn_helper, settings
-
     run = Playback(playback.kind, playback.address.at(0), scenario=playback.scenario)
     run.go(maxsize, within=_MAX_SECONDS)  # to the end of the run
+
+    # A scene is a prepared example. It has two runs, its sides: its own run, and a counterpart with one change.
+    scene_and_side = side_of(playback.canonical)
+    if scene_and_side is not None:
+        scene, side = scene_and_side
+        content = _record_content(run, views_in(scene, run.model))
+        title = side.title
+        about = side.question
+        answer = side.happens if side is scene.counterpart else f"{side.happens} {scene.explains}"
+    else:
+        content = _record_content(run, views_in(None, run.model))
+        title = heading(playback.address.model)
+        about = purpose(playback.kind)
+        answer = ""
+
+    compressed_content = gzip.compress(json.dumps(content).encode(), mtime=0)
+    replacements = {
+        "answer": escape(answer),
+        "title": escape(title),
+        "about": escape(about),
+        "source": escape(f"Made with accord {__version__}: {playback.canonical.link}"),
+        "echarts": _read_echarts_script(),
+        "theme": _read_theme_script(),
+        "data": b64encode(compressed_content).decode(),
+    }
+    page = (_HERE / "film.html").read_text(encoding="utf-8")
+    # The page has placeholders such as {{title}}.
+    return re.sub(r"{{(\w+)}}", lambda match: replacements[match[1]], page).encode()
+
+
+def _record_content(run: Playback, views: Sequence[View]) -> dict[str, Any]:
+    """Replay a run up to its present step, and return the texts and charts that film.html shows.
+
+    A frame has the story of one step, and the number of offers so far. Each view has one chart for each frame.
+    """
     palette = run.trail.palette  # all frames have the colours of the whole run
     steps = thinned(run.step + 1, _MAX_FRAMES)
 
-    # If the run belongs to a scene, its side is the scene's own run or the counterpart with one change.
-    scene_and_side = side_of(playback.canonical)
-    views = views_in(scene_and_side[0] if scene_and_side else None, run.model)
-    # A frame has the story of a step, and the number of offers so far. Each view has one chart for each frame.
     frames: list[dict[str, Any]] = []
     charts_by_view: list[list[Any]] = [[] for _ in views]
     for step in steps:
         run.go(step)
         run.trail.palette = palette
+        # Only the last frame compares the results with those of the same run without lies.
         without_lies = repeat_without_lies(run.model) if step == steps[-1] else None
         story = happened(run.model, build_tiles(run.model, without_lies))
-        frames.append({"step": step, "story": story, "offers": len(said(run))})
+        offer_count = len(said(run))  # `said` returns the moves so far if the run is a negotiation
+        frames.append({"step": step, "story": story, "offers": offer_count})
         for view, charts in zip(views, charts_by_view, strict=True):
             charts.append(view(run))
 
@@ -61,32 +94,21 @@ def film(playback: Playback) -> bytes:
         for view, charts in zip(views, charts_by_view, strict=True)
     ]
     offers = [str(offer) for offer in said(run)]
-    content = {"frames": frames, "views": view_entries, "offers": offers}
-    packed = gzip.compress(json.dumps(content).encode(), mtime=0)
+    return {"frames": frames, "views": view_entries, "offers": offers}
 
-    echarts = cdn_helper.get_path(settings.assets.proxy_cache_dir, "echarts@5.4.0/dist/echarts.min.js")
-    # The film copies the definition of the charts' theme from the JavaScript of the page.
+
+def _read_echarts_script() -> str:
+    """Return the JavaScript of Apache ECharts, in a form that can stand inside a <script> element."""
+    from solara.server import cdn_helper, settings
+
+    path = cdn_helper.get_path(settings.assets.proxy_cache_dir, "echarts@5.4.0/dist/echarts.min.js")
+    script: str = path.read_text(encoding="utf-8")
+    return script.replace("</script", r"<\/script")
+
+
+def _read_theme_script() -> str:
+    """Return the JavaScript statement in chart.vue that defines the theme of the charts."""
     chart_source = (_HERE / "chart.vue").read_text(encoding="utf-8")
-    theme = re.search(r"const accordTheme = .*?\n}\);\n", chart_source, re.DOTALL)
-
-    if scene_and_side:
-        scene, side = scene_and_side
-        title = side.title
-        about = side.question
-        answer = side.happens if side is scene.counterpart else f"{side.happens} {scene.explains}"
-    else:
-        title = heading(playback.address.model)
-        about = purpose(playback.kind)
-        answer = ""
-    replacements = {
-        "answer": escape(answer),
-        "title": escape(title),
-        "about": escape(about),
-        "source": escape(f"Made with accord {__version__}: {playback.canonical.link}"),
-        "echarts": echarts.read_text(encoding="utf-8").replace("</script", r"<\/script"),
-        "theme": theme[0] if theme else "",
-        "data": b64encode(packed).decode(),
-    }
-    page = (_HERE / "film.html").read_text(encoding="utf-8")
-    # The page has placeholders such as {{title}}.
-    return re.sub(r"{{(\w+)}}", lambda match: replacements[match[1]], page).encode()
+    # The statement ends with the first line that is "});".
+    statement = re.search(r"const accordTheme = .*?\n}\);\n", chart_source, re.DOTALL)
+    return statement[0] if statement else ""

@@ -23,7 +23,9 @@ if TYPE_CHECKING:
 
 __all__ = ["Script", "Waiting", "best_reply", "has_person", "next_game", "recorded_moves"]
 
-# The parameter beta of the next opponent, by that of the present one. It decides how early a tactic concedes.
+# The parameter beta decides how early a tactic concedes. The table gives the beta of the next opponent for that of the
+# present one. After any other opponent, the series begins with `_FIRST_BETA`.
+_FIRST_BETA = 0.2
 _NEXT_BETA = {0.2: 3, 3: 0.05, 0.05: 1, 1: 0.5}
 _MAX_ROUNDS = 100  # largest number of rounds that the search for the best reply plays
 
@@ -71,22 +73,23 @@ def recorded_moves(replay: Callable[[], object]) -> tuple[str, ...]:
     return tuple(moves)
 
 
-def _has_rivals(scenario: "Scenario") -> "TypeGuard[NegotiationScenario]":
+def _is_negotiation(scenario: "Scenario") -> "TypeGuard[NegotiationScenario]":
     return hasattr(scenario, "rivals")
 
 
 def next_game(address: Address, scenario: "Scenario") -> Address:
     """Return the address of a new game: with the next opponent, or else with other random numbers."""
-    assert _has_rivals(scenario)
-    # The tactic of a person `speaks`, so the opponent's tactic is in the other field.
-    fields = [field for field in ("rivals", "tactic") if not getattr(scenario, field).speaks]
+    assert _is_negotiation(scenario)
+    # `tactic` is the tactic of the first party of a session, and `rivals` that of the others. Persons and language
+    # models have tactics that `speak`, so the opponent is the program in the field whose tactic does not.
+    program_fields = [field for field in ("rivals", "tactic") if not getattr(scenario, field).speaks]
     lacks_roles = scenario.capacity is not None and not scenario.roles
-    if len(fields) != 1 or lacks_roles:  # no field has the opponent's tactic
+    if len(program_fields) != 1 or lacks_roles:  # no single field has the opponent's tactic
         return Address(address.model, address.settings, address.seed + 1)
 
-    (opponent_field,) = fields
+    (opponent_field,) = program_fields
     opponent = getattr(scenario, opponent_field)
-    beta = _NEXT_BETA.get(getattr(opponent, "beta", 0), 0.2)
+    beta = _NEXT_BETA.get(getattr(opponent, "beta", 0), _FIRST_BETA)
     return Address(address.model, {**address.settings, opponent_field: f"time-dependent(beta={beta})"})
 
 
@@ -98,21 +101,25 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
     """
     # A table is one session of the negotiation. In a duel, a person meets one program that does not speak.
     table = model.tables[0]
-    is_duel = len(model.tables) == 1 and sorted(table.speaks) == [False, True] and find_persons(table)
+    has_one_program = sorted(table.speaks) == [False, True]  # two parties, of which exactly one speaks
+    is_duel = len(model.tables) == 1 and has_one_program and find_persons(table)
     if not is_duel or type(model.scenario.procedure) is not AlternatingOffers:
         return []
 
     seat = find_persons(table)[0]
+    opponent_seat = 1 - seat
     rounds = min(table.deadline or _MAX_ROUNDS, _MAX_ROUNDS)
     # The Pareto-optimal offers, from the best for the person to the best for the opponent.
-    offers = frontier(table.bargain.profiles[seat], table.profiles[1 - seat]).tolist()
+    offers = frontier(table.bargain.profiles[seat], table.profiles[opponent_seat]).tolist()
     plays = [table]  # the person's own play, and then all tried plays that end with a deal
 
     def try_play(turns: int, act: Act) -> bool:
         """Demand everything for some turns, and then act. If this gives a deal, add the play and return True."""
         replay = type(model)(model.scenario, rng=address.seed, replicate=address.replicate)
         turn = replay.wait_for([table.nodes[seat]])
-        for move in [offers[0]] * turns + [act]:
+        highest_demand = offers[0]
+        for move in [highest_demand] * turns + [act]:
+            # `turn` is None when the run is over. The person cannot accept before the opponent has made an offer.
             if not turn or (move is Answer.ACCEPT and turn.offer is None):
                 break
             turn = replay.move(move)
@@ -132,10 +139,15 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
         return []
 
     best = max(plays, key=lambda play: play.gains()[seat])
-    rival = table.tactics[1 - seat]
-    is_exact = rival.keeps_to_plan and not getattr(rival, "trade_off", 0) and rounds == table.deadline
-    won = format_points(max(best.gains()[seat], 0))
-    if best is table or best.gains()[seat] <= 0:
+    best_gain = best.gains()[seat]
+    # The search has found the best of all plays if it reached the deadline, and the opponent's offers do not depend on
+    # the person's. An opponent with a `trade_off` adapts its offers to what the person seems to like.
+    opponent = table.tactics[opponent_seat]
+    ignores_person = opponent.keeps_to_plan and not getattr(opponent, "trade_off", 0)
+    is_exact = ignores_person and rounds == table.deadline
+
+    won = format_points(max(best_gain, 0))
+    if best is table or best_gain <= 0:
         opening = "No play wins" if is_exact else "accord found no play that wins"
         return [f"{opening} more than {won} against this opponent."]
     assert best.deal is not None
@@ -146,4 +158,5 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
 
 def has_person(scenario: object) -> bool:
     """Return whether a person is a party of a scenario."""
+    # `find_language_model_parts` also finds persons. Only a person needs no server.
     return any(not speaker.needs_server for speaker in find_language_model_parts(scenario))

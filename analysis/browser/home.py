@@ -52,18 +52,26 @@ def Home() -> None:
             unsafe_innerHTML="Watch how negotiators, servers and traitors reach agreement, and how they fail.",
         )
         if SITE.results is not None:
+            # The text of an empty selection is the address of the page of results.
             with solara.Link(str(Selection()), classes=["accord-card"]):
                 solara.HTML(tag="b", unsafe_innerHTML="Results of a sweep")
                 solara.HTML(tag="span", unsafe_innerHTML=escape(f"Runs in {SITE.results}"))
 
-        listed = [name for names in TOPICS.values() for name in names]
-        # a user's model can have the name of a built-in one
-        built_in = {name for name in listed if SITE.models[name] is models[name]}
-        of_user = tuple(name for name in SITE.models if name not in built_in)
-        topics = {topic: tuple(name for name in names if name in built_in) for topic, names in TOPICS.items()}
-        for topic, names in {"Your model": of_user, **topics}.items():
+        for topic, names in _group_models_by_topic().items():
             if names:
                 Topic(topic, names).key(topic)
+
+
+def _group_models_by_topic() -> dict[str, tuple[str, ...]]:
+    """Return the names of the site's models by topic, beginning with the user's own models."""
+    # A user's model can replace a built-in one of the same name, so the classes are compared.
+    names_in_topics = [name for names in TOPICS.values() for name in names]
+    built_in = {name for name in names_in_topics if SITE.models[name] is models[name]}
+
+    names_by_topic = {"Your model": tuple(name for name in SITE.models if name not in built_in)}
+    for topic, names in TOPICS.items():
+        names_by_topic[topic] = tuple(name for name in names if name in built_in)
+    return names_by_topic
 
 
 @solara.component
@@ -81,7 +89,9 @@ def Topic(topic: str, names: tuple[str, ...]) -> None:
                         unsafe_innerHTML="Agree with an employer on your salary and your holidays. You have ten "
                         "rounds, and you can get 0 to 100 points. Afterwards, you see how many you could have won.",
                     )
-            for scene in map(named, FIRST):
+            # `FIRST` has the names of the scenes on this page. The `side` of a scene has its main run.
+            for scene_name in FIRST:
+                scene = named(scene_name)
                 if scene.side.run.model in built_in:
                     Card(scene).key(scene.name)
         with solara.Div(classes=["accord-models"]):
@@ -128,7 +138,7 @@ def picture_of(scene: str) -> Mapping[str, Any]:
         if key in chart:
             picture[key] = _hide_component(chart[key])
     picture["series"] = [
-        {**series, "label": hidden, "endLabel": hidden, "silent": True, **_strip_labels(series)}
+        {**_strip_data_labels(series), "label": hidden, "endLabel": hidden, "silent": True}
         for series in chart["series"]
     ]
     return picture
@@ -141,9 +151,11 @@ def _hide_component(component: Any) -> Any:
     return {**component, "show": False}
 
 
-def _strip_labels(series: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the entry "data" of a series without labels, as a dict; empty if the series has no such entry."""
-    return {"data": list(map(_strip_label, series["data"]))} if "data" in series else {}
+def _strip_data_labels(series: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return a series whose data items have no labels of their own."""
+    if "data" not in series:
+        return series
+    return {**series, "data": [_strip_label(item) for item in series["data"]]}
 
 
 def _strip_label(item: Any) -> Any:

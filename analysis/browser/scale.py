@@ -16,6 +16,7 @@ __all__ = ["KINDS", "build_colour_scale", "categories", "gradient"]
 
 KINDS = (BLUE, ORANGE, GREEN, "#56B4E9", "#F0E442", PURPLE, BLACK)
 """The colours of categories. Vermilion is reserved for traitors."""
+# Nine evenly spaced colours of the colour map for values. ECharts interpolates between them.
 _SHADES = [to_hex(colormaps[VALUES](share)) for share in np.linspace(0, 1, 9)]
 
 
@@ -66,13 +67,15 @@ def build_colour_scale(
     palette = (palette or Palette()).add_values(values)
     if palette.is_numeric:
         numbers = [_round_if_finite(value) for value in values]
-        low, high = (round(end, 6) for end in palette.ends or (0.0, 0.0))
+        ends = palette.ends or (0.0, 0.0)  # the smallest and the largest value so far, if there is any
+        low, high = (round(end, 6) for end in ends)
         return numbers, gradient(low, high, dimension=dimension, ends=(f"{low:.4g}", f"{high:.4g}"))
 
+    # Each category gets the next colour. The colours repeat if there are many categories.
     colours = dict(zip(palette.list_kinds(values), cycle(KINDS)))
     if ground in colours:
         colours[ground] = GROUND
     scale = categories(colours, dimension=dimension)
-    # The colours repeat if there are many categories. The legend is hidden if a colour is needed more than twice.
+    # The legend is hidden if a colour is needed more than twice.
     scale["show"] = len(colours) <= 2 * len(KINDS)
     return [text_of(value) for value in values], scale

@@ -15,8 +15,9 @@ __all__ = ["NUMBER_TYPES", "list_final_results", "prefer_traitor_effects", "resu
 
 NUMBER_TYPES = {"bool": "boolean", "int64": "float64", "float64": "float64"}
 """For each type of a column with numbers, a type that allows missing values."""
-_GAINS = ("honest_gain", "traitor_gain")  # those of a society
-_NO_RESULTS = ("steps", "max_steps")
+# A society is a Mesa model whose agents can be traitors. It records the mean gains of honest agents and of traitors.
+_GAINS = ("honest_gain", "traitor_gain")
+_STEP_COLUMNS = ("steps", "max_steps")  # they have numbers, but are not reporters of a Mesa model
 
 
 def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> list[str]:
@@ -34,44 +35,63 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     if issubclass(kind, MesaModel):
         numbers = _order_mesa_results(numbers, runs)
 
-    columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_").columns}
+    issue_columns = runs.filter(regex="^issue_").columns  # the agreed terms of negotiations
+    columns = {"steps", *kind.outcomes, *numbers, *properties, *issue_columns}
+    # Headlines are the results that a model declares as its most important ones.
     headlines = [*kind.headlines_of(runs), *kind.headlines] if len(runs) else [*kind.headlines]
-    first = [name for name in headlines if _can_compute(name, columns)]
-    return list(dict.fromkeys([*(first or numbers), *properties]))
+    available_headlines = [name for name in headlines if _can_compute(name, columns)]
+    main_results = available_headlines or numbers
+    return list(dict.fromkeys([*main_results, *properties]))
 
 
 def list_final_results(kind: type[AgreementModel], runs: pd.DataFrame, factors: Collection[str]) -> list[str]:
     """Return the results of a finished sweep, beginning with the one that `Result.plot` draws."""
     results = results_of(kind, runs)
-    empty = runs.columns[runs.isna().all()]
-    candidates = [name for name in results if name not in empty]
+    # The lead is the result that is shown first. A result without any value is no candidate for it.
+    empty_columns = runs.columns[runs.isna().all()]
+    candidates = [name for name in results if name not in empty_columns]
     if issubclass(kind, MesaModel):
-        if "traitor_nodes" in kind.outcomes:  # the size of a society never leads, nor do gains that are all 0
-            skipped = ("edges",) if _has_gains(runs) else ("edges", *_GAINS)
-            candidates = [name for name in candidates if name not in skipped]
-        if list_leading_class_gains(runs):
-            candidates = [name for name in candidates if name != "honest_gain"]
+        unsuitable = _list_unsuitable_leads(kind, runs)
+        candidates = [name for name in candidates if name not in unsuitable]
         lead = find_varying_reporter(runs, factors, candidates)
     else:
         lead = find_declared_lead(kind, runs)
+    # False sorts before True, so the candidates come before the other results, and the lead is the first of its group.
     return sorted(results, key=lambda name: (name not in candidates, name != lead))
+
+
+def _list_unsuitable_leads(kind: type[AgreementModel], runs: pd.DataFrame) -> list[str]:
+    """Return the results of a Mesa model that are not shown first, even if they have values."""
+    unsuitable = []
+    is_society = "traitor_nodes" in kind.outcomes
+    if is_society:
+        unsuitable.append("edges")  # it only gives the size of the network
+        if not _has_gains(runs):
+            unsuitable.extend(_GAINS)
+    if list_leading_class_gains(runs):  # the gains of the single classes of agents replace their common mean
+        unsuitable.append("honest_gain")
+    return unsuitable
 
 
 def prefer_traitor_effects(results: list[str], runs: pd.DataFrame, factors: Collection[str]) -> list[str]:
     """Return the results with the changes and honest means of a summary. The replaced gains move to the end."""
-    preferred = add_honest_means(replace_gains_by_changes(results, runs, factors), runs)
+    # The change of a gain is its difference from the runs without traitors. The honest mean of a reporter of agents
+    # is its mean over the honest agents only.
+    with_changes = replace_gains_by_changes(results, runs, factors)
+    preferred = add_honest_means(with_changes, runs)
     return list(dict.fromkeys([*preferred, *results]))
 
 
 def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
     """Return the declared `numbers` of a Mesa model with its reporters. Gains come first unless they are all 0."""
-    reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
-    excluded = {*numbers, *_NO_RESULTS, *list_class_gains(runs), *list_effect_columns(runs)}
-    reporters = [name for name in reported if name not in excluded]
+    # The reporters are the columns with numbers that accord itself has not added to the runs.
+    numeric_columns = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
+    accord_columns = {*numbers, *_STEP_COLUMNS, *list_class_gains(runs), *list_effect_columns(runs)}
+    reporters = [name for name in numeric_columns if name not in accord_columns]
+
+    # If there are gains for single classes of agents, they take the place of "honest_gain".
     class_gains = list_leading_class_gains(runs)
-    gains = [name for name in numbers if name in _GAINS]
-    if class_gains:
-        gains = [*class_gains, "traitor_gain"]
+    gains = [*class_gains, "traitor_gain"] if class_gains else [name for name in numbers if name in _GAINS]
     others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
 
     leading = [*gains, *reporters] if class_gains or _has_gains(runs) else [*reporters, *gains]
@@ -79,8 +99,11 @@ def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
 
 
 def _has_gains(runs: pd.DataFrame) -> bool:
-    return bool(runs.filter(_GAINS).fillna(0).to_numpy().any())
+    """Return whether any run has a gain that is neither 0 nor missing."""
+    gains = runs.filter(_GAINS).fillna(0)
+    return bool(gains.to_numpy().any())
 
 
 def _can_compute(result: str, columns: set[str]) -> bool:
+    """Return whether a result is one of the columns, or a quantity that can be derived from them."""
     return result in columns or (result in quantities and columns.issuperset(quantities[result].needs))

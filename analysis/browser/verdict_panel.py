@@ -6,7 +6,7 @@ from html import escape
 import solara
 from solara.alias import rv
 
-from ...models.verdict import Judgement, Property, Status
+from ...models.verdict import Judgement, Property, Status, Verdict
 from ..labels import heading
 from .playback import Playback
 
@@ -19,6 +19,7 @@ _MAX_NAMED_PARTIES = 5  # largest number of parties in the text
 @solara.component
 def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> None:
     """Name the violated properties above the folded tiles. A click on a tile goes to the step that decided it."""
+    # `frame` is not read. Solara draws the panel again when it changes. `to` moves the playback to a step.
     with playback.lock:
         verdict = playback.model.verdict
         judged = list(zip(verdict.properties, verdict.judgements, strict=True))
@@ -35,9 +36,7 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         is_violated = judgement.status is Status.VIOLATED
         if is_violated:
             violated_names.append(heading(declared.name).lower())
-        # A judgement is vacuous if the run did not test the property. A model with deals (it has `deal_counts`) shows
-        # no tile for such a property.
-        if is_violated or not (judgement.vacuous and verdict.deal_counts):
+        if is_violated or not _is_hidden(judgement, verdict):
             tiles.append(Judged(declared, judgement, text, to).key(declared.name))
     if tiles:
         summary = f"Verdict: {' and '.join(violated_names)} violated" if violated_names else "Verdict"
@@ -48,8 +47,7 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
     # screen readers announce this text when it changes, so it has no numbers that change at every step
     announcements = []
     for declared, judgement in judged:
-        is_hidden = judgement.vacuous and verdict.deal_counts
-        if not _is_pending(judgement, playback) and not is_hidden:
+        if not _is_pending(judgement, playback) and not _is_hidden(judgement, verdict):
             status = declared.in_words(judgement.status, vacuous=judgement.vacuous)
             announcements.append(f"{heading(declared.name)}: {status}.")
     rv.Html(
@@ -62,7 +60,14 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         solara.HTML(tag="small", unsafe_innerHTML=escape(verdict.safety_note))
 
 
+def _is_hidden(judgement: Judgement, verdict: Verdict) -> bool:
+    """Return whether the panel leaves out a property. It does so in models with deals if the run did not test it."""
+    # An untested property has a vacuous judgement. Only models with deals have `deal_counts`.
+    return bool(judgement.vacuous and verdict.deal_counts)
+
+
 def _is_pending(judgement: Judgement, playback: Playback) -> bool:
+    """Return whether later steps of the run can still decide a property."""
     return judgement.status is Status.INCONCLUSIVE and playback.running
 
 
@@ -70,11 +75,12 @@ def _is_pending(judgement: Judgement, playback: Playback) -> bool:
 def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], None]) -> None:
     """Show one property."""
     is_tested = judgement.status is Status.VIOLATED or not judgement.vacuous
-    status, step = (judgement.status.value, judgement.step) if is_tested else ("untested", None)
+    status = judgement.status.value if is_tested else "untested"
+    step = judgement.step if is_tested else None  # the step that decided the property, if any
     classes = f"accord-property {status}"
     hint = f"{each.meaning[:1].upper()}{each.meaning[1:]}."
     if step is not None:
-        classes += " leads"
+        classes += " leads"  # the CSS class of a tile that leads to a step
         hint += f" Click to go to step {step}."
 
     tile = rv.Html(
@@ -88,4 +94,9 @@ def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], 
             solara.HTML(tag="small", unsafe_innerHTML=escape(text)),
         ],
     )
-    rv.use_event(tile, "click", lambda *_: None if step is None else to(step))
+
+    def go_to_step(*_event: object) -> None:
+        if step is not None:
+            to(step)
+
+    rv.use_event(tile, "click", go_to_step)

@@ -20,6 +20,7 @@ __all__ = ["add_tolerance_key", "draw_tolerance_cells", "note_undecided_runs", "
 
 _MAX_NUMBERED_CELLS = 120  # largest number of cells for which the map shows numbers
 _MAX_TICK_DIGITS = 30  # number of digits that fit below a panel; with more, some columns have no label
+# A run is tolerated, or a success, if it agreed and stayed valid.
 _TOLERATED = quantities["tolerated"]
 
 
@@ -31,6 +32,8 @@ def tabulate_worst_attacks(
     The arguments have one entry for each run. The columns `lower` and `upper` are the two ends of the share, and
     `undecided` is the part of the cell to cover.
     """
+    # A success is 1 and a failure is 0. An inconclusive run counts as a failure in `lower`, and as a success in
+    # `upper`. An untested run is missing in both.
     lower, upper = tolerated.compute_range()
     outcomes = DataFrame({"lower": lower, "upper": upper, "untested": lower.isna()}, dtype=float)
     by_attack = outcomes.groupby([rows, traitors, attacks]).mean()
@@ -39,12 +42,13 @@ def tabulate_worst_attacks(
     # different attacks.
     cells = by_attack.groupby(level=[0, 1]).agg({"lower": "min", "upper": "min", "untested": "max"})
     inconclusive = (cells["upper"] - cells["lower"]).fillna(0)  # as a share of the tested runs
-    return cells.assign(undecided=cells["untested"] + inconclusive * (1 - cells["untested"]))
+    tested = 1 - cells["untested"]
+    return cells.assign(undecided=cells["untested"] + inconclusive * tested)
 
 
 def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _TOLERATED.title) -> None:
     """Add a colour bar, and explain the colour of undecided runs if there are any."""
-    mesh = drawn[0].collections[0]
+    mesh = drawn[0].collections[0]  # the coloured cells of the first map
     bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
     bar.set_label(f"{title} (share of runs)")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
@@ -62,9 +66,9 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
     """
     labels = level_labels(share.index)
     percent = 100 * np.array([share, upper], dtype=float)
-    # only shares of exactly 0 and 1 are written as 0 and 100
-    percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent).round()
-    lower_percent, upper_percent = percent
+    # Only shares of exactly 0 and 1 are written as 0 and 100. All others stay between 1 and 99.
+    is_between = (percent > 0) & (percent < 100)
+    lower_percent, upper_percent = np.where(is_between, percent.clip(1, 99), percent).round()
 
     ax.set_facecolor("#f0f0f0")
     heat_map(
@@ -77,14 +81,17 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
         undecided=undecided.to_numpy(dtype=float),
         upper=upper_percent,
     )
+    # Cells without runs are hatched.
     for row, column in np.argwhere(undecided.isna().to_numpy()):
         ax.fill_between(
             [column, column + 1], row, row + 1, hatch="////", facecolor="none", edgecolor=GREY, linewidth=0
         )
 
     tick_labels = [str(count) for count in share.columns]
-    stride = 1 + len("".join(tick_labels)) // _MAX_TICK_DIGITS
-    ax.set_xticks(np.arange(len(tick_labels))[::stride] + 0.5, tick_labels[::stride])
+    digit_count = len("".join(tick_labels))
+    stride = 1 + digit_count // _MAX_TICK_DIGITS
+    column_centres = np.arange(len(tick_labels)) + 0.5
+    ax.set_xticks(column_centres[::stride], tick_labels[::stride])
     ax.set_yticks(np.arange(len(labels)) + 0.5, list(labels.values()))
     ax.tick_params(axis="both", length=0)
     ax.set_xlabel("Traitors")

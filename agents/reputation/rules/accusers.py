@@ -30,6 +30,7 @@ from .own import Own
 
 __all__ = ["Accusers"]
 
+# The words for each value of `forfeit`.
 _LOSSES = {"ban": "lost at a ban", "accusation": "lost at each accusation", "accuser": "paid to each accuser"}
 
 
@@ -61,14 +62,19 @@ class Accusers(Own):
 
     def hear(self, deal: Dealt, broken_by: Sequence[int]) -> None:
         super().hear(deal, broken_by)
-        self._deals[deal.buyer, deal.seller] = self._deals[deal.seller, deal.buyer] = deal
+        self._deals[deal.buyer, deal.seller] = deal
+        self._deals[deal.seller, deal.buyer] = deal
 
     def take(self, accusation: Accusation) -> bool:
         _, accuser, accused, listener = accusation
         if not self.record:
             return self._tallies[listener].add(accusation)
+
         deal = self._deals.get((accuser, accused))
-        if deal is None or not self._tallies[None].add(accusation):
+        if deal is None:  # the record takes only accusations about a deal of this period
+            return False
+        is_counted = self._tallies[None].add(accusation)
+        if not is_counted:
             return False
         self._record.write(accusation, deal)
         self._grudges[accused].add(accuser)  # the accused never deals with its accuser again
@@ -128,7 +134,9 @@ class Accusers(Own):
             return 0
         if self.quota is None and traitors:
             return inf
-        return (traitors * (self.quota or 0) + accidents) // self.q
+        # Each traitor's name can use its whole quota, each accident causes one accusation, and a ban needs `q`.
+        false_accusations = 0 if self.quota is None else traitors * self.quota
+        return (false_accusations + accidents) // self.q
 
     def most_cheated(self, traitors: int, accidents: int) -> float:
         """Return how many deals with honest traders the traitors can break.
@@ -139,5 +147,6 @@ class Accusers(Own):
         accusations = traitors * self.q
         if self.quota is None:
             return accusations
-        victims_without_accusations = (accusations + accidents) // self.quota
-        return accusations + traitors * victims_without_accusations
+        # An honest trader uses up its quota with `quota` true accusations, against traitors or after accidents.
+        victims_with_used_quota = (accusations + accidents) // self.quota
+        return accusations + traitors * victims_with_used_quota

@@ -39,13 +39,16 @@ class Own(Reputation):
         return partner not in self._shunned(party)
 
     def refused(self, party: int, partners: Iterable[int]) -> Set[int]:
-        # The shortcut returns all traders that the party refuses. It is wrong if a subclass has its own `accepts`.
-        overrides_accepts = type(self).accepts is not Own.accepts
-        return super().refused(party, partners) if overrides_accepts else self._shunned(party)
+        if type(self).accepts is not Own.accepts:
+            # A subclass has its own `accepts`, so the base class must call it for each partner.
+            return super().refused(party, partners)
+        # This is faster. The result can also contain refused traders that are not among `partners`.
+        return self._shunned(party)
 
     @property
     def wording(self) -> str:
         return "A trader never again deals with a partner who has broken a deal with it."
 
     def _shunned(self, party: int) -> set[int]:
+        """Return all traders that a party refuses. A subclass can add others to its grudges."""
         return self._grudges[party]

@@ -92,7 +92,11 @@ class Scene:
         n = len(self.positions)
         # `bincount` adds up the weights by robot, once for the x components and once for the y components.
         components = np.ascontiguousarray(given.T)
-        sums = [np.bincount(first, weights, n) - np.bincount(second, weights, n) for weights in components]
+        sums = []
+        for weights in components:
+            as_first = np.bincount(first, weights, minlength=n)
+            as_second = np.bincount(second, weights, minlength=n)
+            sums.append(as_first - as_second)
         return np.column_stack(sums)
 
 

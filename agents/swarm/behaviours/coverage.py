@@ -35,15 +35,19 @@ class Coverage(Behaviour):
 
     def velocities(self, scene: Scene) -> Values:
         """Return the way to the centroid of each cell; zero if a cell has no points."""
+        # The square is divided into small squares, and `grid` has the x and y of their centres, one in each row.
         grid_lines = scene.side * (np.arange(self.points) + 0.5) / self.points
         grid = np.stack(np.meshgrid(grid_lines, grid_lines), axis=-1).reshape(-1, 2)
         n = len(scene.positions)
 
         # The owner of a point is its nearest robot. If none is near enough, it is n, which `[:n]` leaves out below.
         _, owners = cKDTree(scene.positions).query(grid, distance_upper_bound=scene.sight / 2)
-        cell_sizes = np.bincount(owners, minlength=n + 1)[:n, None]
-        sums = np.column_stack([np.bincount(owners, coordinates, n + 1)[:n] for coordinates in grid.T])
-        centroids = sums / np.maximum(cell_sizes, 1)
+        cell_sizes = np.bincount(owners, minlength=n + 1)[:n, np.newaxis]
+        sum_x = np.bincount(owners, weights=grid[:, 0], minlength=n + 1)[:n]
+        sum_y = np.bincount(owners, weights=grid[:, 1], minlength=n + 1)[:n]
+        centroids = np.column_stack([sum_x, sum_y]) / np.maximum(
+            cell_sizes, 1
+        )  # an empty cell has the size 0
         return np.where(cell_sizes > 0, centroids - scene.positions, 0.0)
 
     def common(self, scene: Scene) -> Values:

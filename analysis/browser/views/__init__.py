@@ -27,14 +27,17 @@ __all__ = ["HEIGHT", "Chart", "View", "fitting", "view", "views"]
 
 @cache
 def _convert_to_view(diagram: Diagram) -> View:
+    """Return a view that draws the plots of a diagram as a chart for the browser."""
     from ..plots import plots_to_chart
 
     def draw(playback: "Playback") -> Chart:
         plots = diagram.plots(playback.model)
-        # the other plots are left out if the first one needs the whole view
-        return plots_to_chart(plots[:1] if plots[0].fills_view else plots)
+        if plots[0].fills_view:  # there is no room for the other plots
+            plots = plots[:1]
+        return plots_to_chart(plots)
 
-    # `functools.wraps` would also report the signature of the diagram, but `draw` takes a playback
+    # `draw` takes the name and the documentation of the diagram. `functools.wraps` would also make it report the
+    # diagram's signature, which is wrong because `draw` takes a playback.
     for name in ("__module__", "__name__", "__doc__"):
         setattr(draw, name, getattr(diagram, name))
     return View(draw, diagram.title, **diagram.options)
@@ -45,7 +48,9 @@ class _Views(Catalogue[View]):
 
     @cached_property
     def modules(self) -> dict[str, str]:
-        return dict(sorted((diagrams.modules | super().modules).items()))
+        """The module of each view, by name. A view in this folder replaces a diagram of the same name."""
+        modules_by_name = diagrams.modules | super().modules
+        return dict(sorted(modules_by_name.items()))
 
     def __getitem__(self, name: str) -> View:
         entry: Any = super().__getitem__(name)

@@ -1,12 +1,13 @@
 """Messages in flight: sender, recipient, kind, progress and round of each message."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from numbers import Real
 from typing import Any
 
 import numpy as np
 
+from ....models.agreement import AgreementModel
 from ...styles.style import BLACK
 from ...subjects.held_values import kind_of
 from ...subjects.model_types import has_simulation
@@ -39,69 +40,98 @@ def messages(playback: Playback) -> Chart:
     """
     model = playback.model
     assert has_simulation(model)
-    all_parties = parties(model)
-    positions = places(model, len(all_parties))
+    # A pending event is a tuple: the time of arrival, a tie-breaker, the recipient, the sender and the message.
     in_flight = sorted(filter(_is_between_parties, model.simulation.pending()))
     drawn = in_flight[:_MAX_ARROWS]
     network_chart = network(playback)
-    traitors = set(traitors_of(model).tolist())
+    colours = _choose_colours(playback, network_chart["visualMap"])
+    arrows_by_name = _build_arrows(model, drawn, colours)
 
-    colours = {kind: _COLOURS[index % len(_COLOURS)] for index, kind in enumerate(playback.trail.kinds)}
-    scale = network_chart["visualMap"]
-    # if the network colours the parties by their decisions, these are the categories of its scale
-    for decision, colour in zip(scale.get("categories", ()), scale["inRange"]["color"], strict=False):
-        colours[f"says {decision}"] = colour
-
-    arrows: dict[str, list[Any]] = {name: [] for name in colours}
-    lanes: defaultdict[tuple[int, int], list[str]] = defaultdict(list)
-    for arrival, _, recipient, sender, message in drawn:
-        name = _name_arrow(message, colours)
-        # each colour has its own lane between two parties, and each further lane is more curved
-        if name not in lanes[sender, recipient]:
-            lanes[sender, recipient].append(name)
-        lane = lanes[sender, recipient].index(name)
-        stage = _describe_stage(message)
-        route = f"{all_parties[sender].label} to {all_parties[recipient].label}"
-        stage_suffix = f", {stage}" if stage else ""
-        arrows[name].append(
-            {
-                "name": f"{route}: {str(message)[:120]}{stage_suffix}, arrives at time {arrival:g}",
-                "coords": [
-                    positions[sender].tolist(),
-                    _locate_message(positions[sender], positions[recipient], arrival - model.clock),
-                ],
-                "lineStyle": {"curveness": 0.12 * lane, "width": 4 if sender in traitors else 2},
-                "visualMap": False,
-                "label": {"formatter": stage},
-            }
-        )
-
-    stages = dict.fromkeys(_describe_stage(message) for *_, message in in_flight if _describe_stage(message))
-    summary = [f"{len(in_flight)} in flight", *stages][: 1 + _MAX_LISTED_STAGES]
+    # A stage is a text such as "round 3". Each one is listed once.
+    all_stages = [_describe_stage(message) for *_, message in in_flight]
+    stages = [stage for stage in dict.fromkeys(all_stages) if stage]
+    summary = [f"{len(in_flight)} in flight"]
     if len(drawn) < len(in_flight):
-        summary.insert(1, f"{len(drawn)} drawn")
+        summary.append(f"{len(drawn)} drawn")
+    summary += stages[:_MAX_LISTED_STAGES]
 
-    label = {
-        "show": len(stages) > 1 and len(drawn) <= _MAX_LABELLED_ARROWS,
-        "position": "end",
-        "fontSize": 10,
-    }
-    look = {"symbol": ["none", "arrow"], "symbolSize": 12, "silent": False, "label": label}
-    look |= {"z": 2, "tooltip": {"formatter": "{b}"}}
+    has_labels = len(stages) > 1 and len(drawn) <= _MAX_LABELLED_ARROWS
     series = [
-        segments(
-            of_name, name=name, color=colours[name], lineStyle={"color": colours[name], "opacity": 1}, **look
-        )
-        for name, of_name in arrows.items()
-        if of_name
+        _build_series(name, arrows, colours[name], has_labels=has_labels)
+        for name, arrows in arrows_by_name.items()
+        if arrows
     ]
     legend_names = [*network_chart["legend"]["data"], *(lines["name"] for lines in series)]
+    # The first title of the network's chart is the line of text below it, which the summary replaces.
+    _, *other_titles = network_chart["title"]
     return {
         **network_chart,
-        "title": [foot(", ".join(summary)), *network_chart["title"][1:]],
+        "title": [foot(", ".join(summary)), *other_titles],
         "legend": {**network_chart["legend"], "type": "scroll", "data": legend_names},
         "series": [*network_chart["series"], *series],
     }
+
+
+def _choose_colours(playback: Playback, scale: Mapping[str, Any]) -> dict[str, str]:
+    """Return the colour for each entry of the legend: the kinds of messages so far, and the values that they say.
+
+    `scale` is the colour scale of the network. It has categories if it colours the parties by their decisions.
+    """
+    colours = {kind: _COLOURS[index % len(_COLOURS)] for index, kind in enumerate(playback.trail.kinds)}
+    for decision, colour in zip(scale.get("categories", ()), scale["inRange"]["color"], strict=False):
+        colours[f"says {decision}"] = colour
+    return colours
+
+
+def _build_arrows(
+    model: AgreementModel, events: Sequence[Sequence[Any]], colours: dict[str, str]
+) -> dict[str, list[Any]]:
+    """Return an arrow for each event, in the format of Apache ECharts. The keys are the entries of the legend."""
+    all_parties = parties(model)
+    positions = places(model, len(all_parties))
+    traitors = set(traitors_of(model).tolist())
+
+    arrows_by_name: dict[str, list[Any]] = {name: [] for name in colours}
+    # Between two parties, the arrows of each name have their own lane. Each further lane is more curved.
+    names_by_route: defaultdict[tuple[int, int], list[str]] = defaultdict(list)
+    for arrival, _, recipient, sender, message in events:
+        name = _name_arrow(message, colours)
+        names_on_route = names_by_route[sender, recipient]
+        if name not in names_on_route:
+            names_on_route.append(name)
+        lane = names_on_route.index(name)
+
+        stage = _describe_stage(message)
+        route = f"{all_parties[sender].label} to {all_parties[recipient].label}"
+        stage_suffix = f", {stage}" if stage else ""
+        tooltip = f"{route}: {str(message)[:120]}{stage_suffix}, arrives at time {arrival:g}"
+        tip = _locate_message(positions[sender], positions[recipient], arrival - model.clock)
+        arrows_by_name[name].append(
+            {
+                "name": tooltip,
+                "coords": [positions[sender].tolist(), tip],
+                "lineStyle": {"curveness": 0.12 * lane, "width": 4 if sender in traitors else 2},
+                "visualMap": False,  # the colour scale of the parties does not apply
+                "label": {"formatter": stage},
+            }
+        )
+    return arrows_by_name
+
+
+def _build_series(name: str, arrows: list[Any], colour: str, *, has_labels: bool) -> dict[str, Any]:
+    """Return the series of lines that draws the arrows of one entry of the legend."""
+    return segments(
+        arrows,
+        name=name,
+        color=colour,
+        lineStyle={"color": colour, "opacity": 1},
+        symbol=["none", "arrow"],
+        symbolSize=12,
+        silent=False,
+        label={"show": has_labels, "position": "end", "fontSize": 10},
+        z=2,
+        tooltip={"formatter": "{b}"},  # in ECharts, {b} stands for the "name" of the arrow
+    )
 
 
 def _is_between_parties(event: Sequence[Any]) -> bool:

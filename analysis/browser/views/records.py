@@ -1,5 +1,7 @@
 """Curves of the quantities that a model records in each step, except the disagreement, which has its own view."""
 
+from itertools import cycle
+
 import numpy as np
 
 from ....models.agreement import AgreementModel
@@ -39,14 +41,14 @@ def records(playback: Playback) -> Chart:
     recorded = model.step_columns()
     panels = []
     for columns in _group_columns(model).values():
-        values = [recorded[column].astype(float).tolist() for column in columns]
+        curves = []
+        all_values: list[float] = []
+        for column, colour in zip(columns, cycle(_COLOURS)):
+            values = recorded[column].astype(float).tolist()
+            curves.append(curve(heading(column), values, colour, most=_MAX_POINTS))
+            all_values += values
         are_integers = all(np.issubdtype(recorded[column].dtype, np.integer) for column in columns)
-        colours = np.resize(_COLOURS, len(columns)).tolist()
-        curves = [
-            curve(heading(column), of_column, colour, most=_MAX_POINTS)
-            for column, of_column, colour in zip(columns, values, colours, strict=True)
-        ]
-        y_axis = span([value for of_column in values for value in of_column], whole=are_integers)
+        y_axis = span(all_values, whole=are_integers)
         panels.append(Panel(_describe_columns(model, columns), y_axis, curves))
     return chart(panels, model.clock, HEIGHT)
 
@@ -54,14 +56,14 @@ def records(playback: Playback) -> Chart:
 def _describe_columns(model: AgreementModel, columns: list[str]) -> str:
     """Return the description of one column, or the names of several columns, with the unit."""
     declared = model.step_outcomes.get(columns[0])
+    names = ", ".join(map(heading, columns))
     if declared is None:
-        return ", ".join(map(heading, columns))
-    # a panel shows only the start of a long description, which several columns can share
-    with_same_start = [
-        other
-        for other in model.step_outcomes.values()
-        if other.meaning[:_MAX_TITLE_LETTERS] == declared.meaning[:_MAX_TITLE_LETTERS]
-    ]
-    if len(columns) > 1 or len(with_same_start) > 1:
-        return axis_label(", ".join(map(heading, columns)), declared.unit)
+        return names
+
+    # A panel shows only the start of a long description. If another column has the same start, the name is used.
+    start = declared.meaning[:_MAX_TITLE_LETTERS]
+    all_starts = [other.meaning[:_MAX_TITLE_LETTERS] for other in model.step_outcomes.values()]
+    is_ambiguous = all_starts.count(start) > 1
+    if len(columns) > 1 or is_ambiguous:
+        return axis_label(names, declared.unit)
     return meaning(declared)
