@@ -68,7 +68,8 @@ def liars(runs: DataFrame) -> DataFrame:
     theoretical gains if no party lies. If the sweep has control runs, `honest_change` and `traitor_change` are the mean
     gains minus those in the control run, which must keep the traitors (`--control conduct=honest`) to compare the same
     parties. Otherwise, they are the runs' own changes against `traitors=0`, which `negotiation`, `market` and a
-    `Society` have. Without either baseline, they are missing, and the report shows the gains.
+    `Society` have. Without either baseline, they are missing, and the report shows the gains. In other models, a
+    control without traitors gives only `honest_change`, and only if the traitors are placed at random.
     `surplus` is the gain of all parties as a share of their benchmark. It exceeds 1 if others pay for the gain,
     such as the buyers of power in dispatch. `honest_change_sure` and `traitor_change_sure` are true if the change is
     significant (5 % level, with Holm's correction for the number of rows), and missing if the change is unknown.
@@ -132,11 +133,15 @@ def _add_changes(runs: DataFrame, recorded_changes: list[str]) -> DataFrame:
 
     if "control" not in runs.columns:
         return runs.assign(**{change: nan for change in _CHANGES if change not in recorded_changes})
-    are_all_recorded = set(recorded_changes).issuperset(_CHANGES)
-    if are_all_recorded and _lacks_traitors_in_controls(runs):
-        # In such controls, `honest_gain` is the mean of all parties, so a difference would compare different parties.
-        return runs
     changes = subtract_control_runs(runs, ["honest_gain", "traitor_gain"])
+    if _lacks_traitors_in_controls(runs):
+        if set(recorded_changes).issuperset(_CHANGES):
+            return runs
+        # In such controls, `honest_gain` is the mean of all parties. The difference from it estimates the effect of the
+        # lies only if the honest parties are a random sample of them.
+        placements = runs.get("placement", Series("", index=runs.index))
+        is_random_sample = (placements == "random") | (liar_count == 0)
+        changes = changes.where(is_random_sample)
     return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
 
 

@@ -114,7 +114,7 @@ def verify(folder: Path | str) -> list[Fault]:
 
     The function checks the shards, the journal, the recorded answers, and the copies of the user's files and networks.
     `accord.experiments.resume` repairs them, and repeats lost runs. The logger "accord" names files that do not belong
-    to the results, and says if files have no checksums.
+    to the results, and says if a sweep is unfinished or files have no checksums.
 
     In the folder of an attack, a fit or a threshold, the function checks the question and each of its sweeps.
 
@@ -159,7 +159,20 @@ def _verify_sweep(folder: Path) -> tuple[list[Fault], bool]:
     if problems:
         return problems, False
     runs, _ = read_run_numbers_and_statuses(folder, layout)
-    return problems, len(runs) > 0
+    if len(runs) == 0:
+        return problems, False
+    _report_missing_runs(folder, layout, runs)
+    return problems, True
+
+
+def _report_missing_runs(folder: Path, layout: Layout, finished_runs: NDArray[np.int64]) -> None:
+    is_missing = layout.wanted
+    is_missing[finished_runs] = False
+    if is_missing.any():
+        command = format_shell_command("accord", "resume", folder)
+        _LOG.warning(
+            "%s is unfinished, and lacks %d of its runs; %s computes them", folder, is_missing.sum(), command
+        )
 
 
 def _verify_question(folder: Path) -> tuple[list[Fault], bool]:

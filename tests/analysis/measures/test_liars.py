@@ -47,6 +47,18 @@ def test_changes_are_differences_from_the_same_parties_in_the_control_run() -> N
     assert liars.digest(table)[["traitor_change", "honest_change"]].to_numpy().tolist() == [[3, -1.5]]
 
 
+def test_a_control_without_traitors_measures_only_the_effect_of_random_traitors() -> None:
+    runs = controlled(
+        run(1, 0, 7, 12, placement="random"),
+        run(0, 0, 9, placement="random"),
+        run(1, 0, 4, 12, placement="first"),
+        run(0, 0, 9, placement="first"),
+    )
+    changes = liars(runs).query("traitors == 1").set_index("placement")["honest_change"]
+    assert changes["random"] == -2
+    assert pd.isna(changes["first"])
+
+
 def test_without_control_runs_the_effect_of_lies_is_unknown() -> None:
     table = liars(pd.DataFrame([run(0, 0, 10), run(1, 0, 6, 14)]).assign(model="market"))
     assert table[["honest_change", "traitor_change"]].isna().all(axis=None)

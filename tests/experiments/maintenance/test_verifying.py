@@ -10,7 +10,7 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.core.errors import InputError
-from accord.experiments import Result, bundle, resume, sweep, verify
+from accord.experiments import Result, bundle, merge, resume, sweep, verify
 from accord.experiments.folders import store
 from accord.experiments.folders.journal import read_journal
 from accord.experiments.folders.manifest import read_manifest_and_layout, write_manifest
@@ -51,6 +51,20 @@ def test_the_checksums_have_the_format_of_sha256sum(folder: Path) -> None:
     found = subprocess.run(["sha256sum", "-c", "checksums.txt"], cwd=folder, capture_output=True, check=False)
     assert found.returncode == 0
     assert found.stdout.count(b": OK") == 6
+
+
+def test_an_unfinished_sweep_has_no_fault_but_says_what_it_lacks(walk, tmp_path, caplog):
+    folder = tmp_path / "out"
+    sweep(walk, {}, replicates=RUNS, out=folder, part="1/3")
+    merge(folder)
+    caplog.clear()
+    assert verify(folder) == []
+    assert "is unfinished, and lacks 6 of its runs; accord resume" in caplog.text
+
+    resume(folder)
+    caplog.clear()
+    assert verify(folder) == []
+    assert "unfinished" not in caplog.text
 
 
 def test_each_flipped_bit_is_found(folder: Path) -> None:
