@@ -163,7 +163,7 @@ def compare(
 
     for column, rows in table.groupby("column", sort=False):
         for index, line in enumerate(_describe_differences(rows, table, first, second)):
-            label = column if index == 0 else ""
+            label = str(column) if index == 0 else ""
             typer.echo(f"{label:<20}  {line}")
     if out is not None:
         (short_table,) = shorten_paths(table)

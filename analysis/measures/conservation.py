@@ -52,8 +52,9 @@ def conservation(runs: DataFrame) -> DataFrame:
 
     low, high = runs["initial_low"], runs["initial_high"]
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)
-    relative_change = (runs["mean_error"] / scale).fillna(0.0)  # 0 / 0 occurs if all initial opinions are 0
-    departure: Series[float] = relative_change.where(runs["mean_error"].notna())
+    relative_change: Series[float] = runs["mean_error"] / scale
+    relative_change = relative_change.fillna(0.0)  # 0 / 0 occurs if all initial opinions are 0
+    departure = relative_change.where(runs["mean_error"].notna())
 
     by = factors(runs, "network", pooled=ATTACK_FACTORS)  # fewer settings may vary among the remaining runs
     table = summarise(

@@ -192,8 +192,9 @@ def auction_revenue(
     is_truthful_equilibrium = isinstance(trader, Truthful) and auction_format in _TRUTHFUL_FORMATS
     plays_equilibrium = isinstance(trader, Equilibrium) or is_truthful_equilibrium
     seller_asks_cost = isinstance(sellers, Equilibrium | Truthful | None)
-    has_known_equilibrium = auction_format in beliefs.formats
-    if not (plays_equilibrium and has_known_equilibrium and seller_asks_cost):
+    if not (plays_equilibrium and seller_asks_cost):
+        return nan
+    if auction_format is None or auction_format not in beliefs.formats:  # the equilibrium is unknown
         return nan
     if _FEWEST_TICKS * tick > beliefs.high - beliefs.low:
         return nan

@@ -219,8 +219,7 @@ def _find_curve_ends(
     """
     could_go_on = is_stopped(runs) if judges_termination(runs) else last_steps.notna()
     end_by_group = last_steps.where(could_go_on).groupby(groups).max()
-    ends: NDArray[np.float64] = end_by_group.fillna(np.inf).to_numpy(dtype=float)
-    return ends
+    return np.asarray(end_by_group.fillna(np.inf), dtype=np.float64)
 
 
 def _read_steps(result: Result, name: str) -> pd.DataFrame:

@@ -223,7 +223,7 @@ def unpack(payload: bytes) -> Unpacked:
 
 def count_runs(damaged: bytes) -> int | None:
     """Return the number of runs in damaged packets; None if the beginning of the first one is damaged, too."""
-    run_lists = _RUN_NUMBERS.findall(damaged)
+    run_lists: list[bytes] = _RUN_NUMBERS.findall(damaged)
     if not run_lists:
         return None
     return sum(run_list.count(b",") + 1 for run_list in run_lists)

@@ -184,7 +184,7 @@ def _order_columns(
 
     names = declared_names + undeclared_names
     if frame == "runs":
-        last_names = [name for name in ("seconds", "error", "traceback") if name in declared_names]
+        last_names: list[str] = [name for name in ("seconds", "error", "traceback") if name in declared_names]
         names = [name for name in names if name not in last_names] + last_names
     return names
 

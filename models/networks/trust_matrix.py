@@ -72,7 +72,7 @@ class TrustMatrix:
             sparse = csr_array(array, dtype=np.float64) if is_square else None
         except (TypeError, ValueError, OverflowError):
             raise InputError(f"{name}: a trust matrix needs one number for each pair of parties") from None
-        if not is_square:
+        if sparse is None:
             raise InputError(
                 f"{name}: a trust matrix must be square, but this one has the shape {array.shape}"
             )
@@ -81,7 +81,7 @@ class TrustMatrix:
         self.entries.sum_duplicates()
         self.entries.eliminate_zeros()
 
-        sums: NDArray[np.float64] = self.entries.sum(axis=1)
+        sums = np.asarray(self.entries.sum(axis=1), dtype=np.float64)
         is_exact = abs(sums - 1) <= 1e-9  # false for NaN
         inexact_rows = np.flatnonzero(~is_exact)
         if len(inexact_rows):
