@@ -336,7 +336,7 @@ def _choice_to_json(choice: Choice | Coin, written: bool) -> dict[str, Any]:
     return line
 
 
-class _ChoiceLine(BaseModel):
+class _Listed(BaseModel):
     """One choice of the schedule in a run file."""
 
     model_config = ConfigDict(extra="forbid", strict=True, allow_inf_nan=False)
@@ -349,7 +349,7 @@ class _ChoiceLine(BaseModel):
     value: str | None = None
 
     @model_validator(mode="after")
-    def _check_keys(self) -> "_ChoiceLine":
+    def _check_keys(self) -> "_Listed":
         present = {name for name in ("sender", "what", "value") if getattr(self, name) is not None}
         wanted = {"start": set(), "timer": {"what"}, "message": {"sender", "what"}, "coin": {"what", "value"}}
         if present != wanted[self.event]:
@@ -407,4 +407,4 @@ class _RunFile(BaseModel):
     until: str | None  # the property whose violation ends the run
     prompt: bool  # whether the messages of a party to itself arrive at once
     cut: bool  # whether the run was cut off after these choices
-    choices: list[_ChoiceLine]
+    choices: list[_Listed]
