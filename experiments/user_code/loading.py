@@ -42,23 +42,34 @@ __all__ = [
 
 # An address is "location:Class". The location is the path of a Python file, or the name of a module.
 
-_reexported_addresses: dict[tuple[str, str], str] = {}
-"""If the user names "a.py:Class", but a.py imports this class from b.py, its address remains that in a.py.
+# The first three dictionaries only translate between the ways to refer to a model. Suppose that the user types
+# "models/a.py:Mine" in the folder /data, and that a.py imports this class from the module b.
 
-The key is the module that defines the class, and the name of the class.
+_reexported_addresses: dict[tuple[str, str], str] = {}
+"""From the module and name of a class to the file in which the user has named it, if another module defines it.
+
+Example: ("b", "Mine") -> "/data/models/a.py:Mine". `imported` writes it, and `file_address` reads it.
 """
 
 _typed_addresses: dict[str, str] = {}
-"""The address with a relative path that the user has typed for a model in this process, by its absolute address."""
+"""From an absolute address to the relative one that the user has typed.
+
+Example: "/data/models/a.py:Mine" -> "models/a.py:Mine". `imported` writes it, and `name_model_for_results` reads it.
+"""
 
 _addresses_by_name: dict[str, str] = {}
-"""The address of each model by its name in results."""
+"""From the name that results show to the absolute address.
+
+Example: "models/a.py:Mine" -> "/data/models/a.py:Mine". `name_model_for_results` writes it for `find_known_model`.
+"""
+
+# The other two hold code that this process has loaded.
 
 _named_models: dict[str, type[AgreementModel]] = {}
-"""The models that `register_model` has received, by the name or address that they stand for."""
+"""From a name or address in results to the class that the user has given for it. `register_model` writes it."""
 
 _imports_by_file: dict[str, list[ModuleType]] = {}
-"""For each loaded file, by its module name: the user's other modules that entered `sys.modules` while it ran."""
+"""From the module name of a user's file to the user's other modules that it has loaded. See `_import_file`."""
 
 _are_sweeps_forbidden: ContextVar[bool] = ContextVar("is_loading", default=False)
 
@@ -114,9 +125,8 @@ def get_model_address(model: type[AgreementModel]) -> str:
 def file_address(kind: type | FunctionType) -> str | None:
     """Return the address of a class in a user's file, with the path of this file; None for other classes."""
     address = _reexported_addresses.get((kind.__module__, kind.__qualname__))
-    if address is None and kind.__module__.startswith(
-        OWN_PACKAGE
-    ):  # a module that is made from a user's file
+    # The modules that are made from the user's files have names that begin with `OWN_PACKAGE`.
+    if address is None and kind.__module__.startswith(OWN_PACKAGE):
         return f"{sys.modules[kind.__module__].__file__}:{kind.__qualname__}"
     return address
 
@@ -188,16 +198,22 @@ def load_trusted_model(
     if needs_no_import:  # the model is in the catalogue, or in the running script
         return find_known_model(address) or load_model(address)
 
-    source = ModelSource.of(address)
+    source = ModelSource.of(address)  # this reads the model's files, but does not run them
     has_changed = checksums is not None and not source.matches(checksums)
-    # `is_remembered` says whether this user has run the code before
-    if address not in _named_models and source.is_remembered() and not has_changed:
-        return load_model(address)
-    already_imported = find_known_model(address)
-    if already_imported is not None:
-        return already_imported
 
-    # The results folder has a copy of the model's file, which can replace a missing original.
+    # 1. Import the code if this user has run it before (`is_remembered`), and it has not changed since the sweep.
+    # This comes before 2, because the process may still hold another version of the file. But if the user has given
+    # a class for this address with `register_model`, that class takes precedence, and 2 returns it.
+    is_registered = address in _named_models
+    if not is_registered and source.is_remembered() and not has_changed:
+        return load_model(address)
+
+    # 2. Use a class that is registered or already imported. This runs none of the user's code, so it needs no trust.
+    known_model = find_known_model(address)
+    if known_model is not None:
+        return known_model
+
+    # 3. If the original file is missing, import its copy in the results folder, under the same conditions as in 1.
     checksums = checksums or {}
     location, _, name = address.rpartition(":")
     copy = locate_source_copies(folder, checksums) / Path(location).name
@@ -206,23 +222,24 @@ def load_trusted_model(
         copied_source = ModelSource.of(f"{copy}:{name}")
         if copied_source.matches(checksums) and copied_source.is_remembered():
             return load_model(copied_source.address)
-        raise InputError(
-            f"{folder} needs the code of {address}, which is missing; {way_out(f'{copy}:{name}')}"
-        )
+        how_to_allow = way_out(f"{copy}:{name}")
+        raise InputError(f"{folder} needs the code of {address}, which is missing; {how_to_allow}")
+
+    # 4. Nothing may be imported. The rest only chooses the error message that helps most.
     if is_missing and location.isidentifier():
         # The location is a module that the script of the sweep imported from its own folder. Suggest its file.
         candidates = (Path(f"{location}.py"), copy.with_suffix(".py"))
         module_file = next(filter(Path.is_file, candidates), None)
         if module_file is not None:
+            how_to_allow = way_out(f"{module_file}:{name}")
             raise InputError(
-                f"{folder} needs the code of {address}, which Python cannot import here; "
-                f"{way_out(f'{module_file}:{name}')}"
+                f"{folder} needs the code of {address}, which Python cannot import here; {how_to_allow}"
             )
-
     if has_changed:
         raise InputError(f"{folder} needs the code of {address}, {_explain_change(source, checksums, copy)}")
+    how_to_allow = way_out(address)
     raise InputError(
-        f"{folder} needs the code of {address}, which you have not run in this place before; {way_out(address)}"
+        f"{folder} needs the code of {address}, which you have not run in this place before; {how_to_allow}"
     )
 
 
@@ -236,7 +253,8 @@ def _explain_change(source: ModelSource, checksums: Mapping[str, str], copy: Pat
         if changed_file is not None and changed_file != copy.name:
             reason = f"needs {changed_file}, and this file {reason}"
             copy = copy.parent / changed_file
-    message = f"which {reason}; {way_out(source.address)}"
+    how_to_allow = way_out(source.address)
+    message = f"which {reason}; {how_to_allow}"
     if copy.is_file():
         message += f"; {copy} is a copy of the original file"
     return message
@@ -250,6 +268,7 @@ def from_here(address: str) -> str:
 
 def way_out(address: str) -> str:
     """Return the part of an error message that says how to allow the import of a model."""
+    # accord has refused to import the model. The user's way out is to name it explicitly, which counts as consent.
     address = from_here(address)
     return f"if you trust this code, give model={address!r}, or in the shell {format_shell_command('--model', address)}"
 
@@ -337,10 +356,11 @@ def _import_file(path: Path) -> Any:
         raise InputError(f"there is no file {path}; write the model as path/to/file.py:Class")
     source = path.read_text(encoding="utf-8", errors="replace")
     name = module_name(path)
-    if any(map(is_outdated, _imports_by_file.get(name, ()))):
-        for outdated in _imports_by_file.pop(name):
-            sys.modules.pop(outdated.__name__, None)
-    elif name in sys.modules and loaded_source(sys.modules[name]) == source:
+
+    # Reuse the module from an earlier call, unless the user has since edited the file or one of its imports.
+    if _has_edited_imports(name):
+        _forget_imports(name)
+    elif _is_loaded_from(name, source):
         return sys.modules[name]
 
     earlier_names = {name, *sys.modules}
@@ -357,11 +377,36 @@ def _import_file(path: Path) -> Any:
         del sys.modules[name]
         raise InputError(_describe_import_error(error, path)) from error
 
-    loaded_source(module, source)  # stores the text, so that a later edit is noticed
-    new_modules = [sys.modules[key] for key in sys.modules.keys() - earlier_names]
-    dependencies = _imports_by_file.setdefault(name, [])
-    dependencies += [other for other in new_modules if _is_current_user_module(other)]
+    _remember_version(name, module, source, earlier_names)
     return module
+
+
+def _has_edited_imports(name: str) -> bool:
+    """Return whether the user has edited a module that the file with this module name has loaded."""
+    return any(map(is_outdated, _imports_by_file.get(name, ())))
+
+
+def _forget_imports(name: str) -> None:
+    """Remove all the user's modules that a file has loaded from `sys.modules`, so that it imports them afresh."""
+    for module in _imports_by_file.pop(name):
+        sys.modules.pop(module.__name__, None)
+
+
+def _is_loaded_from(name: str, source: str) -> bool:
+    """Return whether the module with this name has been loaded, and from exactly this source code."""
+    return name in sys.modules and loaded_source(sys.modules[name]) == source
+
+
+def _remember_version(name: str, module: ModuleType, source: str, earlier_names: set[str]) -> None:
+    """Store the source code and the imports of a file that has just run, so that later edits are noticed.
+
+    `earlier_names` has the name of the file's own module, and those in `sys.modules` before the file ran.
+    """
+    # The first call of `loaded_source` stores the text in the module. Later calls, as in `_is_loaded_from`, return it.
+    loaded_source(module, source)
+    new_modules = [sys.modules[key] for key in sys.modules.keys() - earlier_names]
+    imports = _imports_by_file.setdefault(name, [])
+    imports.extend([other for other in new_modules if _is_current_user_module(other)])
 
 
 def _describe_import_error(error: Exception, path: Path) -> str:
@@ -376,6 +421,8 @@ def _describe_import_error(error: Exception, path: Path) -> str:
 
 
 def _is_current_user_module(module: ModuleType) -> bool:
+    """Return whether an entry of `sys.modules` is a module of the user whose file has not changed since it ran."""
+    # `isinstance` would also accept a lazy module, which is a subclass, and reading its attributes would load it.
     return type(module) is ModuleType and is_local_module(module) and not is_outdated(module)
 
 

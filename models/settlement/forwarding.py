@@ -10,6 +10,8 @@ A lying trader can tell each listener something else, also if the listener is no
 the liars send every message so late that listeners can compare what they heard only after they have used it.
 """
 
+from typing import Any
+
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array
@@ -25,6 +27,7 @@ __all__ = ["Forwarding"]
 
 Values = NDArray[np.float64]
 Nodes = NDArray[np.intp]
+Mask = NDArray[np.bool_]
 
 
 class Forwarding:
@@ -69,64 +72,33 @@ class Forwarding:
         self._set_liars(self._find_liars(step=1))
 
     def _find_liars(self, step: int) -> Nodes:
+        """Return the traitors that may send false numbers in a step, or may be silent."""
         liars = [node for node, conduct in self._conducts.items() if changes_quotes(conduct, step)]
         return np.array(liars, dtype=np.intp)
 
     def _set_liars(self, liars: Nodes) -> None:
         """Store who lies now, and work out the camps and the routes of messages that follow from this."""
+        network = self._network
+        is_liar = np.isin(np.arange(network.n), liars)
+
+        # The origin of a message is the trader whose words reach the listener in the speaker's name: the speaker
+        # itself, a liar that has replaced the message, or -1 if nothing arrives. `_origins` has a matrix
+        # (speaker, listener) of origins for each copy of a message, in the order in which listeners try the copies.
+        self._origins: list[Nodes]
+        if self.direct or not len(liars):
+            components = np.zeros(network.n, dtype=np.intp)
+            self._origins = []  # no liar stands between two traders, so all messages arrive unchanged
+        else:
+            components = _find_honest_components(network, is_liar)
+            true_copy = _trace_true_copies(network, is_liar, components)
+            if self.signed:
+                self._origins = [true_copy]
+            else:
+                first_copy = _trace_first_copies(network, is_liar)
+                self._origins = [first_copy, true_copy]
+
         self.liars = liars
-        self.camp = np.zeros(self._network.n, dtype=np.intp)
-        # Entry (speaker, listener) of each matrix is the trader whose words reach the listener in the speaker's name,
-        # or -1 for nobody. A later matrix counts only where the earlier ones give silence. Without any matrix, all
-        # traders hear each other unchanged.
-        self._origins: list[Nodes] = []
-        if len(liars) and not self.direct:
-            self._route_messages(self._network)
-        # Number the camps of honest traders from 0, without gaps. `np.unique` gives the liars the number 0 if there are
-        # any, so all numbers are then lowered by one.
-        self.camp[self.liars] = -1
-        _, self.camp = np.unique(self.camp, return_inverse=True)
-        if len(self.liars):
-            self.camp = self.camp - 1
-
-    def _route_messages(self, network: Network) -> None:
-        """Set `camp` and `_origins`: who hears whom, and whose words a trader believes without signatures."""
-        nodes = np.arange(network.n)
-        is_liar = np.isin(nodes, self.liars)
-        ends = np.array([network.rows, network.indices])  # one column for each link, with its two nodes
-        touches_liar = is_liar[ends].any(axis=0)
-        honest_ends = ends[:, ~touches_liar]
-        shape = network.n, network.n
-        links = csr_array((np.ones(ends.shape[1]), ends), shape=shape)
-        honest_links = csr_array((np.ones(honest_ends.shape[1]), honest_ends), shape=shape)
-        _, components = connected_components(honest_links, directed=False)
-        self.camp = components.astype(np.intp)
-
-        # A listener hears a speaker if the speaker is an honest member of its camp, or a neighbour of such a member.
-        is_member = np.zeros((network.n, self.camp.max() + 1))  # (trader, camp)
-        is_member[nodes, self.camp] = ~is_liar
-        n_member_neighbours = links @ is_member  # (speaker, camp)
-        reaches_camp = (n_member_neighbours + is_member) > 0
-        hears = reaches_camp[:, self.camp]  # (speaker, listener)
-        hears[:, is_liar] = True  # the liars tell each other everything
-        self._origins = [np.where(hears, nodes[:, None], -1)]
-        if self.signed:
-            return
-
-        # The first copy of a message takes a shortest path. It has the words of the last liar that forwarded it, if
-        # there is one, and otherwise those of the speaker.
-        distances, predecessors = shortest_path(
-            links, directed=False, unweighted=True, return_predecessors=True
-        )
-        first_origin = np.repeat(nodes[:, None], network.n, axis=1)
-        # Neighbours hear the speaker itself. Each more distant listener hears the trader before it on the path.
-        for distance in range(2, int(distances.max()) + 1):
-            speakers, listeners = np.nonzero(distances == distance)
-            forwarder = predecessors[speakers, listeners]
-            first_origin[speakers, listeners] = np.where(
-                is_liar[forwarder], forwarder, first_origin[speakers, forwarder]
-            )
-        self._origins.insert(0, first_origin)
+        self.camp = _number_camps(components, is_liar)
 
     def heard(self, step: int, said: Values, opening: Values) -> Values:
         """Return what each trader hears, (speaker, listener); NaN is silence.
@@ -134,8 +106,10 @@ class Forwarding:
         Steps count from 1. `said` and `opening` have the number that each trader would say if it were honest, now and
         at the start.
         """
+        # A traitor that crashes is honest until then. Afterwards it is silent and forwards nothing, so it joins the
+        # liars, and the routes change.
         liars = self._find_liars(step)
-        if len(liars) != len(self.liars):  # some traitors have crashed
+        if len(liars) != len(self.liars):
             self._set_liars(liars)
 
         n = len(said)
@@ -159,9 +133,62 @@ class Forwarding:
         if not self._origins:
             return told
 
+        # A listener believes the first copy that is not silence.
         heard = np.full((n, n), np.nan)
+        listeners = np.arange(n)
         for origin in self._origins:
-            told_by_origin = told[origin, np.arange(n)]  # (speaker, listener)
+            told_by_origin = told[origin, listeners]  # (speaker, listener)
             fills_silence = np.isnan(heard) & (origin >= 0)
             heard = np.where(fills_silence, told_by_origin, heard)
         return heard
+
+
+def _find_honest_components(network: Network, is_liar: Mask) -> Nodes:
+    """Return the number of each trader's component in the network without the links of liars. Each liar is alone."""
+    ends = np.array([network.rows, network.indices])  # one column for each link, with its two nodes
+    touches_liar = is_liar[ends].any(axis=0)
+    honest_links = _build_adjacency(ends[:, ~touches_liar], network.n)
+    _, components = connected_components(honest_links, directed=False)
+    return np.asarray(components, dtype=np.intp)
+
+
+def _number_camps(components: Nodes, is_liar: Mask) -> Nodes:
+    """Return each trader's camp. The components of honest traders are numbered 0, 1, 2, ..., and liars get -1."""
+    _, honest_camps = np.unique(components[~is_liar], return_inverse=True)
+    camps = np.full(len(components), -1, dtype=np.intp)
+    camps[~is_liar] = honest_camps
+    return camps
+
+
+def _trace_true_copies(network: Network, is_liar: Mask, components: Nodes) -> Nodes:
+    """Return the origins of the copies that no liar has changed: the speaker if such a copy arrives, and else -1."""
+    # A speaker reaches its own component and those of its neighbours, whose members then pass the message on.
+    nodes = np.arange(network.n)
+    reaches_component = np.zeros((network.n, components.max() + 1), dtype=bool)  # (speaker, component)
+    reaches_component[nodes, components] = True
+    speakers, neighbours = network.rows, network.indices  # each link appears once in each direction
+    reaches_component[speakers, components[neighbours]] = True
+
+    reaches_listener = reaches_component[:, components]  # (speaker, listener)
+    reaches_listener[:, is_liar] = True  # the liars tell each other everything
+    return np.where(reaches_listener, nodes[:, None], -1)
+
+
+def _trace_first_copies(network: Network, is_liar: Mask) -> Nodes:
+    """Return the origins of the copies that take a shortest path: the last liar on the way, or else the speaker."""
+    links = _build_adjacency(np.array([network.rows, network.indices]), network.n)
+    distances, predecessors = shortest_path(links, directed=False, unweighted=True, return_predecessors=True)
+
+    # Neighbours hear the speaker itself. Each more distant listener hears the trader before it on the path.
+    origins = np.repeat(np.arange(network.n)[:, None], network.n, axis=1)
+    for distance in range(2, int(distances.max()) + 1):
+        speakers, listeners = np.nonzero(distances == distance)
+        forwarders = predecessors[speakers, listeners]
+        origins_at_forwarders = origins[speakers, forwarders]
+        origins[speakers, listeners] = np.where(is_liar[forwarders], forwarders, origins_at_forwarders)
+    return origins
+
+
+def _build_adjacency(ends: NDArray[Any], n: int) -> csr_array:
+    """Return the adjacency matrix of `n` nodes. Each column of `ends` has the two nodes of a link."""
+    return csr_array((np.ones(ends.shape[1]), ends), shape=(n, n))

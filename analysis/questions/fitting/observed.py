@@ -108,6 +108,22 @@ class Observed:
         return hashlib.sha256(content.encode()).hexdigest()
 
 
+@dataclass(frozen=True, kw_only=True)
+class _Columns:
+    """The used columns of a table, and their roles in the fit."""
+
+    cells: dict[str, list[str]]  # the texts in each column, by its name in the fit
+    conditions: list[str]  # the columns with parameters of the model
+    measured: list[str]  # the columns with observed values
+    quantities: list[str] | None  # the weight of the price in each row; None if all rows count equally
+    has_repetitions: bool  # whether the rounds were separate negotiations, and have become groups
+
+    @property
+    def is_long(self) -> bool:
+        """Whether the table has a row for each group and step."""
+        return "step" in self.cells
+
+
 def read_observed(
     data: Any,
     model: type[AgreementModel],
@@ -118,7 +134,7 @@ def read_observed(
     sheet: str | int | None = None,
     where: str | None = None,
     keep: Iterable[str] = (),
-    accepted: Codes = None,
+    accepted: Codes = None,  # the entry, or the entries, that mean yes in the table's column "accepted"
 ) -> Observed:
     """Read observed data, and check them against the columns of a model.
 
@@ -139,16 +155,18 @@ def read_observed(
     """
     own = list(own)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
-    parameters = list(model.Scenario.model_fields)
-    # The model has outcomes of a whole run, and outcomes of each step.
-    run_outcomes = [*outcomes_of(model), *own]
-    step_outcomes = step_outcomes_of(model)
+    is_mesa_model = issubclass(model, MesaModel)
     is_negotiation = issubclass(model, Negotiation)
-    if is_negotiation:
-        run_outcomes.append("price")
-    known_names = ["group", "step", *run_outcomes, *step_outcomes, *parameters]
     # The data of any other model are read as those of a market if they have prices.
-    is_market = not issubclass(model, MesaModel | Negotiation)
+    is_market = not (is_mesa_model or is_negotiation)
+
+    # The model has parameters, outcomes of a whole run, and outcomes of each step.
+    parameters = list(model.Scenario.model_fields)
+    negotiated_price = ["price"] if is_negotiation else []
+    known_run_outcomes = [*outcomes_of(model), *own, *negotiated_price]
+    step_outcomes = step_outcomes_of(model)
+    known_names = ["group", "step", *known_run_outcomes, *step_outcomes, *parameters]
+
     table = read_export(
         data,
         known_names,
@@ -161,68 +179,102 @@ def read_observed(
         is_market=is_market,
         is_negotiation=is_negotiation,
     )
-
     source = table.file.name
-    # `cells` has the texts of each used column, by the name that the column has in the fit.
-    cells, notes = cells_of(table, known_names, ignore, parameters, is_open=issubclass(model, MesaModel))
-    if is_negotiation:
-        run_outcomes += [name for name in cells if re.fullmatch("issue_[^@]+", name)]
-    is_long = "step" in cells  # a long table has a row for each group and step
+    cells, reader_notes = cells_of(table, known_names, ignore, parameters, is_open=is_mesa_model)
+
+    # The issues of a negotiation are outcomes too, but only the table knows their names.
+    issues = [name for name in cells if re.fullmatch("issue_[^@]+", name)] if is_negotiation else []
+    run_outcomes = [*known_run_outcomes, *issues]
     # In the deals of a market, a column of quantities is no statistic, but gives the weight of each price.
     is_weighted = is_market and {"price", "quantity"} <= {*cells} and "quantity" not in known_names
-    quantities = cells.pop("quantity") if is_weighted else None
-
-    # A column with the name of a parameter is a condition, unless it is one of the user's own statistics or an outcome
-    # of the steps in a long table. The remaining columns have measured values.
-    overriding_names = [*own, *step_outcomes] if is_long else own
-    conditions = [name for name in cells if name.partition(".")[0] in parameters]
-    conditions = [name for name in conditions if name not in overriding_names]
-    measured = [name for name in cells if name not in ("session", "group", "step", *conditions)]
-
-    has_repetitions = (
-        is_long and is_negotiation and _has_repetitions(table, measured, run_outcomes, step_outcomes)
-    )
-    if has_repetitions:
-        _turn_rounds_into_groups(cells)
-        is_long = False
-
-    advice = how_to_choose([*cells], [*run_outcomes, *step_outcomes, *conditions])
+    used = _assign_roles(table, cells, model, own, run_outcomes, step_outcomes, is_weighted=is_weighted)
     with files.at(source):
-        for name in measured:
-            is_declared = name in run_outcomes or (is_long and name in step_outcomes)
-            if not is_declared:
-                _check_column(model, name, run_outcomes, step_outcomes, advice)
-    if issubclass(model, MesaModel):
-        # A Mesa model declares no reporters, so in a long table each unknown column is read as one of the steps.
-        undeclared = [name for name in measured if name not in run_outcomes]
-        step_outcomes = [name for name in undeclared if "@" not in name]
+        _check_measured_columns(model, used, run_outcomes, step_outcomes)
 
-    groups, samples, sort_keys = _read_rows(table, cells, conditions, measured, step_outcomes, quantities)
+    if is_mesa_model:
+        # A Mesa model declares no reporters, so in a long table each unknown column is read as one of the steps.
+        names_by_step = [name for name in used.measured if name not in run_outcomes and "@" not in name]
+    else:
+        names_by_step = step_outcomes
+    groups, samples, sort_keys = _read_rows(table, used, names_by_step)
     with files.at(source):
         for (group, _, name), weighted_values in samples.items():
             _add_to_group(groups, group, {name: _compute_weighted_mean(weighted_values)})
 
-    if has_repetitions:
-        notes = _reword_for_rounds(notes, len({group for group, _, _ in samples}))
-    if is_weighted:
-        notes = (*notes, "prices are weighted by quantity")
-    has_group_names = "group" in cells or "session" in cells
-    notes += _describe_averaging(samples, has_repetitions=has_repetitions, has_group_names=has_group_names)
-
+    notes = _complete_notes(reader_notes, used, samples)
     statistics = sorted(sort_keys, key=lambda statistic: sort_keys[statistic])
     if not statistics:
-        examples = [*run_outcomes[-2:], *(f"{name}@4" for name in step_outcomes[:1])]
+        examples = [*run_outcomes[-2:], *(f"{name}@4" for name in names_by_step[:1])]
         hints = "".join(f"; {note}" for note in notes if "keep=" in note)  # notes on rows that were left out
         raise InputError(
             f"{source} has no observed values; give one row for each group, and columns such as "
             f"{', '.join(examples)}{hints}"
         )
-    _check_columns_have_values(source, measured, sort_keys)
+    _check_columns_have_values(source, used.measured, sort_keys)
 
-    frame = _build_frame(groups, conditions, statistics)
+    frame = _build_frame(groups, used.conditions, statistics)
     if notes:
         getLogger(__name__).warning("notes on %s: %s", source, "; ".join(notes))
-    return Observed(frame, tuple(statistics), tuple(conditions), source, notes)
+    return Observed(frame, tuple(statistics), tuple(used.conditions), source, notes)
+
+
+def _assign_roles(
+    table: Export,
+    cells: dict[str, list[str]],
+    model: type[AgreementModel],
+    own: list[str],
+    run_outcomes: list[str],
+    step_outcomes: list[str],
+    *,
+    is_weighted: bool,
+) -> _Columns:
+    """Decide which columns are conditions, measured values or weights, and whether the periods are steps."""
+    other_cells = dict(cells)
+    quantities = other_cells.pop("quantity") if is_weighted else None
+    has_periods = "step" in cells
+
+    # A column with the name of a parameter is a condition, unless it is one of the user's own statistics, or an outcome
+    # of the steps in a table with periods. The remaining columns have measured values.
+    parameters = model.Scenario.model_fields
+    never_conditions = [*own, *step_outcomes] if has_periods else own
+    parameter_columns = [name for name in other_cells if name.partition(".")[0] in parameters]
+    conditions = [name for name in parameter_columns if name not in never_conditions]
+    measured = [name for name in other_cells if name not in ("session", "group", "step", *conditions)]
+
+    could_repeat = has_periods and issubclass(model, Negotiation)
+    has_repetitions = could_repeat and not _are_periods_steps(table, measured, run_outcomes, step_outcomes)
+    return _Columns(
+        cells=_turn_rounds_into_groups(other_cells) if has_repetitions else other_cells,
+        conditions=conditions,
+        measured=measured,
+        quantities=quantities,
+        has_repetitions=has_repetitions,
+    )
+
+
+def _check_measured_columns(
+    model: type[AgreementModel], used: _Columns, run_outcomes: list[str], step_outcomes: list[str]
+) -> None:
+    """Raise InputError if the model has no outcome that corresponds to a measured column."""
+    advice = how_to_choose([*used.cells], [*run_outcomes, *step_outcomes, *used.conditions])
+    for name in used.measured:
+        is_declared = name in run_outcomes or (used.is_long and name in step_outcomes)
+        if not is_declared:
+            _check_column(model, name, run_outcomes, step_outcomes, advice)
+
+
+def _complete_notes(notes: tuple[str, ...], used: _Columns, samples: _Samples) -> tuple[str, ...]:
+    """Return the reader's notes, together with those on repetitions, weights and means."""
+    if used.has_repetitions:
+        group_names = {group for group, _, _ in samples}
+        notes = _reword_for_rounds(notes, len(group_names))
+    if used.quantities is not None:
+        notes = (*notes, "prices are weighted by quantity")
+    has_group_names = "group" in used.cells or "session" in used.cells
+    on_means = _describe_averaging(
+        samples, has_repetitions=used.has_repetitions, has_group_names=has_group_names
+    )
+    return (*notes, *on_means)
 
 
 def _describe_averaging(
@@ -249,41 +301,38 @@ def _check_columns_have_values(
             raise InputError(f"{source}: the column {quote_value(name)} is empty; {how_to_ignore(name)}")
 
 
-def _turn_rounds_into_groups(cells: dict[str, list[str]]) -> None:
-    """Remove the column of the steps, and make each round of a group a group of its own."""
-    rounds = cells.pop("step")
+def _turn_rounds_into_groups(cells: dict[str, list[str]]) -> dict[str, list[str]]:
+    """Return the cells without the column of the steps. Each round of a group becomes a group of its own."""
+    new_cells = dict(cells)
+    rounds = new_cells.pop("step")
     if "group" in cells:
-        cells["group"] = [
+        new_cells["group"] = [
             f"{group} round {number}" for group, number in zip(cells["group"], rounds, strict=True)
         ]
+    return new_cells
 
 
 def _read_rows(
-    table: Export,
-    cells: dict[str, list[str]],
-    conditions: list[str],
-    measured: list[str],
-    step_outcomes: list[str],
-    quantities: list[str] | None,
+    table: Export, used: _Columns, names_by_step: list[str]
 ) -> tuple[dict[Any, dict[str, Any]], _Samples, dict[str, tuple[int, int]]]:
     """Return the conditions of each group, the observed values, and a sort key for each statistic.
 
-    The sort key is the index of the statistic's column in `measured`, and its step. If there are `quantities`, they are
-    the weights of the prices. All other values have the weight 1.
+    In a long table, a column in `names_by_step` gives one statistic for each step, such as "range@4". The sort key is
+    the index of the statistic's column in `used.measured`, and its step. Only prices can have a weight other than 1.
     """
-    is_long = "step" in cells
+    cells, quantities, is_long = used.cells, used.quantities, used.is_long
     groups: dict[Any, dict[str, Any]] = {}
     samples: _Samples = {}
     sort_keys: dict[str, tuple[int, int]] = {}
     row_count = len(next(iter(cells.values()), ()))
     for row in range(row_count):
         try:
-            levels = {name: condition_in(name, cells[name][row]) for name in conditions}
+            levels = {name: condition_in(name, cells[name][row]) for name in used.conditions}
             step = step_in(cells["step"][row]) if is_long else 0
             group = group_in(cells, row, levels)
             _add_to_group(groups, group, levels)
-            for index, column in enumerate(measured):
-                statistic = f"{column}@{step}" if is_long and column in step_outcomes else column
+            for index, column in enumerate(used.measured):
+                statistic = f"{column}@{step}" if is_long and column in names_by_step else column
                 value = number_in(column, cells[column][row])
                 if math.isnan(value):
                     continue
@@ -334,20 +383,25 @@ def _reword_for_rounds(notes: tuple[str, ...], group_count: int) -> tuple[str, .
     )
 
 
-def _has_repetitions(
+def _are_periods_steps(
     table: Export, measured: list[str], run_outcomes: list[str], step_outcomes: list[str]
 ) -> bool:
-    """Return whether the periods of a table of negotiations are repetitions, as in a laboratory, and not steps."""
-    # These are the file's own names for the column "step". If the reader has chosen no such column, all names count.
-    period_columns = table.sources.get("step", table.columns)
-    if "step" in table.requested or "step" in period_columns:  # the user or the file calls them steps
-        return False
+    """Return whether the periods of a table are the steps of one negotiation.
+
+    Otherwise each period is a new negotiation, as is usual in a laboratory. Each of three signs shows steps.
+    """
+    # `table.sources` has the file's own names for the column "step". If it has no such entry, all names count.
+    period_names = table.sources.get("step", table.columns)
+
+    # 1. The user has asked for a column "step", or the file uses this word.
+    if "step" in table.requested or "step" in period_names:
+        return True
+    # 2. Some measured column is not an outcome of a whole negotiation.
     if any(name not in run_outcomes for name in measured):
-        return False
-    # A column can be an outcome both of runs and of steps. Periods with the name "round" then count as steps.
-    has_step_outcome = any(name in step_outcomes for name in measured)
-    is_called_round = "round" in map(str.lower, period_columns)
-    return not (has_step_outcome and is_called_round)
+        return True
+    # 3. The periods are called "round", and some measured column is also an outcome of the steps.
+    is_called_round = "round" in map(str.lower, period_names)
+    return is_called_round and any(name in step_outcomes for name in measured)
 
 
 def _parse_quantity(text: str) -> float:
@@ -361,33 +415,11 @@ def cells_of(
     table: Export, known: list[str], ignore: list[str], parameters: list[str], *, is_open: bool
 ) -> tuple[dict[str, list[str]], tuple[str, ...]]:
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
-    # The reader may already have left out a column that the user wants to ignore. Its name is then no mistake.
-    used = [*table.columns, *(column for source in table.sources.values() for column in source)]
-    dropped = {name.lower() for name in table.original} - {name.lower() for name in used}
-    columns = _drop_ignored_columns(table.columns, [name for name in ignore if name.lower() not in dropped])
-
-    # `table.tested` has the columns that the condition `where` names. An unknown one, such as "lab", usually serves
-    # only to choose the rows, and is removed.
-    tested_unknown = [name for name in columns if name in table.tested and name not in known]
-    for name in reversed(tested_unknown):  # of several columns of time, the first one stays
-        may_be_data = is_open or PERIOD.fullmatch(name)
-        is_measured = may_be_data and len(set(table.entries(name))) > 1
-        time_columns = [column for column in columns if _is_time(column)]
-        # The only column of time stays, because the rows of one period are no result of the whole run.
-        is_step = time_columns == [name] and not is_open
-        is_parameter = name.partition(".")[0] in parameters
-        if not (is_measured or is_step or "@" in name or is_parameter):
-            columns.remove(name)
-
-    def is_unused(name: str) -> bool:
-        """Return whether a column only numbers the rows or identifies the persons."""
-        may_be_reporter = is_open and name != "index" and name.isalpha()
-        if table.is_index(name) and not may_be_reporter:
-            return True
-        return bool(_SUBJECT.fullmatch(name)) and not is_open and "party" not in known
-
+    # `known` has the names that the caller understands. `is_open` is for Mesa models, which declare no columns.
+    not_ignored = _drop_ignored_columns(table.columns, _skip_dropped_names(table, ignore))
+    columns = _drop_filter_columns(table, not_ignored, known, parameters, is_open=is_open)
     unknown = [name for name in columns if name not in known]
-    unused = [name for name in unknown if is_unused(name)]
+    unused = [name for name in unknown if _identifies_rows_or_persons(table, name, known, is_open=is_open)]
 
     # `new_names` has the name in the fit for each used column of the table. `PERIOD` matches names such as "Period".
     new_names = {name: name for name in columns if name not in unused}
@@ -416,6 +448,54 @@ def cells_of(
     if period_column is not None:
         notes.append(f"the column {period_column} has the steps")
     return cells, tuple(notes)
+
+
+def _skip_dropped_names(table: Export, ignore: list[str]) -> list[str]:
+    """Return the names to ignore, without those of columns that the reader has already dropped.
+
+    Such a name is no mistake of the user, although the table no longer has the column.
+    """
+    # `table.original` has all columns of the file. `table.sources` has, for each column that the reader has chosen,
+    # the columns of the file from which it was made.
+    names_in_file = {name.lower() for name in table.original}
+    source_columns = [column for columns in table.sources.values() for column in columns]
+    names_in_use = {name.lower() for name in (*table.columns, *source_columns)}
+    dropped_names = names_in_file - names_in_use
+    return [name for name in ignore if name.lower() not in dropped_names]
+
+
+def _drop_filter_columns(
+    table: Export, columns: list[str], known: list[str], parameters: list[str], *, is_open: bool
+) -> list[str]:
+    """Return the columns without those that only serve to choose rows, such as "lab" in ``where="lab == 2"``."""
+    remaining = list(columns)
+    # `table.tested` has the columns that `where` names.
+    candidates = [name for name in columns if name in table.tested and name not in known]
+    for name in reversed(candidates):  # backwards, so that the first of several columns of time stays
+        is_parameter = name.partition(".")[0] in parameters
+        is_value_at_step = "@" in name
+        # A period, or a possible statistic of a Mesa model, is data if it still varies among the chosen rows.
+        may_be_data = is_open or PERIOD.fullmatch(name)
+        is_varying_data = may_be_data and len(set(table.entries(name))) > 1
+        # The only column of time stays even if it is constant, because one period is no result of the whole run.
+        time_columns = [column for column in remaining if _is_time(column)]
+        gives_steps = time_columns == [name] and not is_open
+
+        is_needed = is_parameter or is_value_at_step or is_varying_data or gives_steps
+        if not is_needed:
+            remaining.remove(name)
+    return remaining
+
+
+def _identifies_rows_or_persons(table: Export, name: str, known: list[str], *, is_open: bool) -> bool:
+    """Return whether a column with an unknown name only numbers the rows or identifies the persons."""
+    # `is_index` is true for a column that has a usual name for row numbers, and another number or label in each row.
+    # But a Mesa model could have a reporter with such a name, if it is a plain word other than "index".
+    may_be_reporter = is_open and name != "index" and name.isalpha()
+    if table.is_index(name) and not may_be_reporter:
+        return True
+    may_need_persons = is_open or "party" in known  # a panel has a column "party"
+    return bool(_SUBJECT.fullmatch(name)) and not may_need_persons
 
 
 def _is_time(column: str) -> bool:

@@ -28,7 +28,7 @@ from .columns import FRAME, Asked, advice
 from .edges import as_numbers
 from .header import find_trade_columns, friend_columns, known_ends, names_two_ends, usual_names
 from .matrix_names import as_in_rows, is_in_order, numbers_places
-from .scores import AS_LIST
+from .scores import AS_LIST  # the advice to write a matrix of two modes as a list of edges
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -44,7 +44,8 @@ _COUNT: Final = re.compile(r"[0-9]{1,9}")
 # In this file, `above` are the names in the first row of a table, and `left` those in its first column. The corner is
 # the cell above the names on the left. In a matrix with two modes, rows and columns are different kinds of nodes, such
 # as persons and clubs. `sheet.rows` has only the first rows of a table, and `sheet.height` counts all of them. An
-# amount is a number in any usual form, including 1,500 and $40.
+# amount is a number in any usual form, including 1,500 and $40. `Asked` holds the parameters that the user has given
+# for the table, such as `sheet` and `where`. This file needs them only to repeat them in the advice of an error.
 
 Found = tuple[Any, Sequence[str] | None, tuple[str, ...]]
 """A matrix, the names of its nodes, and notes."""
@@ -104,9 +105,14 @@ def _is_list(rows: Sequence[Sequence[str]]) -> bool:
 
     # A small survey can be square by chance, but its answers are not only 0 and 1.
     is_binary = len(first_row) > 3 and all(set(row[1:]) <= {"", *_BINARY} for row in later_rows)
-    has_survey_header = bool(friend_columns(first_row) and usual_names(first_row))
+    has_survey_header = bool(friend_columns(first_row)) and _has_list_header(first_row)
     first_respondent = later_rows[0][0]
     return has_survey_header and first_respondent not in first_row and not is_binary
+
+
+def _has_list_header(first_row: Sequence[str]) -> bool:
+    """Return whether a row has column names that are usual in lists, such as source and target, friend1 or weight."""
+    return usual_names(first_row) > 0
 
 
 def _respell_first_row(sheet: Sheet) -> list[str]:
@@ -180,35 +186,56 @@ def _read_two_modes(sheet: Sheet, first_row: list[str]) -> Found | None:
     if not all(_BINARY.issuperset(row[1:]) for row in later_rows):
         return None
 
-    lacks_corner = not first_row[0] or len(first_row) < width
-    has_names_left = lacks_corner or not all(row[0] in _BINARY for row in later_rows)
+    has_names_left, has_names_above = _detect_names_of_binary_table(first_row, later_rows)
     names_width = 1 if has_names_left else 0
-    has_names_above = not _BINARY.issuperset(first_row[names_width:])
     header_height = 1 if has_names_above else 0
     n_columns = width - names_width
-    left = [row[0] for row in sheet.rows[header_height:]]
     above = first_row[-n_columns:]
+    sample_left = [row[0] for row in sheet.rows[header_height:]]  # only from the first rows
+
     has_both_names = has_names_left and has_names_above
     was_respelled = first_row != sheet.rows[0]  # this happens only if the names above match those on the left
-    if has_both_names and (set(left).issubset(above) or was_respelled):
+    if has_both_names and (set(sample_left).issubset(above) or was_respelled):
         return None  # the rows and the columns name the same nodes
 
-    has_words = has_both_names and not any(map(is_number, [*first_row, *left]))
-    if has_words:
-        _require_same_names(sheet, first_row)
-    elif _could_be_list(first_row, later_rows, left, has_left=has_names_left, has_above=has_names_above):
-        return None
-    if not has_words and sheet.height - header_height == n_columns:  # the matrix is square
-        return None
+    # Different words on the two sides suggest two modes. Without such words, the table must be neither a possible list
+    # of edges nor square, because a square table is an ordinary adjacency matrix.
+    has_words_on_both_sides = has_both_names and not any(map(is_number, [*first_row, *sample_left]))
+    if has_words_on_both_sides:
+        _require_same_names(sheet, first_row)  # raises only if most of the names match
+    else:
+        if _could_be_list(
+            first_row, later_rows, sample_left, has_left=has_names_left, has_above=has_names_above
+        ):
+            return None
+        n_rows = sheet.height - header_height
+        if n_rows == n_columns:
+            return None
 
+    # So far only the first rows were examined. Now read the whole table.
     table = sheet.frame(width, names=(0,) if has_names_left else (), skip_first=has_names_above)
     links = _convert_to_matrix(table.iloc[:, names_width:])
     if not np.isin(links, (0, 1)).all() or not links.any():
         return None
     left = [*table[0].astype(str)]
-    if has_words and len(left) == len(above) > 3 and is_in_order(links, above, left):
+    could_be_one_mode = has_words_on_both_sides and len(left) == len(above) > 3
+    if could_be_one_mode and is_in_order(links, above, left):
         return None  # the rows and the columns are the same persons in the same order, under other names
     return _join_modes(links, left if has_names_left else None, above if has_names_above else None)
+
+
+def _detect_names_of_binary_table(
+    first_row: list[str], later_rows: Sequence[Sequence[str]]
+) -> tuple[bool, bool]:
+    """Return whether a table of 0 and 1 has names on the left, and whether it has names above.
+
+    Any entry other than 0 and 1 is a name. An empty or missing corner also shows that there are names on the left.
+    """
+    lacks_corner = not first_row[0] or len(first_row) < len(later_rows[0])
+    has_names_left = lacks_corner or any(row[0] not in _BINARY for row in later_rows)
+    entries_above = first_row[1:] if has_names_left else first_row
+    has_names_above = any(entry not in _BINARY for entry in entries_above)
+    return has_names_left, has_names_above
 
 
 def _could_be_list(
@@ -219,20 +246,30 @@ def _could_be_list(
     has_left: bool,
     has_above: bool,
 ) -> bool:
-    """Return whether a table of 0 and 1, without words both above and on the left, could be a list of edges."""
-    # In a list, the entries after the second column would be weights, and 0 would be an unusual weight.
-    has_zeros = any("0" in row[2:] for row in later_rows)
+    """Return whether a table of 0 and 1, without words both above and on the left, could be a list of edges.
+
+    In a list, each row has a source, a target, and then weights. A weight of 0 or a loop would be unusual there.
+    """
+    has_zero_weights = any("0" in row[2:] for row in later_rows)
+
+    # Three columns are the usual form of a list: source, target and weight.
     if len(later_rows[0]) == 3:
-        if has_left:  # all links lead to the nodes 0 and 1
+        if has_left:  # the names would be the sources, and each edge would lead to the node 0 or 1
             return True
-        if not has_zeros and all(row[0] != row[1] for row in later_rows):
+        has_loops = any(row[0] == row[1] for row in later_rows)
+        if not has_zero_weights and not has_loops:
             return True
-    if usual_names(first_row):  # such as source or weight
+
+    if _has_list_header(first_row):
         return True
-    if not has_left:
+    if not has_left:  # a list without names would have only the two nodes 0 and 1
         return False
-    begins_with_node = is_number(first_row[0]) and (has_above or not has_zeros)
-    return _has_repeats(left) or begins_with_node
+    if _has_repeats(left):  # a list repeats a source for each of its edges, but a matrix names each row once
+        return True
+
+    # A table that begins with a number may begin with an edge. What looks like names above would then be its target
+    # and its weights. Without such names, the only evidence for a list is that no weight is 0.
+    return is_number(first_row[0]) and (has_above or not has_zero_weights)
 
 
 def _read_counts(sheet: Sheet, asked: Asked) -> Found | None:
@@ -248,7 +285,13 @@ def _read_counts(sheet: Sheet, asked: Asked) -> Found | None:
         return None
 
     numbers = np.array(sheet.rows, dtype=np.int64)
-    pairs, other_columns = numbers[:, :2], numbers[:, 2:]
+    pairs = numbers[:, :2]  # in a list, these are the ends of the edges
+    other_columns = numbers[:, 2:]  # and these are their weights
+
+    # The table is taken for a matrix only if three signs agree. First, its form would be unusual for a list: it has an
+    # edge from node 0 to itself, or more than two columns of weights. Second, zeros are common in both parts, as in a
+    # sparse matrix, whereas in a list they would all be the one node 0, or edges without weight. For the third sign,
+    # see `_is_unlike_edges`.
     has_pair_of_zeros = (pairs == 0).all(axis=1).any()
     is_unusual_list = has_pair_of_zeros or width > 4
     have_many_zeros = (pairs == 0).mean() >= 0.2 and (other_columns == 0).mean() >= 0.2
@@ -256,12 +299,14 @@ def _read_counts(sheet: Sheet, asked: Asked) -> Found | None:
         links = _convert_to_matrix(sheet.frame(width, names=(), skip_first=False))
         return None if np.isnan(links).any() else _join_modes(links, left=None, above=None)
 
-    # A wide table whose columns are alike could be a matrix or a list, so the user must decide.
+    # The columns of a matrix all count the same thing, so their ranges overlap, and few of them are constant. A wide
+    # file with such columns could be a matrix or a list, so the user must decide.
     column_minima, column_maxima = numbers.min(axis=0), numbers.max(axis=0)
     ranges_overlap = column_minima.max() <= column_maxima.min()
     most_columns_vary = (column_maxima > column_minima).mean() > 0.8
-    are_alike = ranges_overlap and most_columns_vary
-    if sheet.file is not FRAME and width > max(4, len(numbers)) and are_alike:
+    is_wide = width > max(4, len(numbers))
+    is_from_file = sheet.file is not FRAME  # a table from a DataFrame has `FRAME` in place of a path
+    if is_from_file and is_wide and ranges_overlap and most_columns_vary:
         raise InputError(
             f"{sheet.file}: the table has {len(numbers)} rows and {width} columns of numbers, but a matrix must be "
             f"square; {AS_LIST}; use {_advise_edge_columns(sheet, asked)} if each row is an edge"
@@ -271,7 +316,7 @@ def _read_counts(sheet: Sheet, asked: Asked) -> Found | None:
 
 def _advise_edge_columns(sheet: Sheet, asked: Asked) -> str:
     """Return the parameters with which a user names the first column as the source, and the second as the target."""
-    return advice(sheet.file, asked, 1, [2])
+    return advice(sheet.file, asked, source=1, targets=[2])  # users count columns from 1
 
 
 def _is_unlike_edges(pairs: NDArray[np.int64], other_columns: NDArray[np.int64]) -> bool:
@@ -357,53 +402,97 @@ def _name_nodes(
     is_sure: bool,
 ) -> Found | None:
     """Return a square matrix with the names of its nodes; None if the table is a list that is square by chance."""
-    names = above or left or ()
-    has_both_names = bool(above and left)
-    has_repeated_numbers = all(map(is_number, names)) and _has_repeats(names)
-    if not has_both_names and has_repeated_numbers and matrix.shape[1] > 3:
-        return None  # these numbers are data, and not names
+    if _are_names_data(matrix, above, left) or _has_weight_column(first_row, matrix, above, left):
+        return None
 
-    # In a list with names above and on the left, column 0 of the matrix has the targets or the weights.
-    has_weights = "weight" in first_row or (usual_names(first_row) and left and matrix[:, 0].all())
-    if above and set(above).isdisjoint(left or ()) and has_weights:
-        return None  # a short list with a column of weights
-
+    # The same names on both sides show a matrix, even if some entries are mistyped. `matrix` has NaN for each text.
     is_text = np.isnan(matrix)
     if above and left and set(above) == set(left) and is_text.mean() < 0.5:
-        if is_text.any():
-            row, column = np.argwhere(is_text)[0].tolist()
-            raise sheet.error(
-                sheet.line(row + 1, width=len(sheet.rows[1])),
-                f"the entry of {above[column]:.80} is not a number; correct it",
-            )
-        if above != left:  # put the columns in the order of the rows
-            matrix = matrix[:, [above.index(name) for name in left]]
-        return matrix, left, ()
-
+        return _match_by_name(sheet, matrix, above, left)
     if is_text.any():
         return None
+
+    # The diagonal of a matrix is usually 0. If it is not, a header such as buyer and seller, or rows that look like
+    # edges, show a list.
     has_loops = matrix.diagonal().any()
     if not is_sure and has_loops and (find_trade_columns(first_row) or _could_be_edges(matrix)):
-        return None  # a list of trades or edges can be square by chance
-    if not above or not left:
-        return matrix, above or left, ()
+        return None
 
-    # The names above differ from those on the left, so rows and columns can be matched only by their order.
-    # `numbers_places` says whether names only count from 0 or 1, as V1, V2 and V3 do.
-    size = matrix.shape[1]
-    are_rows_numbered = left[0].isdecimal() and numbers_places(left)
-    have_same_order = is_sure or are_rows_numbered or is_in_order(matrix, above, left)
-    if not have_same_order:
-        has_corner = bool(first_row[0])
-        if len(set(left)) < size or (has_corner and matrix[:, 0].all()):
-            return None  # a list can be square by chance
-        raise InputError(
-            f"{sheet.file}: this seems to be a matrix of {size} nodes, but no column has the name of the row "
-            f"{min({*left} - {*above})!r:.40}; write the same names above and on the left, delete the first column if "
-            f"rows and columns have one order, or use {_advise_edge_columns(sheet, Asked())} if each row is an edge"
+    if above and left:
+        return _match_by_order(sheet, matrix, above, left, has_corner=bool(first_row[0]), is_sure=is_sure)
+    return matrix, above or left, ()
+
+
+def _are_names_data(matrix: NDArray[np.float64], above: list[str] | None, left: list[str] | None) -> bool:
+    """Return whether the supposed names on the only side that has any are data, because they are numbers that repeat.
+
+    The test applies only to more than three nodes.
+    """
+    if above and left:
+        return False
+    names = above or left or ()
+    return all(map(is_number, names)) and _has_repeats(names) and matrix.shape[1] > 3
+
+
+def _has_weight_column(
+    first_row: list[str], matrix: NDArray[np.float64], above: list[str] | None, left: list[str] | None
+) -> bool:
+    """Return whether the names above are the header of a short list with weights, rather than nodes."""
+    if not above or not set(above).isdisjoint(left or ()):  # a name that is also on the left is a node
+        return False
+    if "weight" in first_row:
+        return True
+    # In a list, the sources are on the left, and column 0 of `matrix` has targets or weights, which are rarely 0. In a
+    # matrix, this column normally has a 0, at least on the diagonal.
+    return bool(_has_list_header(first_row) and left and matrix[:, 0].all())
+
+
+def _match_by_name(sheet: Sheet, matrix: NDArray[np.float64], above: list[str], left: list[str]) -> Found:
+    """Return a matrix with its columns in the order of its rows. Raise InputError if an entry is not a number."""
+    is_text = np.isnan(matrix)
+    if is_text.any():
+        row, column = np.argwhere(is_text)[0].tolist()
+        raise sheet.error(
+            sheet.line(row + 1, width=len(sheet.rows[1])),
+            f"the entry of {above[column]:.80} is not a number; correct it",
         )
-    names = left if numbers_places(above) and not are_rows_numbered else above
-    return matrix, names, (f"rows matched to columns by their order ({left[0]:.40} is {above[0]:.40})",)
+    if above != left:
+        matrix = matrix[:, [above.index(name) for name in left]]
+    return matrix, left, ()
+
+
+def _match_by_order(
+    sheet: Sheet,
+    matrix: NDArray[np.float64],
+    above: list[str],
+    left: list[str],
+    *,
+    has_corner: bool,
+    is_sure: bool,
+) -> Found | None:
+    """Return a matrix whose names above differ from those on the left, if row k evidently belongs to column k.
+
+    Without such evidence, return None if the table could be a list, and otherwise raise InputError.
+    """
+    # `numbers_places` says whether names only count from 0 or 1, as V1, V2 and V3 do. `is_in_order` looks for equal
+    # initials, symmetry or an empty diagonal.
+    are_rows_numbered = left[0].isdecimal() and numbers_places(left)
+    if is_sure or are_rows_numbered or is_in_order(matrix, above, left):
+        # The nodes get the names above, unless these only count the columns and the rows have real names.
+        names = left if numbers_places(above) and not are_rows_numbered else above
+        return matrix, names, (f"rows matched to columns by their order ({left[0]:.40} is {above[0]:.40})",)
+
+    # A list can repeat a source. Or it has a name above its sources, and no 0 in the next column.
+    size = matrix.shape[1]
+    repeats_source = len(set(left)) < size
+    if repeats_source or (has_corner and matrix[:, 0].all()):
+        return None
+    unmatched_row = min({*left} - {*above})
+    raise InputError(
+        f"{sheet.file}: this seems to be a matrix of {size} nodes, but no column has the name of the row "
+        f"{unmatched_row!r:.40}; write the same names above and on the left, delete the first column if "
+        f"rows and columns have one order, or use {_advise_edge_columns(sheet, Asked())} if each row is an edge"
+    )
 
 
 def _require_same_names(sheet: Sheet, first_row: list[str]) -> None:
