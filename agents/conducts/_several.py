@@ -139,9 +139,7 @@ def _group_conducts(by_node: Sequence[Conduct | None]) -> tuple[list[Conduct], l
             continue
         new_index = len(kinds)
         try:
-            if conduct not in index_by_conduct:
-                index_by_conduct[conduct] = new_index
-            index = index_by_conduct[conduct]
+            index = index_by_conduct.setdefault(conduct, new_index)  # only a new conduct gets the new index
         except TypeError:  # a parameter, such as a list, has no hash
             index = kinds.index(conduct) if conduct in kinds else new_index
         if index == new_index:

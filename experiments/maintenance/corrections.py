@@ -795,5 +795,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         worst_placements.compares_placements,
         symptom=worst_placements.has_gains,
     ),
+    "decimal-zeros": Correction(
+        FILES,
+        "a matrix with 4 rows and 3 columns of 0.0 and 1.0 keeps its first row, and has two modes",
+        lambda scenario: affected_runs.has_file_note(scenario, "two modes with 4 and 3 nodes"),
+        symptom=lambda runs: bool((runs["nodes"] <= 3).any()),
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

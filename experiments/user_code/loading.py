@@ -302,7 +302,8 @@ def find_known_model(text: str) -> type[AgreementModel] | None:
     if text in _named_models:
         return _named_models[text]
     if not colon:
-        return models.get(text)
+        built_in: type[AgreementModel] | None = models.get(text)
+        return built_in
 
     if location.endswith(".py"):
         location = module_name(Path(location).resolve())

@@ -37,7 +37,8 @@ __all__ = ["matrix_in_text"]
 
 _MOST_NODES: Final = 10_000
 # The ways to write 0 and 1. The long ones are those of numpy.savetxt.
-_BINARY: Final = frozenset(("0", "1", "0.0", "1.0", "0.000000000000000000e+00", "1.000000000000000000e+00"))
+_ZEROS: Final = frozenset(("0", "0.0", "0.000000000000000000e+00"))
+_BINARY: Final = _ZEROS | {"1", "1.0", "1.000000000000000000e+00"}
 _COUNT: Final = re.compile(r"[0-9]{1,9}")
 
 
@@ -250,7 +251,7 @@ def _could_be_list(
 
     In a list, each row has a source, a target, and then weights. A weight of 0 or a loop would be unusual there.
     """
-    has_zero_weights = any("0" in row[2:] for row in later_rows)
+    has_zero_weights = any(_ZEROS.intersection(row[2:]) for row in later_rows)
 
     # Three columns are the usual form of a list: source, target and weight.
     if len(later_rows[0]) == 3:

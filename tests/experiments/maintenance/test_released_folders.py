@@ -340,7 +340,7 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     after_0100 += ["zero-delays", "lost-disks", "crash-in-markets", "crash-offers", "crash-in-negotiations"]
     after_0100 += ["crash-in-settlement", "crash-in-societies"]
     after_0100 += ["cut-signed-quorum", "cut-quorum"]
-    after_0100 += ["worst-losses", "worst-losses-in-societies"]
+    after_0100 += ["worst-losses", "worst-losses-in-societies", "decimal-zeros"]
     for name in after_0100:  # see the other files test_old_*.py
         assert "0.10.0" in versions[name]
         newer.add(name)

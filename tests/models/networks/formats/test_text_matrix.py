@@ -1,3 +1,4 @@
+import re
 from pathlib import Path
 
 import pytest
@@ -69,6 +70,16 @@ def test_two_nodes_can_have_the_same_name(tmp_path: Path) -> None:
 )
 def test_a_matrix_that_is_not_square_has_two_modes(links, rows: str, sizes: str, weight: str | None) -> None:
     assert f"two modes with {sizes} nodes" in links(rows, weight=weight)[1]
+
+
+@pytest.mark.parametrize("spelling", [".1f", ".18e"])
+@pytest.mark.parametrize(
+    "rows", ["0 1 0|1 0 1|0 1 1|1 0 0", "0 1 0|1 0 1|0 1 1|1 0 0|0 1 1", "11 0 1 0 1|12 1 0 1 0|13 0 1 1 0"]
+)
+def test_the_spelling_of_zeros_and_ones_does_not_change_a_matrix(links, rows, spelling):
+    respelled = re.sub(r"\b[01]\b", lambda digit: format(float(digit[0]), spelling), rows)
+    assert links(respelled) == links(rows)
+    assert "two modes" in links(rows)[1]
 
 
 def test_decimal_commas_show_thousands_in_all_columns(links):
