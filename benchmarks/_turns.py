@@ -1,7 +1,8 @@
 """Compare the processor times of accord and a baseline, in alternating turns.
 
 The speed of a shared machine changes from second to second. Each side therefore repeats its work for at least a second,
-and each pair of turns gives one ratio. A first call of each side is not measured, because it imports and compiles code.
+and each pair of turns gives one ratio. The first call and the first turn of accord are not measured, because it imports
+and compiles its loops only after some work. Neither is the first call of the baseline.
 """
 
 import gc
@@ -29,6 +30,7 @@ class Work(NamedTuple):
 def compare_times(case: str, ours: Work, baseline: Work) -> str:
     """Return a line with the range of the ratios, and the median times for one unit of work."""
     _time_call(ours)
+    _time_turn(ours)
     _time_call(baseline)
     gc.collect()
     gc.freeze()  # otherwise, a collection of all imported objects hits either side by chance
