@@ -36,6 +36,6 @@ def initialise_collected_data(
 ) -> None:
     """Create the collected data of a Mesa model. The function `column` returns the column of a reporter."""
     kind = type(self)
-    names = property(lambda data: {name: column(name) for name in kind._names.fget(data)})
-    self.__class__ = type(kind.__name__, (kind,), {"_names": names})
+    names = property(lambda data: {name: column(name) for name in kind._column_of_reporter.fget(data)})
+    self.__class__ = type(kind.__name__, (kind,), {"_column_of_reporter": names})
     initialise(self, model, simulator, ())

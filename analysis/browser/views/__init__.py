@@ -32,9 +32,8 @@ def _convert_to_view(diagram: Diagram) -> View:
 
     def draw(playback: "Playback") -> Chart:
         plots = diagram.plots(playback.model)
-        if plots[0].fills_view:  # there is no room for the other plots
-            plots = plots[:1]
-        return plots_to_chart(plots)
+        # the other plots are left out if the first one needs the whole view
+        return plots_to_chart(plots[:1] if plots[0].fills_view else plots)
 
     # `draw` takes the name and the documentation of the diagram. `functools.wraps` would also make it report the
     # diagram's signature, which is wrong because `draw` takes a playback.
@@ -48,9 +47,8 @@ class _Views(Catalogue[View]):
 
     @cached_property
     def modules(self) -> dict[str, str]:
-        """The module of each view, by name. A view in this folder replaces a diagram of the same name."""
-        modules_by_name = diagrams.modules | super().modules
-        return dict(sorted(modules_by_name.items()))
+        # a view in this folder replaces a diagram of the same name
+        return dict(sorted((diagrams.modules | super().modules).items()))
 
     def __getitem__(self, name: str) -> View:
         entry: Any = super().__getitem__(name)
