@@ -134,7 +134,7 @@ def contradictions(statements: Iterable[Statement], keys: Keys) -> dict[int, Evi
     >>> keys = Keys((7, 8), b"run")
     >>> signed = [(7, 3, "to 1"), (8, 3, "to 1"), (7, 3, "to 2"), (8, 4, "to 2")]
     >>> found = contradictions([Statement.signed(keys, by, "transfer", *rest) for by, *rest in signed], keys)
-    >>> {party: [each.content for each in pair] for party, pair in found.items()}
+    >>> {party: [message.content for message in pair] for party, pair in found.items()}
     {7: ['to 1', 'to 2']}
     """
     first_statements: dict[tuple[int, str, int], Statement] = {}  # by signer, kind and number

@@ -95,7 +95,7 @@ def controls(scenario: Scenario) -> list[Control]:
     """Return the controls in the order of the scenario. Parameters follow their part, and `max_steps` is last.
 
     >>> from accord.models import Averaging
-    >>> [each.path for each in controls(Averaging.Scenario(network="ring"))][:3]
+    >>> [control.path for control in controls(Averaging.Scenario(network="ring"))][:3]
     ['network', 'network.n', 'rule']
     """
     refused = {f"conduct.{name}" for name in _list_refused_parameters(scenario)}

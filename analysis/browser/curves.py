@@ -146,7 +146,7 @@ def span(values: Sequence[float], *, whole: bool = False) -> dict[str, Any]:
     --------
     >>> span([0, 0.3, 0.7])
     {'type': 'value', 'min': 0.0, 'max': 1.0, 'interval': 0.2}
-    >>> [(each["min"], each["max"]) for each in (span([3, 12]), span([8.9, 9.2]), span([-80, 55]))]
+    >>> [(axis["min"], axis["max"]) for axis in (span([3, 12]), span([8.9, 9.2]), span([-80, 55]))]
     [(0.0, 20.0), (8.9, 9.2), (-80.0, 80.0)]
     """
     finite = [float(value) for value in values if isfinite(value)]

@@ -239,7 +239,7 @@ def combine_strata(
 
     Examples
     --------
-    >>> [round(each, 4) for each in combine_strata([20, 15, 0], [20, 20, 20], [0.5, 0.25, 0.25])]
+    >>> [round(value, 4) for value in combine_strata([20, 15, 0], [20, 20, 20], [0.5, 0.25, 0.25])]
     [0.6875, 0.5839, 0.7462]
     """
     arrays = [np.asarray(array, dtype=float) for array in (successes, trials, weights)]

@@ -30,7 +30,9 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
     is_negotiation = "outcome_count" in column_names or "proposer_share" in column_names
     if name == "round" and is_negotiation:  # a deal in the first round has the value 0
         return "Rounds before the deal"
-    if name == "deals" and is_negotiation and "breached" in column_names:
+    # negotiations and matchings, which record `odd_cycle`, do not count broken deals
+    omits_broken_deals = is_negotiation or "odd_cycle" in column_names
+    if name == "deals" and omits_broken_deals and "breached" in column_names:
         return "Deals kept"
     if name in issues(column_names).values():  # a negotiated issue, such as `issue_price`
         return heading(name.removeprefix("issue_"))

@@ -113,7 +113,7 @@ class Trail:
     >>> trail.note(model)
     >>> model.step()
     >>> trail.note(model)
-    >>> trail.steps, trail.opening, [each.round(2).tolist() for each in trail.values]
+    >>> trail.steps, trail.opening, [values.round(2).tolist() for values in trail.values]
     ([0, 1], (0.0, 1.0), [[0.0, 0.5, 1.0], [0.17, 0.5, 0.83]])
     """
 

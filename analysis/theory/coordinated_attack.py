@@ -45,7 +45,7 @@ def handshake(rounds: int, lost: float, cut: int = 0) -> Attack:
 
     Examples
     --------
-    >>> [round(each, 5) for each in handshake(5, 0.2)]
+    >>> [round(chance, 5) for chance in handshake(5, 0.2)]
     [0.32768, 0.08192]
     """
     arrives = 1 - lost

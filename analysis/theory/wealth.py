@@ -214,7 +214,7 @@ def mean_wealth_beside_defaulters(
     --------
     >>> mean_wealth_beside_defaulters(8, 2, 100, 0.0)
     (0.0, 50.0)
-    >>> [round(each, 9) for each in mean_wealth_beside_defaulters(8, 2, 100, 1.0)]
+    >>> [round(mean, 9) for mean in mean_wealth_beside_defaulters(8, 2, 100, 1.0)]
     [10.0, 10.0]
     """
     _check_parties_and_coins(honest + defaulters, coins)

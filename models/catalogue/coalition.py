@@ -205,7 +205,7 @@ class Coalition(AgreementModel[CoalitionScenario]):
 
     Examples
     --------
-    >>> [len(Coalition(indifferent=each, rng=1).run().members) for each in ("stay", "leave")]
+    >>> [len(Coalition(indifferent=choice, rng=1).run().members) for choice in ("stay", "leave")]
     [3, 2]
     """
 

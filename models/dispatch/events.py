@@ -116,7 +116,7 @@ def _find_unit_node(unit: int | str, network: Network) -> int:
 def events_of(text: str | None) -> list[Event]:
     """Return the events in a text, in order of time.
 
-    >>> [str(each) for each in events_of("unit-fails(200, old) + demand(100, 700)")]
+    >>> [str(event) for event in events_of("unit-fails(200, old) + demand(100, 700)")]
     ['demand(at=100, to=700.0)', 'unit-fails(at=200, unit=old)']
     """
     if not text:

@@ -87,7 +87,7 @@ def best_column(roster: Roster, columns: Collection[str], nodes: Sequence[str]) 
 def is_id(column: str) -> bool:
     """Return whether the name of a column suggests that it has ids.
 
-    >>> [is_id(each) for each in ("node_id", "StudentID", "No.", "paid")]
+    >>> [is_id(name) for name in ("node_id", "StudentID", "No.", "paid")]
     [True, True, True, False]
     """
     return _ID.search(column) is not None

@@ -40,7 +40,7 @@ class Abatement:
     Examples
     --------
     >>> game = Abatement([1] * 4, [1] * 4)
-    >>> [float(each) for each in game.payoffs({0, 1})], game.incentives({0, 1})[2]
+    >>> [float(payoff) for payoff in game.payoffs({0, 1})], game.incentives({0, 1})[2]
     ([4.0, 4.0, 5.5, 5.5], Fraction(0, 1))
     """
 

@@ -191,7 +191,7 @@ class Topology(Parameters, ABC):
         A random topology that shrinks keeps the mean number of neighbours of its default, so that it stays connected.
 
         >>> from accord.models.networks.topologies import topologies
-        >>> [topologies.choose(each).sized(12) for each in ("grid", "grid(rows=2)", "ring(n=20)", "karate")]
+        >>> [topologies.choose(text).sized(12) for text in ("grid", "grid(rows=2)", "ring(n=20)", "karate")]
         [<grid(rows=3, columns=4)>, <grid(rows=2, columns=6)>, None, None]
         """
         if not 2 <= nodes <= MOST_NODES:
