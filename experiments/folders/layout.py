@@ -94,6 +94,12 @@ class Layout:
             return np.ones(self.total, dtype=np.bool_)
         return self.part.runs(len(self.design), self.replicates)
 
+    def count_missing_runs(self, finished_runs: NDArray[np.int64]) -> int:
+        """Return how many runs the folder still lacks, given the numbers of its finished runs."""
+        is_missing = self.wanted
+        is_missing[finished_runs] = False
+        return int(is_missing.sum())
+
     def replace_levels(self, runs: pa.Table) -> pa.Table:
         """Return a table of runs in which the columns of the factors have the labels of this layout."""
         settings = self.settings_of(runs["run"].to_numpy())

@@ -204,9 +204,7 @@ class StoredFrames(OpenFolder):
         """The number of runs by status. The number of runs that are not finished has the key "missing"."""
         if self._whole is None:
             runs, statuses = read_run_numbers_and_statuses(self._require_folder(), self._layout)
-            wanted = self._layout.wanted
-            wanted[runs] = False
-            missing = int(wanted.sum())
+            missing = self._layout.count_missing_runs(runs)
             if has_llm_negotiation_columns(self._layout.columns["runs"]):
                 statuses = self._read_frame("runs")["status"].tolist()
         else:

@@ -161,18 +161,10 @@ def _verify_sweep(folder: Path) -> tuple[list[Fault], bool]:
     runs, _ = read_run_numbers_and_statuses(folder, layout)
     if len(runs) == 0:
         return problems, False
-    _report_missing_runs(folder, layout, runs)
-    return problems, True
-
-
-def _report_missing_runs(folder: Path, layout: Layout, finished_runs: NDArray[np.int64]) -> None:
-    is_missing = layout.wanted
-    is_missing[finished_runs] = False
-    if is_missing.any():
+    if missing := layout.count_missing_runs(runs):
         command = format_shell_command("accord", "resume", folder)
-        _LOG.warning(
-            "%s is unfinished, and lacks %d of its runs; %s computes them", folder, is_missing.sum(), command
-        )
+        _LOG.warning("%s is unfinished, and lacks %d of its runs; %s computes them", folder, missing, command)
+    return problems, True
 
 
 def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
