@@ -133,10 +133,12 @@ def _add_changes(runs: DataFrame, recorded_changes: list[str]) -> DataFrame:
 
     if "control" not in runs.columns:
         return runs.assign(**{change: nan for change in _CHANGES if change not in recorded_changes})
+    are_controls_without_traitors = _lacks_traitors_in_controls(runs)
+    if are_controls_without_traitors and set(recorded_changes).issuperset(_CHANGES):
+        return runs  # the recorded changes compare the same parties
+
     changes = subtract_control_runs(runs, ["honest_gain", "traitor_gain"])
-    if _lacks_traitors_in_controls(runs):
-        if set(recorded_changes).issuperset(_CHANGES):
-            return runs
+    if are_controls_without_traitors:
         # In such controls, `honest_gain` is the mean of all parties. The difference from it estimates the effect of the
         # lies only if the honest parties are a random sample of them.
         placements = runs.get("placement", Series("", index=runs.index))
