@@ -1,57 +1,87 @@
 """Processor time of the tests, with all processes that they start.
 
 `python -m benchmarks.tests` measures all tests. Add `--tier quick` for those of `make test`, or name a folder, such as
-`tests/commands`.
+`tests/commands`. It prints the time of each folder and of the slowest test functions, and writes that of each test to
+`build/test-times.csv`. A fixture that several tests share has a row of its own.
 
-This module is also the plugin of pytest that adds up the time of each folder. The first run after an installation takes
-longer, because Python and numba compile their code. The benchmark needs Linux.
+This module is also the plugin of pytest that measures the times. The first run after an installation takes longer,
+because Python and numba compile their code. The benchmark needs Linux.
 """
 
+import csv
 import ctypes
 import json
 import os
 import subprocess
 import sys
 import tempfile
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 import psutil
+import pytest
 
 ROOT = Path(__file__).resolve().parents[1]
+TABLE = Path("build/test-times.csv")
 PR_SET_CHILD_SUBREAPER = 36
+PRINTED_FUNCTIONS = 100
 
-_seconds: dict[str, float] = defaultdict(float)
 
-
-def _add_to(part: str) -> None:
-    """Add the time since the last call to a part. Servers and browsers that still run count, too."""
-    process = psutil.Process()
+def read_processor_time() -> float:
+    """Return the seconds that this process and its children have used. Servers and browsers that still run count."""
+    this_process = psutil.Process()
     total = 0.0
-    for each in (process, *process.children(recursive=True)):
+    for process in (this_process, *this_process.children(recursive=True)):
         with suppress(psutil.NoSuchProcess):
-            total += sum(each.cpu_times()[:4])  # with the children that have ended
-    _seconds[part] += total - sum(_seconds.values())
+            total += sum(process.cpu_times()[:4])  # with the children that have ended
+    return total
 
 
-def _folder(test: Any) -> str:
-    return "/".join(test.path.relative_to(ROOT).parent.parts[:2])
+class Stopwatch:
+    """Divides the processor time of one process of pytest among its tests and their shared fixtures."""
+
+    def __init__(self) -> None:
+        self.seconds: Counter[str] = Counter()
+        self.current = "start and collection"
+        self.last_reading = 0.0
+
+    def switch_to(self, name: str) -> None:
+        reading = read_processor_time()
+        # the total falls if a process outlives its parent
+        self.seconds[self.current] += max(reading - self.last_reading, 0.0)
+        self.last_reading = reading
+        self.current = name
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_setup(self, item: pytest.Item) -> None:
+        self.switch_to(
+            f"{item.parent.nodeid}::{item.name}"
+        )  # xdist has appended a group to the test's own id
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef[Any]) -> Iterator[None]:
+        if fixturedef.scope == "function":
+            return (yield)
+        test = self.current
+        file = test.partition("::")[0]
+        self.switch_to(f"{file}::fixture {fixturedef.argname}")
+        try:
+            return (yield)
+        finally:
+            self.switch_to(test)
+
+    def pytest_sessionfinish(self) -> None:
+        self.switch_to("the end")
+        Path(os.environ["ACCORD_TIMES"], f"{os.getpid()}.json").write_text(json.dumps(self.seconds))
 
 
-def pytest_collection_finish() -> None:
-    _add_to("start and collection")
-
-
-def pytest_runtest_teardown(item: Any, nextitem: Any) -> None:
-    if nextitem is None or _folder(nextitem) != _folder(item):
-        _add_to(_folder(item))
-
-
-def pytest_sessionfinish() -> None:
-    Path(os.environ["ACCORD_TIMES"], f"{os.getpid()}.json").write_text(json.dumps(_seconds))
+def pytest_configure(config: pytest.Config) -> None:
+    only_distributes_tests = config.option.numprocesses and not hasattr(config, "workerinput")
+    if not only_distributes_tests:
+        config.pluginmanager.register(Stopwatch())
 
 
 def _run(arguments: str, times: Path) -> str:
@@ -83,6 +113,32 @@ def _run(arguments: str, times: Path) -> str:
     return output.read_text()
 
 
+def write_table(times: Counter[str]) -> None:
+    (ROOT / TABLE).parent.mkdir(exist_ok=True)
+    with (ROOT / TABLE).open("w", newline="", encoding="utf-8") as file:
+        writer = csv.writer(file)
+        writer.writerow(["test", "seconds"])
+        writer.writerows((test, round(seconds, 2)) for test, seconds in times.most_common())
+
+
+def describe_times(times: Counter[str]) -> Iterator[str]:
+    """Yield a line for each folder of `tests`, and then one for each of the slowest functions with all its cases."""
+    folders: Counter[str] = Counter()
+    functions: Counter[str] = Counter()
+    for name, seconds in times.items():
+        if "::" not in name:  # the work of pytest itself
+            folders[name] += seconds
+            continue
+        file = Path(name.partition("::")[0])
+        folders["/".join(file.parent.parts[:2])] += seconds
+        functions[name.partition("[")[0]] += seconds
+
+    for folder, seconds in folders.most_common():
+        yield f"{folder}: {seconds:.0f} s, {seconds / folders.total():.0%}"
+    for function, seconds in functions.most_common(PRINTED_FUNCTIONS):
+        yield f"{function}: {seconds:.1f} s"
+
+
 def measure(arguments: str = "") -> Iterator[str]:
     # an installation of missing packages and the building of the site must not count
     subprocess.run(["make", "test-all", "ARGS=--version"], cwd=ROOT, capture_output=True, check=True)
@@ -96,8 +152,9 @@ def measure(arguments: str = "") -> Iterator[str]:
     yield output.rstrip().rpartition("\n")[2]
     yield f"{total / 60:.1f} processor minutes"
     parts["the main process of pytest, and the end"] = round(total - parts.total())
-    for part, seconds in parts.most_common():
-        yield f"{part}: {seconds:.0f} s, {seconds / total:.0%}"
+    write_table(parts)
+    yield from describe_times(parts)
+    yield f"{TABLE} has the time of each test"
 
 
 if __name__ == "__main__":
