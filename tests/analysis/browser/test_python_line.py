@@ -12,6 +12,8 @@ from accord.analysis.browser.scenes import scenes
 from accord.experiments.user_code.loading import load_model
 from accord.models.catalogue import models
 
+from .scene_runs import play_scene
+
 OWN = """
 import accord, mesa
 
@@ -39,8 +41,7 @@ def check_line(playback: Playback) -> None:
 
 @pytest.mark.parametrize("name", scenes())
 def test_the_line_repeats_a_scene(name: str) -> None:
-    address = scenes()[name].side.address
-    check_line(Playback(models[address.model], address))
+    check_line(play_scene(name))
 
 
 @pytest.mark.parametrize(

@@ -18,15 +18,15 @@ from accord.models.catalogue import models
 from accord.models.records import Detail
 from accord.models.scenario import Scenario
 
+from ..styles.test_label_places import overlapping
+from .scene_runs import play_scene
+
 
 class Run:
     """A finished run, with short names for what the conditions need."""
 
-    def __init__(self, side: Side) -> None:
-        kind = models[side.run.model]
-        record = (Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS)
-        self.model: Any = kind(side.run.scenario(kind), rng=side.run.seed, record=record)
-        self.model.run()
+    def __init__(self, model: Any) -> None:
+        self.model = model
         self.out = self.model.outcome()
         self.n = self.model.clock  # number of steps
         self.s = self.model.scenario
@@ -465,10 +465,15 @@ CHECKS = {
 }
 
 
+def run_side(side: Side) -> Run:
+    kind = models[side.run.model]
+    record = (Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS)
+    return Run(kind(side.run.scenario(kind), rng=side.run.seed, record=record).run())
+
+
 @cache
 def ran(name: str, *, changed: bool = False) -> Run:
-    scene = named(name)
-    return Run(scene.counterpart if changed else scene.side)
+    return run_side(named(name).counterpart) if changed else Run(play_scene(name).model)
 
 
 # the quantities that the texts of a scene name, besides its settings, its number of parties and its steps
@@ -857,6 +862,16 @@ def test_the_three_telling_settings_are_controls_that_change_the_run(name: str) 
     assert (len(set(scene.settings)), idle) == (3, [])
 
 
+@pytest.mark.parametrize("name", scenes())
+def test_no_labels_overlap_in_the_main_picture_of_a_scene(name: str) -> None:
+    scene, model = named(name), ran(name).model
+    if scene.step < model.clock:  # a model cannot go back to the step of the picture
+        model = type(model)(model.scenario, rng=scene.side.run.seed)
+        while model.clock < scene.step:
+            model.step()
+    assert overlapping(model.plot()) == []
+
+
 def test_every_model_has_three_to_six_scenes_but_three_core_models_have_seven() -> None:
     assert {name: len(scenes_of(name)) for name in models if not 3 <= len(scenes_of(name)) <= 6} == {
         "averaging": 7,
@@ -879,7 +894,7 @@ def test_the_traitors_of_a_first_scene_cost_far_more_than_honest_conduct(model: 
     address = replace(scene.side.run, settings={**scene.side.run.settings, "conduct": "honest"})
     run = ran(scene.name)
     assert run.model.network.n >= 7
-    assert read_cost(run) > read_cost(Run(Side(address, ""))) + 0.3
+    assert read_cost(run) > read_cost(run_side(Side(address, ""))) + 0.3
 
 
 def test_a_run_knows_its_scene_at_every_step() -> None:
@@ -899,7 +914,7 @@ def test_a_lost_disk_needs_both_partitions_and_destroys_no_write(kept: int) -> N
     scene = named("lost-disk")
     run = scene.side.run
     channel = run.settings["channel"].split(" + ")[kept]
-    other = Run(Side(replace(run, settings={**run.settings, "channel": channel}), ""))
+    other = run_side(Side(replace(run, settings={**run.settings, "channel": channel}), ""))
     assert other.v("linearizability") == "held"
     assert scene.question.count("cut off") == 2
     assert ran("lost-disk").v("durability") == "held"

@@ -1,11 +1,13 @@
 """The search for the most profitable lie, in markets with known answers."""
 
 from dataclasses import replace
+from unittest.mock import patch
 
 import accord
 import pytest
 from accord.analysis.measures import measures
 from accord.analysis.questions.attack_report import answer
+from accord.analysis.questions.game.replies import Search
 from accord.analysis.questions.incentives_report import write_incentives
 from accord.core.errors import InputError
 from accord.models.market.valuations.given import Given, Schedules
@@ -36,7 +38,8 @@ def test_a_weak_buyer_gains_most_although_the_strong_one_is_richest():
 
 def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
     factors, sizes = {**BIDDERS, "conduct": "misreport(factor=1.5)"}, {"budget": 1, "replicates": 2}
-    first = accord.incentives("market", {**factors, "institution": "first-price"}, **sizes, checks=60)
+    with patch.object(Search, "best_reply", return_value=(None, {})):  # the gain is measured before any reply
+        first = accord.incentives("market", {**factors, "institution": "first-price"}, **sizes, checks=60)
     assert 0 < first.best["temptation_low"] < 3.70 < first.best["temptation_high"]
     second = accord.incentives("market", {**factors, "institution": "second-price"}, **sizes, checks=10)
     assert second.best["temptation"] <= 0
@@ -90,14 +93,10 @@ def test_only_the_seller_lies_in_a_second_price_auction(tmp_path):
 
 
 def test_the_answer_says_that_another_lie_beats_the_result():
-    """Two large bluffs end in deadlock, so a smaller one gains against them."""
-    pair = {
-        **TRUTHFUL,
-        "valuation": "uniform(buyers=1, sellers=1, redraw=true)",
-        "institution": "call-auction",
-    }
-    factors = pair | {"periods": 20, "conduct": ["bluff(share=0.333)", "bluff(share=0.15)"]}
-    found = accord.incentives("market", factors, budget=2, replicates=10, checks=30)
+    """Two large bluffs prevent the sale of the second unit, so a smaller one gains against them."""
+    two_units = Given(Schedules(values=((100, 70),), costs=((0, 30),), low=0, high=100))
+    factors = CALL | {"valuation": two_units, "conduct": ["bluff(share=0.333)", "bluff(share=0.15)"]}
+    found = accord.incentives("market", factors, budget=2, replicates=2, checks=2)
     assert found.best["conduct"] == "bluff(share=0.333)"
     assert "Another lie beats" in str(found)
     assert {*found.replies["reply"]} == {"bluff(share=0.15)"}

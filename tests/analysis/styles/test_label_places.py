@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.plots import plots_to_chart
-from accord.analysis.browser.scenes import named, scenes
+from accord.analysis.browser.scenes import named
 from accord.analysis.run_plots.diagrams.pairs import pairs
 from accord.analysis.styles.label_places import Label, label_places
 from accord.models import Matching
@@ -89,13 +89,3 @@ def test_nodes_on_a_straight_line_keep_their_names() -> None:
     page = models["averaging"](network=line, rng=1).plot()
     assert not overlapping(page)
     assert [text.get_visible() for text in page.axes[0].texts] == [True] * 5
-
-
-@pytest.mark.parametrize("name", scenes())
-def test_no_labels_overlap_in_the_main_picture_of_a_scene(name: str) -> None:
-    scene = named(name)
-    kind = models[scene.side.run.model]
-    model = kind(scene.side.run.scenario(kind), rng=scene.side.run.seed)
-    while model.running and model.clock < scene.step:
-        model.step()
-    assert overlapping(model.plot()) == []

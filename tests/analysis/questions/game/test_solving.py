@@ -10,6 +10,8 @@ PIE = {"domain": "pie(size=24, steps=24)", "tactic": "time-dependent(beta=1)", "
 EXACT = {"budget": 0, "replicates": 1, "checks": 2}
 MARKET = {"trader": "truthful", "periods": 60}
 FIRST_PRICE = {**MARKET, "valuation": "private-values(buyers=3, redraw=true)", "institution": "first-price"}
+TWO_BIDDERS = {"trader": "truthful", "periods": 1, "institution": "first-price"}
+TWO_BIDDERS["valuation"] = Schedules(values=((100,), (100,)), costs=((0,),), low=0, high=100)
 
 
 def bluffs(*shares):
@@ -58,13 +60,11 @@ def test_three_bidders_shade_a_first_price_by_a_third():
 
 
 def test_a_best_reply_removes_the_false_equilibrium_of_the_first_price():
-    factors, menu = (
-        FIRST_PRICE | {"periods": 30, "conduct.share": "0.3..0.5"},
-        {"buyer": bluffs(0.333, 0.55)[1:]},
-    )
-    found = accord.incentives("market", factors, menu=menu, budget=6, replicates=3, checks=12)
+    """Two bidders who bid 30 expect 35 each. A bid of 66.7 would earn less, but one of 40 to 60 earns more."""
+    factors, menu = TWO_BIDDERS | {"conduct.share": "0.4..0.6"}, {"buyer": bluffs(0.333, 0.7)[1:]}
+    found = accord.incentives("market", factors, menu=menu, budget=6, replicates=1, checks=2)
     assert found.replies["added"].tolist()[:2] == [False, True]
-    assert "bluff(share=0.55)" not in {*found.equilibria["strategy"]}
+    assert "bluff(share=0.7)" not in {*found.equilibria["strategy"]}
     assert ("buyer", "bluff(share=0.333)") in [each[0] for each in used(found)]
 
 
@@ -106,14 +106,10 @@ class Low(accord.Traitor):
         return turn.value * (1 - self.cut)
 
 
-TWO_BIDDERS = {"trader": "truthful", "periods": 1, "institution": "first-price"}
-TWO_BIDDERS["valuation"] = Schedules(values=((100,), (100,)), costs=((0,),), low=0, high=100)
-
-
 def test_the_search_varies_the_parameter_of_an_own_class(tmp_path):
     """Two bidders with the same value outbid each other, and the same call continues in its folder."""
     call = {"model": "market", "factors": TWO_BIDDERS | {"conduct.cut": "0.07..0.09"}, "out": tmp_path}
-    call |= {"menu": {"buyer": ["bluff(share=0.5)", Low]}, "budget": 2, "replicates": 2, "checks": 12}
+    call |= {"menu": {"buyer": ["bluff(share=0.5)", Low]}, "budget": 2, "replicates": 1, "checks": 2}
     found = accord.incentives(**call)
     assert found.replies["added"].tolist() == [False, True]
     assert ("buyer", found.menu["buyer"][-1]) in [each[0] for each in used(found)]
