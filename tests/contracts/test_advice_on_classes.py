@@ -1,12 +1,14 @@
 """If a model refuses a user's class, the advice works in this model."""
 
 import re
+from functools import cache
 from pydoc import locate
 from typing import Any
 
 import accord
 import mesa
 import pytest
+from accord.core import agent_classes
 from accord.core.fields import list_entry_names
 from accord.models.catalogue import models
 
@@ -26,10 +28,15 @@ CLASSES = [
     own(accord.agents.market.traders.traders["truthful"]),
     own(accord.agents.opinions.rules.rules["median"]),
 ]
+# Each refusal tries the class in all models. The answer depends only on the class, so the cases share it.
+find_uses_once = cache(agent_classes.find_uses)
 
 
 @pytest.mark.parametrize("name", models)
-def test_the_advice_names_a_parameter_that_accepts_the_class(name: str) -> None:
+def test_the_advice_names_a_parameter_that_accepts_the_class(
+    name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(agent_classes, "find_uses", find_uses_once)
     scenario = models[name].Scenario
     fields = scenario.model_fields
     usual = {"rule", "protocol", "conduct", "tactic", "trader"} - fields.keys()

@@ -168,8 +168,12 @@ LAW_SETTINGS = {
     "vectors": {"network": "complete(n=12)", "max_steps": 100},
     "generals": {"network": "complete(n=7)"},
     "negotiation": {"network": "ring(n=12)"},
+    "exchange": {"network": "complete(n=12)", "max_steps": 50},
+    "matching": {"matching": "replacement(rounds=5)"},
+    "sampling": {"voters": 120, "max_steps": 100},
+    "settlement": {"periods": 2},
     **{name: {"commands": 2, "max_steps": 100} for name in ("servers", "registers", "disks")},
-    **{name: {"max_steps": 50} for name in ("exchange", "swarm", "optimisation")},
+    **{name: {"max_steps": 50} for name in ("swarm", "optimisation")},
 }
 LOWER_IS_BETTER = {"final_error", "distance", "excess_cost", "any_unsafe"}
 # Traitors hardly change the inequality of an exchange, and a disk needs only one honest server.

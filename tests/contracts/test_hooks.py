@@ -31,9 +31,9 @@ SETTINGS = {
     "market": PAIRS | {"traitors": 11},
     "settlement": {"periods": 1, "traitors": 3, "max_steps": 1000},
     "dispatch": {"max_steps": 1000},
-    "matching": {"max_steps": 1000, "traitors": 2},
+    "matching": {"matching": "replacement(rounds=5)", "max_steps": 1000, "traitors": 2},
     "negotiation": {"max_steps": 1000, "deadline": 6},
-    "exchange": {"traitors": 4},
+    "exchange": {"network": "complete(n=8)", "traitors": 4},
 }
 """Small runs in which traitors have an occasion for all that the model lets them do."""
 VARIANTS = {

@@ -52,6 +52,7 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ),
     ("market", "mix"): ({}, "{zip: 0.5}"),
     ("market", "mix_side"): ({"mix": "{zip: 0.5}"}, "buyers"),
+    ("market", "sellers"): ({}, "truthful"),  # gjerstad-dickhaut would need a compiled loop of its own
     ("market", "traders"): ({}, "{'buyer 1': truthful}"),
     ("market", "network"): ({}, "ring(n=22)"),
     ("market", "roles"): ({"network": TRADERS}, "role"),

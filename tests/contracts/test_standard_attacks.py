@@ -1,5 +1,7 @@
 """``conduct="byzantine"`` breaks what can be broken, and the cautions lead users to it."""
 
+from functools import cache
+
 import accord
 import pytest
 from accord.agents.messages.protocols import Faults, protocols
@@ -132,18 +134,28 @@ class Minimum(accord.Server):
             self.decide(min(mail.value for mail in self.inbox))
 
 
+def sweep_server(server, **factors):
+    return sweep(protocol=server, network="complete(n=7)", traitors=[0, 1], **factors)
+
+
+@cache
+def follow_advice(server):
+    """Return the tolerance of a server under all attacks and inputs, and the kinds of the remaining cautions."""
+    advised = sweep_server(server, conduct="byzantine", initial=INPUTS, replicates=10)
+    return advised.tolerance(), list_kinds(advised)
+
+
 @pytest.mark.filterwarnings("ignore:.*no lie reached")
 @pytest.mark.parametrize(("server", "failure"), [(Optimist, [0, "validity"]), (Majority, [1, "agreement"])])
 @pytest.mark.parametrize("initial", ["bits(p=1)", ["bits(p=0.8)", "bits(p=1)"]], ids=str)
 def test_the_advice_exposes_a_naive_server(server, failure, initial):
-    settings = {"protocol": server, "network": "complete(n=7)", "traitors": [0, 1]}
-    advice = " ".join(sweep(**settings, initial=initial).cautions)
+    advice = " ".join(sweep_server(server, initial=initial).cautions)
     assert 'conduct="byzantine"' in advice
     assert f"initial={INPUTS}".replace("'", '"') in advice
 
-    advised = sweep(**settings, conduct="byzantine", initial=INPUTS, replicates=10)
-    assert advised.tolerance()[["fails_at", "failure"]].to_numpy().tolist() == [failure]
-    assert list_kinds(advised) == (["no-lies"] if server is Optimist else [])
+    tolerance, kinds = follow_advice(server)
+    assert tolerance[["fails_at", "failure"]].to_numpy().tolist() == [failure]
+    assert kinds == (["no-lies"] if server is Optimist else [])
 
 
 def test_a_comparison_warns_if_only_some_protocols_relay():
