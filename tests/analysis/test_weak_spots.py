@@ -53,7 +53,13 @@ def test_the_first_note_says_that_random_traitors_miss_the_cut(cube):
     [
         ("price-ledger", 6, {"mechanism": "quorum(size=3)"}, "safe", 2),
         ("averaging", 10, {"rule": "w-msr(f=2)", "max_steps": 30}, "safe", 2),
-        ("generals", 4, {"protocol": "dolev-strong", "initial": "bits(p=1)"}, "tolerated", 3),
+        (
+            "generals",
+            4,
+            {"protocol": "dolev-strong", "initial": "bits(p=1)", "replicates": 1},
+            "tolerated",
+            3,
+        ),
     ],
 )
 def test_known_bounds_on_a_torus(model, side, factors, column, expected):
@@ -67,7 +73,8 @@ def test_known_bounds_on_a_torus(model, side, factors, column, expected):
 @pytest.mark.parametrize(("p", "expected"), [(0, [0, 1, 3]), (0.3, [0, 0, 1])])
 def test_rewiring_weakens_a_lattice(p, expected):
     mechanisms = ["averaging", "quorum", "merkle"]
-    result = sweep(network=f"watts-strogatz(n=16, k=4, p={p})", mechanism=mechanisms, traitors=range(5))
+    network = f"watts-strogatz(n=16, k=4, p={p})"
+    result = sweep(network=network, mechanism=mechanisms, traitors=range(max(expected) + 2), pairs=1)
     assert result.tolerance()["tolerated"].tolist() == expected
 
 

@@ -194,6 +194,7 @@ def test_draws_many_runs_with_labels_and_a_legend(figure: Figure, own: Result, a
     assert scales(again) == scales(ax)
     for panel in (*ax.figure.axes, *again.figure.axes):
         panel.set_axis_off()  # ticks take most of the time, and the test of pages renders them
+        panel.yaxis.set_visible(False)  # otherwise its ticks are still measured to place the title
     drawn = pixels(ax.get_figure())
     assert len(set(drawn)) > 20  # different values of brightness: something is drawn
     assert pixels(again.get_figure()) == drawn  # the same runs give the same picture

@@ -17,10 +17,12 @@ FACTORS = {
 
 
 def test_the_bound_is_that_of_the_runs_and_it_holds() -> None:
-    runs = sweep("settlement", FACTORS, replicates=3, seed=1, record=()).runs
+    # one conduct is enough if nobody follows it, or if there is no bound for it to break
+    where = "conduct == 'extreme' or (traitors > 0 and proofs and rule != 'linear')"
+    runs = sweep("settlement", FACTORS, where=where, replicates=3, seed=1, record=()).runs
     bounds = imbalance_bound.of(runs).astype(float)
     assert np.array_equal(bounds, runs["imbalance_bound"].astype(float), equal_nan=True)
-    assert bounds.notna().sum() == 162  # without traitors, or with proofs and enough trimming
+    assert bounds.notna().sum() == 90  # without traitors, or with proofs and enough trimming
     covered = runs[bounds.notna()]
     assert (covered["imbalance"] <= covered["imbalance_bound"]).all()
     assert (covered["balance"] == "held").all()

@@ -137,6 +137,7 @@ def read_results(result):
 
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("model", CORE_SWEEPS)
+@pytest.mark.usefixtures("copied_workers")
 def test_an_interrupted_sweep_ends_like_an_uninterrupted_one(model, workers, monkeypatch):
     factors, nodes, edges = CORE_SWEEPS[model]
     whole = sweep(model, factors, replicates=2, seed=1)

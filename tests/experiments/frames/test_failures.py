@@ -37,6 +37,7 @@ def take_message(caplog: pytest.LogCaptureFixture) -> str:
 
 
 @pytest.mark.parametrize("workers", [1, 2])
+@pytest.mark.usefixtures("copied_workers")
 def test_a_sweep_and_its_frames_say_it_once(own_model: str, workers: int, caplog: Any) -> None:
     result = accord.sweep(own_model, FACTORS, replicates=3, workers=workers)
     assert re.fullmatch(MESSAGE, take_message(caplog))
@@ -105,6 +106,7 @@ def test_many_settings_are_summarised(walk: Any, caplog: Any) -> None:
     assert message.count("1 of 2 with trouble=raise, length=") == 5
 
 
+@pytest.mark.usefixtures("copied_workers")
 def test_crashes_and_named_levels(walk: Any, caplog: Any) -> None:
     unlucky = accord.named({"early": 0, "late": 5})
     accord.sweep(walk, trouble="die", unlucky=unlucky, workers=2)

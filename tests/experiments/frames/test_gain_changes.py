@@ -113,6 +113,7 @@ def test_grown_merged_and_bundled_folders_have_the_same_changes(market, tmp_path
         assert_frame_equal(select_changes(result), select_changes(market))
 
 
+@pytest.mark.usefixtures("copied_workers")
 def test_several_workers_give_the_same_changes(market):
     result = sweep("market", MARKET, traitors=[0, 2], **SEEDED, workers=2)
     assert_frame_equal(select_changes(result), select_changes(market))

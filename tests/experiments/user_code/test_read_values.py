@@ -152,6 +152,7 @@ def test_a_value_without_a_checksum_is_left_to_the_repeats(script: Script) -> No
         ("Mover.seen", ("", "self.opinion = self.seen[len(self.seen)] = len(self.seen)", "seen = {}"), 2),
     ],
 )
+@pytest.mark.usefixtures("copied_workers")
 def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, workers: int) -> None:
     module = script(*cells)
     with pytest.warns(SettingWarning, match=f"the runs change {name}, and repeated runs give different"):

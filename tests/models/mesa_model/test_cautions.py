@@ -91,6 +91,7 @@ class Houses(mesa.Model):
 
 
 @pytest.mark.parametrize("workers", [1, 2])
+@pytest.mark.usefixtures("copied_workers")
 def test_a_sweep_warns_once(workers):
     with pytest.warns(SettingWarning, match="omit prices") as warned:
         accord.sweep(Houses, {"max_steps": 2}, replicates=4, workers=workers, progress=False)

@@ -119,6 +119,7 @@ def test_a_fixed_seed_without_an_integer_has_a_checksum(way):
 
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("factor", ["fixed", "model_seed"])
+@pytest.mark.usefixtures("copied_workers")
 def test_a_seed_as_a_factor_warns_once_when_it_gets_replicates(factor, workers, tmp_path: Path):
     assert sweep_draws(1, workers, tmp_path, **{factor: [0, 7]})["model_seed"].tolist() == [0, 7]
     with pytest.warns(SettingWarning, match="2 of 2 replicates of a setting share the seed 0") as warnings:
