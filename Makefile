@@ -1,9 +1,9 @@
 # make run    install accord in .venv, and run the study mechanisms into results/mechanisms
 # make run STUDY=bluffs  run a whole study into results/bluffs; OUT=FOLDER alone runs the study traitors
 # make watch  install the packages for the browser, and open the page with all models
-# make test   run the quick tier of the tests (at most five minutes); SEED=7 tries another order and other examples
-# make test-all  run all tests, including the browser, the site, the studies and the optional packages
-# make test-rest  run the tests that make test leaves out
+# make test   run the quick tier of the tests (about three minutes); SEED=7 tries another order and other examples
+# make test-all  run all tests, including the heavy ones that CI leaves out
+# make test-rest  run the tests that are neither quick nor heavy
 # make test-wheel  install the wheel as a user does, and try it without extras and in the browser
 # make test-oldest  run the contract tests with Python 3.11 and the oldest versions of the dependencies
 # make lint   check style and types
@@ -74,9 +74,12 @@ test: $(VENV)/with-test
 
 quick: test
 
-# Many of these tests wait for servers and workers, so there is one process more than there are cores.
-test-all test-rest: test-%: $(VENV)/with-test-all docs
-	$(VENV)/bin/python $(PYTEST) --numprocesses $$(($$(getconf _NPROCESSORS_ONLN) + 1)) --tier $* $(ARGS)
+test-rest: $(VENV)/with-test-all docs
+	$(VENV)/bin/python $(PYTEST) --numprocesses logical --tier rest $(ARGS)
+
+# Many heavy tests wait for servers and workers, so there is one process more than there are cores.
+test-all: $(VENV)/with-test-all docs
+	$(VENV)/bin/python $(PYTEST) --numprocesses $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(ARGS)
 
 # Protocols, rules and theory hardly use other packages, so their tests are not repeated with other versions.
 CONTRACTS = tests/contracts/test_models.py tests/contracts/test_mesa_habits.py tests/models/test_agreement.py \
@@ -87,7 +90,7 @@ FALLBACKS = tests/agents/party/test_lies.py tests/analysis/browser/test_mesa_pag
 	tests/models/price_ledger/test_arrays.py tests/models/test_batch_run.py
 
 test-oldest: $(VENV)-oldest/ready
-	$(VENV)-oldest/bin/python $(PYTEST) -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(FALLBACKS) $(ARGS)
+	$(VENV)-oldest/bin/python $(PYTEST) -m "not heavy" -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(FALLBACKS) $(ARGS)
 
 wheel: $(VENV)/with-uv
 	$(UV) venv --clear --python $(VENV)/bin/python $(VENV)-wheel

@@ -17,7 +17,7 @@ import pytest
 from hypothesis.internal.conjecture import providers
 from hypothesis.internal.entropy import deterministic_PRNG
 
-from .tiers import TESTS, has_only_quick_tests, has_quick_tests, is_economic
+from .tiers import TESTS, find_tier, has_quick_tests, mark_heavy_cases
 from .waiting import PATIENCE
 
 # The first path that matches a test gives its group.
@@ -61,27 +61,30 @@ def pytest_configure(config):
 
 
 def pytest_addoption(parser):
-    parser.addoption("--tier", choices=("quick", "rest", "all"), default="all", help="see tests/tiers.py")
+    parser.addoption(
+        "--tier", choices=("quick", "rest", "heavy", "all"), default="all", help="see tests/tiers.py"
+    )
 
 
 def pytest_ignore_collect(collection_path, config):
-    """Do not even import the files of the other tier, which takes time and can need packages that are missing."""
+    """Do not even import the files of the other tiers, which takes time and can need packages that are missing."""
     if config.option.tier == "quick" and not has_quick_tests(collection_path):
         return True
-    if config.option.tier == "rest" and has_only_quick_tests(collection_path):
-        return True
     return None
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_pycollect_makeitem():
+    collected = yield
+    if isinstance(collected, list) and collected:  # all cases of a test function
+        mark_heavy_cases(collected)
+    return collected
 
 
 @pytest.hookimpl(wrapper=True)  # xdist reads the marks in this hook, and pytest-randomly shuffles the tests
 def pytest_collection_modifyitems(config, items):
     if config.option.tier != "all":
-        quick_files = set(filter(has_quick_tests, {item.path for item in items}))
-        tiers = {"quick": [], "rest": []}
-        for item in items:
-            is_quick = item.path in quick_files and not _is_slow(item)
-            tiers["quick" if is_quick else "rest"].append(item)
-        items[:] = tiers[config.option.tier]
+        items[:] = [item for item in items if find_tier(item) == config.option.tier]
     for item in items:
         file = item.nodeid.partition("::")[0]
         group = next((name for path, name in SHARED.items() if file.startswith(path)), file)
@@ -90,12 +93,6 @@ def pytest_collection_modifyitems(config, items):
             item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"))
     yield
     items.sort(key=lambda item: [not item.nodeid.startswith(folder) for folder in LONGEST])
-
-
-def _is_slow(item) -> bool:
-    if item.get_closest_marker("slow"):
-        return True
-    return _uses_hypothesis(item) and not is_economic(item.path)
 
 
 def _uses_hypothesis(item) -> bool:

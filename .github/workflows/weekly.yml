@@ -1,0 +1,28 @@
+name: All tests
+
+on:
+  schedule:
+    - cron: "17 3 * * 1" # on Mondays
+  workflow_dispatch: # before a release
+
+permissions:
+  contents: read
+
+jobs:
+  test-all:
+    name: make test-all
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v7
+        with:
+          python-version: "3.15"
+      - name: Install pdflatex
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends texlive-latex-recommended
+      # The runner comes with Chromium. Without one of the two programs, their tests would only be skipped.
+      - name: Check Chromium and pdflatex
+        run: chromium --version && pdflatex --version && kpsewhich booktabs.sty
+      - run: make test-all PYTHON=python
