@@ -4,6 +4,8 @@ import shutil
 import subprocess
 import sys
 
+import pytest
+
 from .tiers import TESTS
 
 
@@ -13,6 +15,7 @@ def copy_test_setup(checkout):
         shutil.copy(TESTS.parent / name, checkout / name)
 
 
+@pytest.mark.heavy
 def test_the_name_of_the_folder_need_not_be_an_identifier(tmp_path):
     checkout = tmp_path / "accord-1.0"
     copy_test_setup(checkout)

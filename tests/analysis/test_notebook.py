@@ -1,9 +1,11 @@
 """Models, results and verdicts at the end of a cell."""
 
 import accord
+import pytest
 from accord.models import Averaging, Generals
 
 
+@pytest.mark.heavy
 def test_a_model_shows_its_settings_its_step_its_verdict_and_a_picture() -> None:
     model = Averaging(network="petersen", traitors=1, rng=3)
     assert "step 0, running" in model._repr_html_()
@@ -20,6 +22,7 @@ def test_a_model_shows_its_settings_its_step_its_verdict_and_a_picture() -> None
     assert repr(model) == f"<averaging: seed 3, step {model.clock}, ended>"
 
 
+@pytest.mark.heavy
 def test_a_message_chart_is_a_vector_graphic() -> None:
     model = Generals(rng=1).run()
     assert "image/svg+xml" in model._repr_html_()

@@ -62,6 +62,7 @@ def offered(told: str, kind: str) -> set[str]:
     return set(fits[1].split(", ")) if fits else set()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_plot_offers_what_is_true_of_the_model(
     own: str, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch

@@ -21,6 +21,7 @@ def sweep_model(name: str) -> accord.Result:
     return accord.sweep(name, max_steps=12, replicates=2, seed=1, record=["steps", "parties", *deals])
 
 
+@pytest.mark.heavy_except("registers")
 @pytest.mark.parametrize("name", models)
 def test_pandas_gives_the_means_of_the_summary_and_of_the_plot(name: str) -> None:
     result = sweep_model(name)
@@ -38,6 +39,7 @@ def test_pandas_gives_the_means_of_the_summary_and_of_the_plot(name: str) -> Non
         assert means[column].tolist() == pytest.approx(drawn["mean"].tolist(), nan_ok=True)
 
 
+@pytest.mark.heavy_except("steps")
 @pytest.mark.parametrize("table", ["runs", "steps", "parties", "deals"])
 def test_the_frames_of_all_models_can_be_joined(table: str, tmp_path: Path) -> None:
     frames = [result.to_pandas(table) for result in map(sweep_model, models) if table in result.columns]

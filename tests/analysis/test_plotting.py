@@ -61,6 +61,7 @@ def test_a_sequence_chart_needs_high_axes(monkeypatch: pytest.MonkeyPatch) -> No
     assert model.plot(width=3.4).get_figwidth() == 3.4
 
 
+@pytest.mark.heavy
 def test_a_run_fits_a_column(flaws: Any) -> None:
     page = Averaging(network="petersen", traitors=1, max_steps=5, rng=1).run().plot(width=3.4)
     assert page.get_figwidth() == 3.4

@@ -285,6 +285,7 @@ def test_a_sweep_without_attacks_is_refused(model, factors):
     assert "subclass" not in str(refusal.value)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("command", "has_table"),
     [
@@ -295,7 +296,6 @@ def test_a_sweep_without_attacks_is_refused(model, factors):
     ],
 )
 @pytest.mark.usefixtures("blank_figures")
-@pytest.mark.slow
 def test_the_shell_and_the_summary_lead_to_the_table(command, has_table, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     study = 'question = "How many?"\nmodel = "generals"\n[factors]\ntraitors = "0..2"\nconduct = "byzantine"'

@@ -83,6 +83,7 @@ def test_a_note_names_the_rows_that_pass_over_a_gap(clocks):
     assert "missing value" not in text
 
 
+@pytest.mark.heavy
 def test_the_placements_do_not_know_the_roles_in_a_society(clocks):
     sentence = "The placements know only the network, so these numbers can be too high"
     assert sentence in clocks.tolerance("synced").latex()

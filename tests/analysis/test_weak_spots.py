@@ -47,6 +47,7 @@ def test_the_first_note_says_that_random_traitors_miss_the_cut(cube):
     assert 'placement="weak-spots"' in read_text(table)
 
 
+@pytest.mark.heavy_except("price-ledger-6-factors0-safe-2")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "side", "factors", "column", "expected"),
@@ -69,7 +70,7 @@ def test_known_bounds_on_a_torus(model, side, factors, column, expected):
     assert result.tolerance()[column].tolist() == [expected]
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.parametrize(("p", "expected"), [(0, [0, 1, 3]), (0.3, [0, 0, 1])])
 def test_rewiring_weakens_a_lattice(p, expected):
     mechanisms = ["averaging", "quorum", "merkle"]
@@ -78,6 +79,7 @@ def test_rewiring_weakens_a_lattice(p, expected):
     assert result.tolerance()["tolerated"].tolist() == expected
 
 
+@pytest.mark.heavy
 @settings(max_examples=12, deadline=None)
 @given(st.integers(0, 10_000), st.booleans(), st.sets(st.integers(0, 6), min_size=2, max_size=4))
 def test_merkle_proofs_tolerate_as_many_traitors_as_at_all_placements(seed, directed, witnesses):

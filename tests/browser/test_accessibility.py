@@ -25,6 +25,7 @@ def violations(visitor: Visitor) -> dict[str, list[str]]:
     return {rule["id"]: [node["html"] for node in rule["nodes"]] for rule in found}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("path", PAGES.values(), ids=PAGES)
 def test_a_page_suits_light_dark_and_phones(visitor: Visitor, path: str) -> None:
     colours = visitor.page.get_by_label("Light or dark colours")
@@ -46,6 +47,7 @@ def test_a_page_suits_light_dark_and_phones(visitor: Visitor, path: str) -> None
         visitor.wait_until_inside(".accord-card, .accord-transport button, .accord-chart", 390)
 
 
+@pytest.mark.heavy
 def test_the_keyboard_controls_a_run(visitor: Visitor) -> None:
     visitor.open("/?model=averaging&traitors=2&seed=1&step=3")
     for switch in visitor.page.locator(".accord-switches button").all():
@@ -66,6 +68,7 @@ def test_the_keyboard_controls_a_run(visitor: Visitor) -> None:
     visitor.button("Play").wait_for()
 
 
+@pytest.mark.heavy
 def test_screen_readers_get_steps_verdicts_and_tables(visitor: Visitor) -> None:
     visitor.switch_to("/?model=averaging&traitors=2&conduct=stubborn(value=3)&seed=1&step=3")
     told = visitor.page.locator(".accord-happened[role=status]").inner_text()
@@ -81,6 +84,7 @@ def test_screen_readers_get_steps_verdicts_and_tables(visitor: Visitor) -> None:
     assert violations(visitor) == {}
 
 
+@pytest.mark.heavy
 def test_the_page_of_results_is_accessible(visitor: Visitor) -> None:
     visitor.goto("/?results")
     visitor.wait("() => document.querySelector('.accord-chart canvas')")
@@ -89,6 +93,7 @@ def test_the_page_of_results_is_accessible(visitor: Visitor) -> None:
     visitor.page.get_by_role("heading", name="Validity held").wait_for()
 
 
+@pytest.mark.heavy
 def test_the_button_for_colours_keeps_its_label_on_the_next_page(visitor: Visitor) -> None:
     visitor.open(PAGES["run"])
     visitor.leave()

@@ -7,6 +7,7 @@ import pytest
 from .visitor import Visitor
 
 
+@pytest.mark.heavy
 def test_a_permanent_link_reopens_the_step(visitor: Visitor, another: Visitor) -> None:
     visitor.switch_to("/?model=averaging&network=ring(n=12)&traitors=2&seed=3")
     for _ in range(3):
@@ -24,6 +25,7 @@ def test_a_permanent_link_reopens_the_step(visitor: Visitor, another: Visitor) -
     assert (another.step, another.charts, another.verdicts) == (2, visitor.charts, visitor.verdicts)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("path", "told"),
     [
@@ -42,6 +44,7 @@ def test_an_invalid_address_shows_the_reason(visitor: Visitor, path: str, told: 
     assert not visitor.page.locator(".accord-model").count()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     "path", ["/nosuch", "/%2e%2e/%2e%2e/etc/passwd", "/static/public/%2e%2e/%2e%2e/pyproject.toml"]
 )

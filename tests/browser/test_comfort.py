@@ -1,8 +1,11 @@
 """Buttons keep their places, the speed and the pinned run."""
 
+import pytest
+
 from .visitor import Visitor
 
 
+@pytest.mark.heavy
 def test_buttons_keep_their_places_the_speed_and_the_pinned_run(visitor: Visitor) -> None:
     visitor.switch_to("/?model=price-ledger")
     visitor.page.get_by_label("speed").select_option("20 steps/s")

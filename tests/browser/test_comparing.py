@@ -2,11 +2,14 @@
 
 import json
 
+import pytest
+
 from .visitor import Visitor
 
 RUN = "/?model=averaging&network=florentine-families&traitors=1&conduct=stubborn(value=2)&seed=1&step=3"
 
 
+@pytest.mark.heavy
 def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
     visitor.switch_to(RUN)
     before = visitor.charts
@@ -25,6 +28,7 @@ def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
     visitor.page.get_by_text("Network (pinned run)").wait_for(state="detached")
 
 
+@pytest.mark.heavy
 def test_a_heat_map_of_many_runs_opens_a_run(visitor: Visitor) -> None:
     visitor.switch_to(f"{RUN}&max_steps=40")
     visitor.page.get_by_text("Compare many runs").click()
@@ -49,6 +53,7 @@ def test_a_heat_map_of_many_runs_opens_a_run(visitor: Visitor) -> None:
     visitor.page.get_by_text("All runs are finished.").wait_for()  # the map stays
 
 
+@pytest.mark.heavy
 def test_another_mechanism_drops_the_chart_and_keeps_the_form(visitor: Visitor) -> None:
     visitor.switch_to("/?scene=true-and-false-price&step=0")
     page = visitor.page

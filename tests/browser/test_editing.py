@@ -4,6 +4,8 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from .visitor import STILL, WATCH, Visitor, serving
 
 SERVER = """import accord
@@ -26,6 +28,7 @@ RUN = "/?model=price-ledger&network=ring(n=12)&mechanism=mine.py:Patient&traitor
 ALL_TRUE = "100 % of the entries are true"
 
 
+@pytest.mark.heavy
 def test_reset_and_reload_run_the_edited_file(browser: Any, tmp_path: Path) -> None:
     file = tmp_path / "mine.py"
     file.write_text(SERVER.format(votes=99))

@@ -3,10 +3,13 @@
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from ..waiting import PATIENCE
 from .visitor import Visitor
 
 
+@pytest.mark.heavy
 def test_a_film_plays_without_a_server(visitor: Visitor, browser: Any, tmp_path: Path) -> None:
     visitor.switch_to("/?model=averaging&network=petersen&max_steps=8&seed=1")
     with visitor.page.expect_download() as saved:

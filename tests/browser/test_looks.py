@@ -6,6 +6,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pandas as pd
+import pytest
 
 from .visitor import Visitor
 
@@ -13,6 +14,7 @@ RUN = "/?model=averaging&traitors=3&seed=1"
 TRANSPORT = ("Reset", "Back", "Play", "Step", "To the end")
 
 
+@pytest.mark.heavy
 def test_everything_fits_in_the_window_and_has_light_and_dark_colours(visitor: Visitor) -> None:
     visitor.switch_to(RUN)
     for width, height in ((1280, 800), (820, 1180)):  # a laptop and a tablet
@@ -37,6 +39,7 @@ def test_everything_fits_in_the_window_and_has_light_and_dark_colours(visitor: V
     visitor.press("Step")
 
 
+@pytest.mark.heavy
 def test_the_page_does_not_move_during_a_run(visitor: Visitor) -> None:
     visitor.switch_to(RUN)
     still = ".accord-chart, .accord-transport, .accord-transport button, .accord-step"
@@ -46,6 +49,7 @@ def test_the_page_does_not_move_during_a_run(visitor: Visitor) -> None:
         assert visitor.boxes(still) == before
 
 
+@pytest.mark.heavy
 def test_a_run_and_its_pictures_can_be_downloaded(visitor: Visitor) -> None:
     visitor.switch_to(f"{RUN}&step=5")
     with visitor.page.expect_download() as frames:

@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import accord
+import pytest
 
 from .visitor import Visitor, serving, showing
 
@@ -15,6 +16,7 @@ def wait_for_step(visitor, step):
     visitor.page.get_by_text(re.compile(rf"(Step|Time): {step}\b")).wait_for()  # Mesa 3.5 shows the time
 
 
+@pytest.mark.heavy
 def test_solara_viz_shows_steps_and_resets_a_model(browser: Any, tmp_path: Path) -> None:
     section = (DOCS / "solara.md").read_text()
     page = tmp_path / "page.py"

@@ -42,11 +42,13 @@ OTHERS = {
 }
 
 
+@pytest.mark.heavy
 def test_the_drawn_models_have_all_views() -> None:
     shown = {view.title for name in DRAWN for view in fitting(Playback(models[name], Address(name)).model)}
     assert shown | OTHERS == {view.title for view in views.values()}
 
 
+@pytest.mark.heavy_except("negotiation")
 @pytest.mark.parametrize("model", DRAWN)
 def test_a_model_is_drawn(visitor: Visitor, model: str) -> None:
     visitor.switch_to(f"/?model={model}&seed=1&step=5")
@@ -107,6 +109,7 @@ def test_settings_can_be_changed(visitor: Visitor) -> None:
     assert list(visitor.charts) == ["Space", "Agents", "Step by step"]
 
 
+@pytest.mark.heavy
 def test_a_crowd_has_colours_and_tooltips(visitor: Visitor) -> None:
     visitor.switch_to("/?model=averaging&network=ring(n=401)&initial=ramp")
     visitor.press("Step")

@@ -1,11 +1,14 @@
 """A visitor negotiates in the page."""
 
+import pytest
+
 from .test_accessibility import violations
 from .visitor import Visitor
 
 GAME = "/?model=negotiation&domain=pie(steps=10)&deadline=6&tactic=person"
 
 
+@pytest.mark.heavy
 def test_a_visitor_plays_a_game_and_its_address_repeats_it(visitor: Visitor) -> None:
     visitor.switch_to(GAME)
     assert visitor.button("Accept").is_disabled()

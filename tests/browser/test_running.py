@@ -1,10 +1,13 @@
 """Playing, pausing and going back, also with two users at the same time."""
 
+import pytest
+
 from .visitor import Visitor
 
 RUN = "/?model=averaging&traitors=3&seed=1"
 
 
+@pytest.mark.heavy
 def test_a_run_plays_to_its_end_and_no_further(visitor: Visitor) -> None:
     visitor.switch_to(f"{RUN}&max_steps=4")
     visitor.button("Play").click()
@@ -19,6 +22,7 @@ def test_a_run_plays_to_its_end_and_no_further(visitor: Visitor) -> None:
     assert visitor.running
 
 
+@pytest.mark.heavy
 def test_an_earlier_step_is_repeated_exactly(visitor: Visitor) -> None:
     visitor.switch_to(RUN)
     seen = []
@@ -33,6 +37,7 @@ def test_an_earlier_step_is_repeated_exactly(visitor: Visitor) -> None:
     assert (visitor.step, visitor.charts, visitor.verdicts) == seen[1]
 
 
+@pytest.mark.heavy
 def test_a_click_on_a_property_goes_to_its_step(visitor: Visitor) -> None:
     visitor.switch_to(f"{RUN}&step=6")
     visitor.page.locator(".accord-properties summary").click()
@@ -44,6 +49,7 @@ def test_a_click_on_a_property_goes_to_its_step(visitor: Visitor) -> None:
     assert not any("violated" in text for text in visitor.verdicts)
 
 
+@pytest.mark.heavy
 def test_play_goes_on_until_pause_and_disturbs_no_other_visitor(visitor: Visitor, another: Visitor) -> None:
     visitor.switch_to(RUN)
     another.switch_to("/?model=generals&seed=2")

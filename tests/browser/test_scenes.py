@@ -6,6 +6,7 @@ from accord.analysis.browser.scenes import FIRST, named
 from .visitor import Visitor
 
 
+@pytest.mark.heavy
 def test_the_first_page_leads_to_a_scene_that_plays(visitor: Visitor) -> None:
     visitor.goto("/")
     cards = visitor.page.locator(".accord-scenes .accord-card")
@@ -28,6 +29,7 @@ def test_the_first_page_leads_to_a_scene_that_plays(visitor: Visitor) -> None:
     assert "Earlier run" in earlier[0]
 
 
+@pytest.mark.heavy
 def test_a_model_opens_with_its_first_scene(visitor: Visitor) -> None:
     visitor.switch_to("/?model=locks")
     assert named("two-threads-one-room").title in visitor.text
@@ -35,6 +37,7 @@ def test_a_model_opens_with_its_first_scene(visitor: Visitor) -> None:
     assert "lock=check-then-set" in visitor.page.url
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("scene", "title"),
     [
@@ -54,6 +57,7 @@ def test_special_views_are_drawn(visitor: Visitor, scene: str, title: str) -> No
     assert next(iter(visitor.charts)) == title
 
 
+@pytest.mark.heavy
 def test_a_short_run_plays_message_by_message(visitor: Visitor) -> None:
     visitor.switch_to(f"{named('three-generals').side.address.at(1)}")
     first = visitor.charts["Messages in flight"]
@@ -67,6 +71,7 @@ def test_a_short_run_plays_message_by_message(visitor: Visitor) -> None:
     assert visitor.step == 1
 
 
+@pytest.mark.heavy
 def test_the_first_scene_offers_its_three_settings_without_a_menu(visitor: Visitor) -> None:
     visitor.switch_to(named(FIRST[0]).path)
     visitor.wait_until_past(2)

@@ -62,6 +62,7 @@ def test_the_navigation_has_every_page(phone: Any) -> None:
     assert {page.name for page in SITE.glob("docs/*.html")} - set(links) == {"README.html"}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("word", SEARCHES)
 def test_a_search_finds_the_right_page_among_the_first_three(phone: Any, word: str) -> None:
     phone.goto(f"{(SITE / 'search.html').as_uri()}?q={word}")
@@ -70,12 +71,14 @@ def test_a_search_finds_the_right_page_among_the_first_three(phone: Any, word: s
     assert {link.removeprefix("docs/").partition(".html")[0] for link in links} & SEARCHES[word], links
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("page", WIDE)
 def test_a_page_is_no_wider_than_a_phone(phone: Any, page: str) -> None:
     phone.goto((SITE / f"{page}.html").as_uri())
     assert phone.evaluate("document.documentElement.scrollWidth") <= 390
 
 
+@pytest.mark.heavy
 def test_an_anchor_of_the_gallery_leads_to_a_study_with_its_answer(phone: Any) -> None:
     phone.goto(f"{(SITE / 'docs/results.html').as_uri()}#accord-run-bluffs")
     card = phone.locator("td:has(:target)")

@@ -1,10 +1,12 @@
 """Acting on the picture: the puzzle of the first scene, the keyboard, and the tables of charts."""
 
+import pytest
 from accord.analysis.browser.scenes import FIRST, named
 
 from .visitor import Visitor
 
 
+@pytest.mark.heavy
 def test_a_click_solves_the_puzzle(visitor: Visitor) -> None:
     visitor.switch_to(str(named(FIRST[0]).side.address.at(8)))
     assert "65 % of the entries are true, 35 % false and 0 % missing" in visitor.text
@@ -27,6 +29,7 @@ def test_a_click_solves_the_puzzle(visitor: Visitor) -> None:
     visitor.page.locator(".accord-puzzle").wait_for()
 
 
+@pytest.mark.heavy
 def test_the_first_screen_has_a_large_network_and_leads_to_the_comparison(visitor: Visitor) -> None:
     with visitor.window(1366, 768):
         visitor.switch_to(str(named(FIRST[0]).side.address.at(3)))
@@ -38,6 +41,7 @@ def test_the_first_screen_has_a_large_network_and_leads_to_the_comparison(visito
         visitor.wait_until_inside(".accord-many .accord-choices", 1366, 768)
 
 
+@pytest.mark.heavy
 def test_the_keyboard_turns_a_node_and_keeps_its_place(visitor: Visitor) -> None:
     visitor.switch_to("/?model=averaging&network=florentine-families&step=0")
     visitor.page.get_by_label("Node that changes sides").focus()
@@ -49,6 +53,7 @@ def test_the_keyboard_turns_a_node_and_keeps_its_place(visitor: Visitor) -> None
     visitor.wait_for(lambda: "Medici" not in visitor.page.url)
 
 
+@pytest.mark.heavy
 def test_only_charts_with_data_have_a_table(visitor: Visitor) -> None:
     visitor.switch_to(str(named("three-generals").side.address.at(2)))
     assert not visitor.button("table of Who said what").count()

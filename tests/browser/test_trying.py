@@ -1,5 +1,6 @@
 """Trying things in a scene: the first screen, typing while the run plays, and what a change keeps."""
 
+import pytest
 from accord.analysis.browser.scenes import named
 
 from .test_accessibility import violations
@@ -9,6 +10,7 @@ SCENE = named("one-stubborn-family")
 FIRST_SCREEN = ".accord-question, .accord-transport button, .is-main .accord-chart"
 
 
+@pytest.mark.heavy
 def test_the_first_screen_has_the_question_the_main_picture_and_the_controls(visitor: Visitor) -> None:
     visitor.switch_to(str(SCENE.side.address.at(3)))
     assert not visitor.page.locator('[data-control="traitors"]').count()
@@ -29,6 +31,7 @@ def test_the_first_screen_has_the_question_the_main_picture_and_the_controls(vis
     visitor.page.get_by_text("This run is pinned").wait_for(state="detached")
 
 
+@pytest.mark.heavy
 def test_a_visitor_types_while_a_scene_plays_and_the_new_run_plays_too(visitor: Visitor) -> None:
     visitor.switch_to(SCENE.path)
     for path, first, second in (("network", "ri", "ng"), ("seed", "4", "2")):
@@ -51,6 +54,7 @@ def test_a_visitor_types_while_a_scene_plays_and_the_new_run_plays_too(visitor: 
     visitor.page.get_by_text("number of traitors").wait_for()
 
 
+@pytest.mark.heavy
 def test_no_click_is_lost_while_the_page_changes(visitor: Visitor) -> None:
     visitor.switch_to("/?scene=true-and-false-price&step=0")
     names = ("9", "Scale-free", "Make a traitor", "New")

@@ -18,6 +18,7 @@ class Clumsy(accord.Negotiator):
 """
 
 
+@pytest.mark.heavy
 def test_a_single_run_a_sweep_and_its_replay_name_the_line(
     called: Callable[..., int], capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -44,6 +44,7 @@ def ask(called: Called) -> Callable[..., None]:
     return ask
 
 
+@pytest.mark.heavy_except("fit", "incentives")
 @pytest.mark.parametrize("question", QUESTIONS)
 def test_a_question_is_verified_packed_and_compared(
     ask: Callable[..., None],
@@ -85,6 +86,7 @@ def test_a_question_is_verified_packed_and_compared(
     assert compare(folder, there).empty
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("question", ["threshold", "fit"])
 def test_a_question_continues_after_git_has_converted_its_input(
     ask: Callable[..., None], question: str

@@ -146,6 +146,7 @@ def follow_readme(*, plot: bool = False) -> list[str]:
     return [line.split()[1] for line in lines]
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_tutorial_goes_from_a_sweep_to_a_reader(monkeypatch: pytest.MonkeyPatch) -> None:
     mine = import_code(CLASSES)
@@ -189,6 +190,7 @@ def test_the_tutorial_goes_from_a_sweep_to_a_reader(monkeypatch: pytest.MonkeyPa
     assert Result.open(".").replay(3).outcome()["true_share"] == whole.runs["true_share"][3]
 
 
+@pytest.mark.heavy_except("Town, kind=Saver-script")
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("place", ["mine", "lab.parts", "script"])
 @pytest.mark.parametrize(

@@ -5,9 +5,11 @@ import subprocess
 import sys
 
 import mesa  # noqa: F401
+import pytest
 from accord.commands.libraries import import_libraries
 
 
+@pytest.mark.heavy
 def test_later_garbage_is_still_collected() -> None:
     code = (
         "import gc, sys, weakref\n"

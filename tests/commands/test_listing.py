@@ -114,6 +114,7 @@ def test_show_has_parameters_bounds_defaults_and_references(
     assert "  draft: passable | selfish | utilitarian, default passable" in capsys.readouterr().out
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_the_network_of_a_file_is_described(
     called: Called, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
@@ -251,6 +252,7 @@ def test_an_unknown_name_is_answered_with_the_closest_names(
     assert re.fullmatch(f"accord: {told}\n", capsys.readouterr().err)
 
 
+@pytest.mark.heavy
 def test_a_search_imports_no_entry() -> None:
     code = (
         "import sys\n"

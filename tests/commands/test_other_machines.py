@@ -107,6 +107,7 @@ def test_git_changes_no_byte_of_a_folder_or_a_bundle(cloned: Callable[..., None]
     assert resume("r").counts == {"ok": 1}
 
 
+@pytest.mark.heavy
 def test_converted_answers_need_no_server(cloned: Callable[..., None], called: Called) -> None:
     with scripted_server():
         for part in ("1/2", "2/2"):
@@ -124,6 +125,7 @@ def test_converted_answers_need_no_server(cloned: Callable[..., None], called: C
     assert Path("whole/answers/packed.txt").read_bytes() == packed
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("for_windows", [True, False])
 def test_converted_files_and_code_count_as_unchanged(
@@ -312,6 +314,7 @@ def test_results_print_in_a_code_page(monkeypatch: pytest.MonkeyPatch) -> None:
     assert written.getvalue().count(rb"\u0141") >= len(shown)
 
 
+@pytest.mark.heavy
 def test_the_import_of_accord_leaves_the_output_alone() -> None:
     words = [sys.executable, "-c", "import sys, accord; accord.sweep, accord.plot; print(sys.stdout.errors)"]
     done = subprocess.run(
@@ -320,6 +323,7 @@ def test_the_import_of_accord_leaves_the_output_alone() -> None:
     assert done.stdout.strip() == b"strict"
 
 
+@pytest.mark.heavy
 def test_text_files_have_an_encoding_and_fixed_line_ends() -> None:
     root = Path(accord.__file__).parent
     layers = ("core", "agents", "models", "experiments", "analysis", "commands")

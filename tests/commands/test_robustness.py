@@ -35,6 +35,7 @@ def test_nothing_is_offered_without_an_alternative(
     assert "writes no report" in capsys.readouterr().err
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_a_study_offers_no_further_runs(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     study = 'question = "How long?"\nmodel = "averaging"\n[factors]\nnetwork = "star"\n"network.n" = [3, 4]\n'

@@ -37,6 +37,7 @@ def runs(called: Called, capsys: pytest.CaptureFixture[str]) -> tuple[int, int]:
     return int(violated), int(held)
 
 
+@pytest.mark.heavy
 def test_replay_shows_verdict_and_chart_and_writes_it(
     called: Called, runs: tuple[int, int], capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -110,6 +111,7 @@ def test_replay_lists_deals_with_the_names_of_the_parties(
     assert capsys.readouterr().out.endswith("deal     ann, bob: share=0.5 (round 51, agreed)\n")
 
 
+@pytest.mark.heavy
 def test_replay_and_shrink_name_other_versions_in_one_line(
     called: Called, runs: tuple[int, int], capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -179,6 +181,7 @@ def test_replay_always_says_whether_the_run_ended_as_recorded(
     assert told("generals", "max_steps=9") == (0, "")
 
 
+@pytest.mark.heavy
 def test_shrink_leaves_a_run_file_that_replay_reads(
     called: Called, runs: tuple[int, int], capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -200,6 +203,7 @@ def test_shrink_leaves_a_run_file_that_replay_reads(
     assert called("sweep", "generals", "--set", *SPLIT, "--replicates", "12", "--out", "split") == 0
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("stopped", "code"), [("at the time limit", 0), ("by Ctrl-C", 130)])
 def test_a_search_that_is_stopped_keeps_the_shortest_so_far(
     called: Called,
@@ -232,6 +236,7 @@ def test_a_search_that_is_stopped_keeps_the_shortest_so_far(
     assert "stopped" not in capsys.readouterr().out
 
 
+@pytest.mark.heavy
 def test_shrink_shows_how_far_it_is_on_a_terminal(
     called: Called, runs: tuple[int, int], capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -257,6 +262,7 @@ def test_an_output_file_that_cannot_be_written_is_reported_before_the_search(
     assert not told.out
 
 
+@pytest.mark.heavy
 def test_a_chart_too_wide_for_the_terminal_is_left_to_a_file(
     called: Called, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -287,6 +293,7 @@ def test_run_files_of_user_models_need_the_name_of_the_model(
     assert "termination    violated" in capsys.readouterr().out
 
 
+@pytest.mark.heavy
 def test_replay_reports_skipped_choices(
     called: Called, runs: tuple[int, int], capsys: pytest.CaptureFixture[str]
 ) -> None:

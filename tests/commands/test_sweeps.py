@@ -34,7 +34,7 @@ def test_sweep_leaves_a_folder_and_says_so(called: Called, capsys: pytest.Captur
     assert set(runs["network"]) == {"petersen"}
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_grown_sweep_says_that_its_report_is_old(
     called: Called, capsys: pytest.CaptureFixture[str]
@@ -97,7 +97,7 @@ def test_runs_that_fail_end_with_one_and_the_rest_is_kept(
     assert "connected='giant'" in told.err
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @skip_on_windows("the test sends a POSIX signal")
 def test_a_stopped_sweep_says_how_to_go_on_and_resume_does(tmp_path: Path) -> None:
     arguments = [
@@ -169,7 +169,7 @@ def test_commands_pass_the_address_of_a_cluster(called: Called, capsys: pytest.C
         assert "'my cluster' is not the address of a Dask scheduler" in capsys.readouterr().err
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_designs_and_nested_factors(study: str, called: Called, tmp_path: Path) -> None:
     sample = ["network=ring", "network.n=4..9", "tolerance=0.001..1..log", "max_steps=2"]

@@ -74,6 +74,7 @@ def test_settings(
     assert accord.Result.open("out").runs[column].tolist() == pytest.approx([expected])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("network", ["two.csv", "frame"])
 def test_the_giant_component_in_sweeps_and_questions(network: Any) -> None:
     given = pd.read_csv("two.csv") if network == "frame" else network
@@ -123,6 +124,7 @@ def test_the_sheet_of_points(
     assert read_study(tmp_path / "study.toml").run(progress=False).runs["traitors"].tolist() == [0, 2]
 
 
+@pytest.mark.heavy
 def test_the_sheet_and_the_columns_of_observed_data(called: Callable[..., int], blank_figures: None) -> None:
     workbook({"No.": [1, 2], "Date": ["May", "June"], "disagreement@1": [0.2, 0.3]})
     with pytest.raises(InputError, match="--ignore 'Date'"):

@@ -8,6 +8,7 @@ import pytest
 QUICK = ["network=complete(n=7)", "conduct=stubborn(value=2)", "--confidence", "0.5"]
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_threshold_names_the_level_and_the_report(
     called: Callable[..., int], capsys: pytest.CaptureFixture[str]

@@ -67,6 +67,7 @@ def test_pickles_of_earlier_versions_open(forgotten: object) -> None:
         assert pickle.loads(old) == WMSR(f=2)
 
 
+@pytest.mark.heavy
 def test_an_old_path_can_be_run_as_a_program() -> None:
     """The module has relative imports, which start from its new folder."""
     command = [sys.executable, "-W", "ignore", "-m", "accord.experiments.column_page"]

@@ -71,6 +71,7 @@ def test_workers_can_receive_the_modules_with_old_names_and_their_functions():
         assert cloudpickle.loads(cloudpickle.dumps(thing)) is thing
 
 
+@pytest.mark.heavy
 def test_tables_load_with_their_layer_and_wrappers_on_use():
     program = """
 import sys

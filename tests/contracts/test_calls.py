@@ -165,6 +165,7 @@ def test_a_valuation_inside_shocks_builds_anew(monkeypatch: pytest.MonkeyPatch) 
     assert observe_at_two_reaches(read_limits, monkeypatch) == [(4, 4), (12, 12)]
 
 
+@pytest.mark.heavy
 def test_a_sweep_a_search_and_the_table_of_nodes_each_build_once(builds: list[Any]) -> None:
     factors = {"network": [Lattice()], "max_steps": [200], "traitors": [0, 1, 2]}
     result = sweep("averaging", factors, replicates=2)
@@ -192,6 +193,7 @@ def test_a_playback_keeps_its_network_and_the_next_one_builds_anew(monkeypatch: 
     assert (first.model.network.m, second.model.network.m) == (12, 36)
 
 
+@pytest.mark.heavy
 def test_a_worker_that_serves_two_calls_builds_anew(tmp_path) -> None:
     file = tmp_path / "nodes.txt"
 

@@ -65,6 +65,7 @@ def run_command(*arguments):
     assert end.value.code == 0
 
 
+@pytest.mark.heavy
 def test_a_caution_of_each_origin_reaches_all_outputs(factors, tmp_path, caplog, capsys, monkeypatch):
     import solara
     from accord.analysis.browser.results_page import About
@@ -108,6 +109,7 @@ def test_a_caution_of_each_origin_reaches_all_outputs(factors, tmp_path, caplog,
         check_output(printed.err + printed.out)
 
 
+@pytest.mark.heavy
 def test_the_tables_of_a_sweep_only_name_its_cautions():
     result = accord.sweep("averaging", network=["ring", "star(n=5)"], max_steps=[2, 3], seed=1)
     line = (
@@ -123,6 +125,7 @@ def test_the_tables_of_a_sweep_only_name_its_cautions():
     assert PHRASES["cut-runs"] in str(pickle.loads(pickle.dumps(result)).summary())
 
 
+@pytest.mark.heavy
 def test_cautions_move_with_their_runs(factors, tmp_path):
     expected = accord.sweep("averaging", factors, replicates=2).cautions
     assert [caution.kind for caution in expected] == [*PHRASES]

@@ -90,6 +90,9 @@ def read_fixes(caution):
     return [{name: text_to_value(value) for name, value in found} for found in alternatives if found]
 
 
+@pytest.mark.heavy_except(
+    "averaging-settings11", "negotiation-settings22", "price-ledger-settings12", "servers-settings8"
+)
 @pytest.mark.parametrize(
     ("model", "settings"), [(model, settings) for model in MISTAKES for settings in MISTAKES[model]]
 )

@@ -53,6 +53,18 @@ def _of_figure(name: str, **changes: Any) -> Result:
     return _sweep(model, **{factor: first for factor, (first, _) in (FACTORS[model] | own).items()} | changes)
 
 
+@pytest.mark.heavy_except(
+    "availability",
+    "best-lies",
+    "deterrence",
+    "dispatch",
+    "locks",
+    "market",
+    "optimisers",
+    "proof-cost",
+    "scaling",
+    "stale-blocks",
+)
 @pytest.mark.parametrize("name", _POINTS)
 def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
@@ -69,6 +81,7 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
         )
 
 
+@pytest.mark.heavy_except("robustness")
 @pytest.mark.parametrize("name", _POINTS)
 def test_undecided_properties_decide_no_share_of_a_measure(name: str) -> None:
     measure, (model, point) = measures[name], _POINTS[name]
@@ -109,6 +122,7 @@ def test_a_figure_draws_cut_runs_or_refuses_them(name: str) -> None:
         assert not _NO_NUMBER.search(" ".join(map(_texts, page.axes)))
 
 
+@pytest.mark.heavy_except("condition-number")
 @pytest.mark.parametrize(
     "name", [each for each in SHOWN if {"agreement", "termination"} & {*figures[each].needs}]
 )

@@ -43,6 +43,7 @@ def measure_harm(name, run):
     return run.harm() if hasattr(run, "harm") else -run.gains()[run.honest].sum()
 
 
+@pytest.mark.heavy_except("disks")
 @pytest.mark.parametrize("name", MODELS)
 def test_shares_of_traitors_can_be_swept_over_topologies_of_one_size(name):
     factors = {
@@ -194,6 +195,7 @@ def is_worse(faulty, healthy):
     return harm.mean() > 2 * harm.sem()
 
 
+@pytest.mark.heavy_except("sampling", "shards", "swarm")
 @pytest.mark.parametrize(
     "name", [name for name in models if "traitors" in models[name].Scenario.model_fields]
 )

@@ -479,6 +479,31 @@ def in_memory(result: Result) -> Result:
     return result
 
 
+@pytest.mark.heavy_except(
+    "availability",
+    "bias",
+    "coordinated-attack",
+    "dispatch-rounds",
+    "flock-order",
+    "ledger-entries",
+    "locks",
+    "lorenz",
+    "message-cost",
+    "network-gains",
+    "offers",
+    "optimisers",
+    "price-averaging",
+    "proof-cost",
+    "ratification",
+    "recovery",
+    "sampling",
+    "scaling",
+    "selfish-mining",
+    "shards",
+    "supply-demand-periods",
+    "trajectories",
+    "voting-power",
+)
 @pytest.mark.parametrize("name", SHOWN)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 @pytest.mark.filterwarnings("ignore:the tactic chatterjee-samuelson")  # its k varies without the procedure's

@@ -24,6 +24,7 @@ def list_kinds(result):
     return [caution.kind for caution in result.cautions]
 
 
+@pytest.mark.heavy
 def test_equal_inputs_show_that_phase_king_fails_on_a_path():
     settings = {"protocol": "phase-king", "network": "path(n=10)", "traitors": [0, 2]}
     result = sweep("generals", settings)
@@ -48,6 +49,7 @@ def follow_validity_advice(settings, replicates=8):
     return advised.runs
 
 
+@pytest.mark.heavy
 def test_the_advice_on_a_broadcast_shows_which_placements_a_wheel_survives():
     runs = follow_validity_advice(
         {"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2, "initial": "bits(p=0)"}, 100
@@ -85,6 +87,7 @@ def test_the_advice_shows_that_three_generals_cannot_tolerate_a_traitor(conduct)
     assert runs.loc[runs["conduct"] == "silent", "validity"].tolist() == ["violated"] * 8
 
 
+@pytest.mark.heavy
 def test_a_broadcast_needs_no_advice_if_other_runs_of_its_setting_tested_validity():
     settings = {"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2, "conduct": "silent"}
     assert not accord.sweep("generals", settings, replicates=30, seed=1).cautions
@@ -204,6 +207,7 @@ def test_f_alone_adds_no_traitors():
     assert not sweep("generals", {"f": [0, 1], "traitors": [0, 1], "conduct": "silent"}).cautions
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("conduct", ["silent", "crash(at=40)"])
 def test_the_advised_response_finds_where_a_cluster_dies(conduct):
     factors = {"traitors": [2, 3], "conduct": conduct, "commands": 8, "max_steps": 200}

@@ -38,6 +38,7 @@ def follow_hint(scenario_class, **settings):
     return found[1], getattr(scenario_class(**{found[1]: text_to_value(found[2])}), found[1])
 
 
+@pytest.mark.heavy_except("disks", "generals", "price-ledger", "registers", "treaty")
 @pytest.mark.parametrize("name", models)
 def test_a_hint_names_the_parameter_that_accepts_the_value(name):
     scenario_class = models[name].Scenario

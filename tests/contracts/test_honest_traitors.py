@@ -328,6 +328,7 @@ def test_every_entry_treats_a_traitor_as_honest_until_its_crash(model: str, sett
         assert_traitors_change_nothing(model, variant, [CRASH])
 
 
+@pytest.mark.heavy_except("settlement-2")
 @pytest.mark.parametrize(("model", "settings"), list(list_variant_cases()))
 def test_every_conduct_is_honest_until_its_fault_begins(model: str, settings: Settings) -> None:
     late = list_late_conducts(model)

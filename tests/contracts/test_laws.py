@@ -283,6 +283,7 @@ def call_auctions():
 # Laws of all models ---------------------------------------------------------------------------------
 
 
+@pytest.mark.heavy
 @law(cases(*MODELS, traitors=0.6), examples=60)
 def test_a_row_sums_up_its_parties_and_deals(case):
     row, parties = case.run.row, case.run.parties
@@ -300,6 +301,7 @@ def test_honest_traitors_change_no_gain(case):
     assert honest.run.parties.gain == near(case.but(traitors=0).run.parties.gain) or honest.warns("server")
 
 
+@pytest.mark.heavy
 @law(cases(*MODELS), examples=40)
 def test_gains_scale_with_money(case):
     assume(not case.has("coin", "split"))  # they move whole coins
@@ -307,6 +309,7 @@ def test_gains_scale_with_money(case):
     assert replace(case, scale=scale).run.parties.gain / scale == near(case.run.parties.gain, 1e-3)
 
 
+@pytest.mark.heavy
 @law(cases(*MODELS), examples=30)
 def test_a_copy_and_a_pickle_in_mid_run_go_on_alike(case):
     started = case.start()
@@ -326,6 +329,7 @@ def swept(case, **more):
     return accord.sweep(case.model.lower(), levels, replicates=3, seed=number, progress=False), factors
 
 
+@pytest.mark.heavy
 @law(cases(*MODELS), examples=12)
 def test_a_sweep_equals_one_model_and_its_replay(case):
     names = set(case.run.row)
@@ -336,6 +340,7 @@ def test_a_sweep_equals_one_model_and_its_replay(case):
         assert results(result.runs.iloc[2], names) == near(results(model.recorded().run, names))
 
 
+@pytest.mark.heavy
 @law(cases(*MODELS), examples=12)
 def test_an_accepted_sweep_runs(case):
     for wrong in (
@@ -353,6 +358,7 @@ def test_an_accepted_sweep_runs(case):
 # Markets --------------------------------------------------------------------------------------------
 
 
+@pytest.mark.heavy
 @law(cases(market), examples=80)
 def test_the_accounts_of_a_market_add_up(case):
     row, steps, parties, deals = case.run.row, case.run.steps, case.run.parties, case.run.deals
@@ -391,6 +397,7 @@ def test_stolen_follows_from_the_deals(case):
     assert case.but(escrow=True).run.row["stolen"] == 0
 
 
+@pytest.mark.heavy
 @law(cases(market), examples=40)
 def test_idle_limits_and_defences_change_nothing(case):
     idle = {"ceiling": 10, "floor": 0, "tax": 0} | (
@@ -410,6 +417,7 @@ def test_a_longer_run_begins_alike(case):
         assert longer[name][: len(column)] == near(column)
 
 
+@pytest.mark.heavy
 @law(cases(market), examples=30)
 def test_a_later_shock_does_not_change_the_first_period(case):
     arguments = case.arguments | {"periods": 2}
@@ -440,6 +448,7 @@ def test_truthful_orders_reach_the_equilibrium_in_any_order(case):
     )
 
 
+@pytest.mark.heavy
 @law(call_auctions())
 def test_a_complete_network_changes_nothing(case):
     network = f"complete(n={case.run.row['nodes']})"
@@ -490,6 +499,7 @@ def test_a_seller_who_can_never_trade_changes_nothing(case):
 # The other models -----------------------------------------------------------------------------------
 
 
+@pytest.mark.heavy
 @law(cases(negotiation), examples=60)
 def test_the_accounts_of_a_negotiation_add_up(case):
     row, parties, endings = case.run.row, case.run.parties, case.run.deals.ending
@@ -500,6 +510,7 @@ def test_the_accounts_of_a_negotiation_add_up(case):
         assert not abs(share - 0.5) > 0.5 + 1e-9  # it can be missing
 
 
+@pytest.mark.heavy
 @law(cases(negotiation), examples=30)
 def test_an_idle_capacity_changes_nothing(case):
     kept = set(case.options) - {"discount", "roles", "capacity"}
@@ -527,6 +538,7 @@ def test_honest_traders_settle_all_gains_also_on_a_complete_network(case):
     assert_same(case.but(network=f"complete(n={case.run.row['nodes']})").run, case.run, "price surplus")
 
 
+@pytest.mark.heavy
 @law(cases(matching))
 def test_the_dues_of_a_matching_divide_the_best_matching_in_any_order_of_links(case):
     row, dues = case.run.row, case.run.parties.due
@@ -552,6 +564,7 @@ def test_the_accounts_of_an_exchange_add_up(case):
         )
 
 
+@pytest.mark.heavy
 @law(cases(dispatch, traitors=0), examples=30)
 def test_an_optimal_dispatch_pays_the_dues(case):
     row, parties = case.run.row, case.run.parties

@@ -41,6 +41,7 @@ def played(
     ).run()
 
 
+@pytest.mark.heavy_except("dutch-equilibrium-common-values(buyers=7)")
 @pytest.mark.parametrize(("institution", "trader", "valuation"), MARKETS)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_money_goods_and_the_honest_are_safe(institution: str, trader: str, valuation: str) -> None:

@@ -417,6 +417,27 @@ def test_every_measure_is_tested() -> None:
     assert set(_POINTS) == set(measures)
 
 
+@pytest.mark.heavy_except(
+    "agreement-time",
+    "availability",
+    "bargaining",
+    "bargaining-power",
+    "bias",
+    "clusters",
+    "decision-time",
+    "dispatch",
+    "inequality",
+    "ledger-entries",
+    "lie-checks",
+    "locks",
+    "market",
+    "optimisers",
+    "proof-cost",
+    "ratification",
+    "sampling",
+    "shards",
+    "voting-power",
+)
 @pytest.mark.parametrize("name", _POINTS)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_separates_every_setting(name: str, tmp_path: Path) -> None:

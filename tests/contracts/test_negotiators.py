@@ -115,6 +115,7 @@ def test_many_offers_are_answered_as_each_alone_and_none_below_the_reservation(
 # Tactics ----------------------------------------------------------------------------------------------
 
 
+@pytest.mark.heavy_except("equilibrium")
 @pytest.mark.parametrize("tactic", TACTICS, ids=str)
 @settings(deadline=None, max_examples=25)
 @given(data=st.data())
@@ -195,6 +196,7 @@ def test_a_table_is_closed_in_time_and_at_nobodys_cost(procedure: str, data: st.
     assert [move[:2] + move[3:4] for move in sat.transcript if move.kind == "offer"] == sat.offers
 
 
+@pytest.mark.heavy_except("sealed-offers")
 @pytest.mark.parametrize("procedure", [name for name in procedures if procedures.choose(name).rules])
 @settings(deadline=None, max_examples=25)
 @given(data=st.data())
@@ -221,6 +223,7 @@ def test_a_table_with_a_language_model_is_closed_in_time_and_at_no_other_partys_
         assert all(sat.pays(seat, sat.agreed, sat.deal.round) for seat in sat.seats if seat != speaker)
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=300)
 @given(bargains(low=-1.0), planned, planned, deadlines)
 def test_playing_at_once_is_playing_round_by_round(
@@ -249,6 +252,7 @@ def test_unpredictable_sessions_are_not_settled_in_advance(why: str) -> None:
     assert (sat.deal, sat.offers) == (None, [])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("procedure", ["alternating-offers", "monotonic-concession"])
 @settings(deadline=None, max_examples=150)
 @given(bargains(ties=False), nameless, nameless, deadlines, st.randoms(use_true_random=False))

@@ -179,6 +179,7 @@ def states() -> str:
     return str((random.getstate(), np.random.get_state(legacy=False)))
 
 
+@pytest.mark.heavy_except("algorithm", "behaviour", "exchange", "rule for vectors", "tactic", "trader")
 def test_replicate_k_draws_the_same_numbers_everywhere(case: Any) -> None:
     model, settings = case
     before = states()
@@ -206,6 +207,7 @@ def test_replicate_k_draws_the_same_numbers_everywhere(case: Any) -> None:
         assert not differing, f"{how}: {run[differing[0]]} is not {known[differing[0]]}"
 
 
+@pytest.mark.heavy_except("rule")
 @pytest.mark.parametrize("case", ["rule", "tactic", "model"], indirect=True)
 def test_workers_draw_the_same_numbers_too(case: Any, request: pytest.FixtureRequest) -> None:
     model, settings = case

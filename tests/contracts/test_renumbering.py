@@ -192,6 +192,24 @@ def read_reference(model: str, parameter: str, entry: str) -> str:
     return " ".join(sys.modules[type(part).__module__].__doc__.split())
 
 
+@pytest.mark.heavy_except(
+    "biased-averaging-controller-integral",
+    "disks-protocol-merkle-disk",
+    "dispatch-rule-max",
+    "exchange-exchange-savings",
+    "generals-channel-loss",
+    "legislature-recognition-random",
+    "market-institution-dutch",
+    "matching-matching-leaving",
+    "negotiation-procedure-sealed-offers",
+    "optimisation-rule-majority",
+    "price-ledger-mechanism-averaging",
+    "registers-protocol-abd",
+    "servers-protocol-raft",
+    "settlement-rule-majority",
+    "treaty-protocol-bracha",
+    "vectors-rule-max",
+)
 @pytest.mark.parametrize(("model", "parameter", "entry"), list(list_entries()))
 def test_the_numbers_matter_only_if_the_reference_says_so(model: str, parameter: str, entry: str) -> None:
     if (parameter, entry) in EXCEPTIONS:

@@ -158,6 +158,7 @@ def test_a_curve_keeps_its_bounds_beside_a_share_below_zero():
     assert lows[1] < -0.5
 
 
+@pytest.mark.heavy_except("deal_share")
 @pytest.mark.parametrize("name", ["served_share", "deal_share"])
 def test_until_gives_a_setting_the_same_interval_in_any_company(name):
     model, factors = SWEEPS[name]

@@ -42,6 +42,7 @@ def test_the_attacks_become_ordinary_levels(model, attacks):
     )
 
 
+@pytest.mark.heavy_except("bracha")
 @pytest.mark.parametrize(
     "name",
     [name for name in Generals.Scenario.choices("protocol") if protocols[name].faults is Faults.BYZANTINE],
@@ -145,6 +146,7 @@ def follow_advice(server):
     return advised.tolerance(), list_kinds(advised)
 
 
+@pytest.mark.heavy_except("['bits(p=0.8)', 'bits(p=1)']-Optimist-failure0")
 @pytest.mark.filterwarnings("ignore:.*no lie reached")
 @pytest.mark.parametrize(("server", "failure"), [(Optimist, [0, "validity"]), (Majority, [1, "agreement"])])
 @pytest.mark.parametrize("initial", ["bits(p=1)", ["bits(p=0.8)", "bits(p=1)"]], ids=str)
@@ -165,6 +167,7 @@ def test_a_comparison_warns_if_only_some_protocols_relay():
     assert "decisive-setting" not in list_kinds(sweep(**settings, relay=True))
 
 
+@pytest.mark.heavy
 def test_one_lie_that_arrives_is_enough():
     with pytest.warns(accord.agents.SettingWarning, match="no lie reached"):
         sweep(protocol=Minimum, traitors=1, conduct="colluding")
@@ -173,6 +176,7 @@ def test_one_lie_that_arrives_is_enough():
     assert "proven" not in repr(result.tolerance()).splitlines()[0]
 
 
+@pytest.mark.heavy
 def test_the_advice_breaks_pbft_with_a_majority_of_traitors():
     settings = {
         "protocol": "pbft",
@@ -219,6 +223,7 @@ def test_two_scores_for_a_lying_sender_are_explained(conduct):
     assert not result.select(traitors=5).cautions
 
 
+@pytest.mark.heavy_except("generals")
 @pytest.mark.parametrize("model", ["generals", "treaty"])
 def test_the_worst_placement_stalls_whenever_a_random_one_does(model):
     settings = {"protocol": "bracha", "network": "complete(n=7)", "traitors": 2, "channel": "loss(p=0.05)"}

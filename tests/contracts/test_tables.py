@@ -296,6 +296,7 @@ STYLES = {
 WORDS = st.text("abcXYZéŁ中 ,;|\"'#%-.()", min_size=1, max_size=8).map(lambda word: f"P{word}".strip())
 
 
+@pytest.mark.heavy
 @settings(
     max_examples=300,
     derandomize=True,

@@ -174,6 +174,12 @@ def read_advice(cautions):
     return {name: literal_eval(value) for name, value in settings}
 
 
+@pytest.mark.heavy_except(
+    "a ceiling misallocates (Glaeser and Luttmer)",
+    "the middle of three has power (Manea)",
+    "the proposer has an advantage (Baron and Ferejohn)",
+    "the proposer of an ultimatum takes all",
+)
 @pytest.mark.parametrize("known", RESULTS.values(), ids=RESULTS)
 def test_the_result_is_right_or_becomes_right_by_the_printed_advice(known):
     with warnings.catch_warnings(action="ignore", category=SettingWarning):

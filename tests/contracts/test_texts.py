@@ -229,6 +229,7 @@ def test_latex_has_only_the_syntax_of_its_table(result: Result, report: Path) ->
             assert cell_counts == {len(alignments)}
 
 
+@pytest.mark.heavy_except("columns")
 def test_the_pictures_of_a_sweep_show_the_names(result: Result) -> None:
     assert PRICE in drawn_texts(result.plot().figure)
     pages = []
@@ -247,11 +248,13 @@ def test_notebooks_show_the_names(result: Result, report: Path) -> None:
     assert 'base64,"' not in report._repr_html_()
 
 
+@pytest.mark.heavy_except("columns")
 def test_the_page_of_a_sweep_shows_the_names(result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(SITE, "results", result.folder)
     check_page(ResultsPage("?results"), result.cautions)
 
 
+@pytest.mark.heavy
 def test_a_bundle_has_legal_names_and_opens(result: Result, report: Path, tmp_path: Path) -> None:
     with ZipFile(bundle(result.folder, tmp_path / "all.zip")) as archive:
         check_names(archive.namelist())
@@ -268,6 +271,7 @@ def test_messages_have_one_line_without_effects(result: Result) -> None:
         assert str(error.value).isprintable()
 
 
+@pytest.mark.heavy_except("generals")
 def test_the_picture_of_a_run_shows_the_names(playback: Playback) -> None:
     assert "$5" in drawn_texts(playback.model.plot())
     html = playback.model._repr_html_()

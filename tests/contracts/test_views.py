@@ -73,6 +73,7 @@ def test_every_model_gets_a_picture_of_its_parties_and_its_disagreement(name: st
     assert views["network"] in seen or views["opinions"] in seen or seen[0].model
 
 
+@pytest.mark.heavy_except("disks-settings5")
 @pytest.mark.parametrize(("name", "settings"), [*((each, {}) for each in models), *SETTINGS.items()])
 def test_charts_are_the_same_whichever_way_their_step_was_reached(
     name: str, settings: dict[str, str]

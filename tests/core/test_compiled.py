@@ -52,6 +52,7 @@ def run(folder, **environment):
     return subprocess.run(program, env=os.environ | environment, capture_output=True, text=True, check=True)
 
 
+@pytest.mark.heavy
 def test_a_compiled_function_is_stored_until_a_part_of_it_changes(folder) -> None:
     pytest.importorskip("numba")
     first, second = run(folder), run(folder)
@@ -77,12 +78,14 @@ print(compiled_argument("float64(float64)", part).ctypes(4))
 """
 
 
+@pytest.mark.heavy
 def test_a_full_disk_fails_no_run(folder) -> None:
     pytest.importorskip("numba")
     (folder / "program.py").write_text(FULL_DISK.format(PROGRAM))
     assert run(folder).stdout == "True True\n0.25\n"
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("is_folder_chosen", [False, True])
 def test_stored_loops_are_found_until_their_file_changes(folder, monkeypatch, is_folder_chosen) -> None:
     pytest.importorskip("numba")
@@ -162,6 +165,7 @@ print(sweep("averaging" if is_copied else Mine, {{"rule": "w-msr"}}, replicates=
 """
 
 
+@pytest.mark.heavy
 def test_runs_do_not_need_a_numba_that_works(folder, run_with_mesa) -> None:
     (folder / "program.py").write_text(ONE_RUN)
     expected = Averaging(rule="w-msr", network="ring(n=9)", traitors=1, rng=1).run().opinions.tolist()
@@ -172,6 +176,7 @@ def test_runs_do_not_need_a_numba_that_works(folder, run_with_mesa) -> None:
     assert f"repair numba with: {shlex.quote(sys.executable)} -m pip install --upgrade numba" in found.stderr
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("copied", [True, False])
 def test_only_one_of_many_workers_says_that_numba_is_broken(folder, run_with_mesa, copied: bool) -> None:
     (folder / "program.py").write_text(MANY_RUNS.format(copied))
@@ -195,6 +200,7 @@ print(sweep(Mine, {"max_steps": 1}, replicates=8, workers=2, progress=False).cou
 """
 
 
+@pytest.mark.heavy
 def test_only_one_of_many_workers_says_that_it_compiles(folder, run_with_mesa) -> None:
     pytest.importorskip("numba")
     (folder / "program.py").write_text(COMPILING)

@@ -4,6 +4,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 SCRIPT = """
 import accord
 
@@ -43,6 +45,7 @@ print(*accord.sweep(Shop, {}, replicates=2, seed=1, workers=2).runs["error"], se
 """
 
 
+@pytest.mark.heavy
 def test_one_quit_ends_a_sweep_and_workers_explain_their_limit(tmp_path):
     (tmp_path / "study.py").write_text(SCRIPT)
     confirmation = "y\n" if sys.version_info >= (3, 14) else ""

@@ -103,6 +103,7 @@ def test_overwriting_names_an_open_folder(held):
     assert sweep("averaging", SETTINGS, seed=2, out="out", overwrite=True).counts == {"ok": 2}
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_report_waits_for_its_files_and_names_an_open_one(held, capsys):
     sweep("averaging", SETTINGS, out="out")

@@ -38,6 +38,7 @@ def test_listing_names_loads_nothing_heavy() -> None:
     assert in_a_new_interpreter(code) == ""
 
 
+@pytest.mark.heavy
 def test_every_subject_can_be_reached_after_import_accord() -> None:
     paths = [name for name in PACKAGES if name.startswith(("accord.agents", "accord.models"))]
     assert in_a_new_interpreter(f"import accord\nprint({', '.join(paths)})")
@@ -80,6 +81,7 @@ def test_a_misspelt_name_gets_a_suggestion() -> None:
         accord.xyzzy  # noqa: B018
 
 
+@pytest.mark.heavy
 def test_star_imports_give_the_daily_names_and_all_models_without_any_extra() -> None:
     extras = [
         "numba",

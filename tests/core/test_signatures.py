@@ -4,6 +4,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 SCRIPT = """
 import dataclasses, functools
 import accord, mesa
@@ -60,6 +62,7 @@ if __name__ == "__main__":
 """
 
 
+@pytest.mark.heavy
 def test_models_and_agents_with_unresolved_hints_run_with_one_and_two_workers(tmp_path: Path) -> None:
     header = "" if sys.version_info >= (3, 14) else "from __future__ import annotations"
     (tmp_path / "farms.py").write_text(header + SCRIPT)

@@ -47,6 +47,7 @@ def test_a_silent_majority_proves_nothing():
     assert model.at[7].collect_proven_prices() == []
 
 
+@pytest.mark.heavy
 def test_two_workers_and_a_replay_give_the_same_runs():
     factors = {"network": "ring(n=20)", "traitors": [2, 5], "max_steps": 3}
     result = accord.sweep(f"{bazaar.__file__}:Bazaar", factors, replicates=1, seed=1, workers=2)

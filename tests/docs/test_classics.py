@@ -59,6 +59,7 @@ def test_each_result_has_a_command_whose_folder_no_other_command_or_study_uses()
     assert not SWEEPS.keys() & set(studies)
 
 
+@pytest.mark.heavy_except("speed")
 @pytest.mark.parametrize("folder", SWEEPS)
 def test_a_sweep_shows_its_result(folder, run_command):
     run_command(SWEEPS[folder])
@@ -67,6 +68,7 @@ def test_a_sweep_shows_its_result(folder, run_command):
         assert result.summary(name)[name].tolist() == expected
 
 
+@pytest.mark.heavy_except("rubinstein")
 @pytest.mark.usefixtures("blank_figures")
 @pytest.mark.parametrize("name", OTHERS)
 def test_a_study_or_a_run_prints_its_result(name, run_command):

@@ -86,6 +86,7 @@ def test_a_table_of_points():
     check_forms(result, LEGISLATURE + toml, "accord sweep legislature recognition=fixed --design points.csv")
 
 
+@pytest.mark.heavy
 def test_replicates_until_a_precision():
     traders = {"trader": ["zero-intelligence", "zip"]}
     result = accord.sweep("market", traders, replicates=10, until={"efficiency": 0.04}, most=160)

@@ -24,6 +24,7 @@ Nobody defined $\nonsense$.
 """
 
 
+@pytest.mark.heavy
 def test_equations_become_mathml_and_prices_stay_text(tmp_path: Path) -> None:
     for package in ("myst_parser", "pydata_sphinx_theme", "latex2mathml"):
         pytest.importorskip(package)

@@ -32,6 +32,7 @@ def test_the_index_is_current() -> None:
     assert (PAGES.parent / "results.md").read_text(encoding="utf-8") == gallery(), "run make generate"
 
 
+@pytest.mark.heavy_except("language-models")
 @pytest.mark.parametrize("name", studies)
 def test_the_stored_numbers_of_runs_are_those_of_the_plans(name: str) -> None:
     assert RUN_COUNTS.get(name) == count_full_and_small_runs(name), "run make generate"

@@ -19,9 +19,44 @@ WITH_OWN_TESTS = (
     "docs/models-compared.md",
     "docs/spread.md",
 )
+# The tutorials are missing here on purpose, so that CI runs them.
+HEAVY_PAGES = (
+    "docs/attacks.md",
+    "docs/auctions.md",
+    "docs/bazaar.md",
+    "docs/before-you-publish.md",
+    "docs/economy.md",
+    "docs/estimates.md",
+    "docs/exchange.md",
+    "docs/fit.md",
+    "docs/incentives.md",
+    "docs/league.md",
+    "docs/learning.md",
+    "docs/markets.md",
+    "docs/negotiators.md",
+    "docs/own-model.md",
+    "docs/pandas.md",
+    "docs/panels.md",
+    "docs/price-ledger.md",
+    "docs/rebuild.md",
+    "docs/replicates.md",
+    "docs/reports.md",
+    "docs/robustness.md",
+    "docs/sensitivity.md",
+    "docs/servers.md",
+    "docs/shrinking.md",
+    "docs/summaries.md",
+    "docs/thresholds.md",
+    "docs/worth.md",
+)
+CASES = [
+    pytest.param(name, marks=pytest.mark.heavy) if name in HEAVY_PAGES else name
+    for name in WITH_EXAMPLES
+    if name not in WITH_OWN_TESTS
+]
 
 
-@pytest.mark.parametrize("name", [name for name in WITH_EXAMPLES if name not in WITH_OWN_TESTS])
+@pytest.mark.parametrize("name", CASES)
 def test_a_page_shows_the_outputs_of_its_examples(name, check_outputs):
     check_outputs(name)
 
@@ -32,6 +67,7 @@ def test_false_ledgers_make_the_buyers_of_the_town_overpay(check_outputs):
     assert gains.min()["merkle"] >= 0  # only false entries cause losses
 
 
+@pytest.mark.heavy
 def test_the_six_compared_models_have_at_most_eight_lines_of_notes(check_outputs, monkeypatch):
     summaries = []
     sweep = accord.sweep

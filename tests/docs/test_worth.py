@@ -26,6 +26,7 @@ def test_the_page_shows_the_model():
     assert f"```py\n{code_of(EXAMPLES / 'resale.py')}```" in PAGE
 
 
+@pytest.mark.heavy
 def test_two_workers_and_a_replay_give_the_same_runs():
     factors = {"mechanism": ["averaging", "quorum", "merkle"], "traitors": 9}
     factors |= {"conduct": "stubborn(value=100)", "max_steps": 3}
@@ -61,6 +62,7 @@ def test_the_interval_of_a_ratio_of_totals():
     assert estimate == pytest.approx({"worth": 0.4, "low": 0.4 - 1.96 * 0.04, "high": 0.4 + 1.96 * 0.04})
 
 
+@pytest.mark.heavy
 def test_a_small_study_shows_the_reversal_and_has_a_figure():
     table = worth.compare_mechanisms(6, days=40, mechanisms=("averaging", "quorum"))
     differences = table.set_index(["mechanism", "buyers", "motive"])["worth"]

@@ -171,6 +171,7 @@ def harmed(path: Path, harm: str, place: float) -> None:
     path.write_bytes(content)
 
 
+@pytest.mark.heavy_except("23")
 @pytest.mark.parametrize("number", range(DAMAGES))
 def test_every_difference_is_repaired_or_named(
     cases: dict[str, Case], tried: Counter[str], caplog: pytest.LogCaptureFixture, number: int

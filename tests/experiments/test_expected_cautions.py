@@ -36,6 +36,7 @@ def study(file):
     return read_study(file)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_only_the_report_and_the_list_have_an_expected_caution(file, tmp_path, capsys, caplog):
     folder = tmp_path / "out"

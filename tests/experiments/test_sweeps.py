@@ -128,8 +128,8 @@ def test_pairs_run_side_by_side(walk: Any) -> None:
     assert list(zip(runs["drift"], runs["steps"], strict=True)) == [(0, 2), (1, 5)]
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
-@pytest.mark.slow
 def test_points_that_are_left_out_have_no_runs(walk: Any, tmp_path: Path) -> None:
     factors = {"drift": [0, 1, 2], "length": [2, 3]}
     whole = sweep(walk, factors, replicates=2).runs
@@ -258,7 +258,7 @@ print(result.runs["value"].tolist(), set(result.runs["threads"]), result.counts)
 """
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_a_script_without_a_guard_sweeps_its_own_model_in_workers(tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(MAIN)
     with script(str(tmp_path / "mine.py"), inline=False) as ran:

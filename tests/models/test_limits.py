@@ -35,6 +35,7 @@ def test_the_limits_of_the_browser_do_not_apply() -> None:
     assert models["vectors"].Scenario(network="ring(n=10000)", dimensions=1000)
 
 
+@pytest.mark.heavy
 def test_too_many_statistics_of_a_fit() -> None:
     data = pd.DataFrame({f"disagreement@{step}": [1.0] for step in range(2001)})
     with pytest.raises(InputError, match="2,001 statistics"):

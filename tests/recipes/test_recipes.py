@@ -109,6 +109,7 @@ def test_a_study_writes_a_report_with_its_measure_and_figure(
     assert list(tmp_path.rglob("longest*.pdf"))
 
 
+@pytest.mark.heavy
 def test_contract_tests_cover_it(tmp_path: Path, pytestconfig: pytest.Config) -> None:
     """Copy the package, add the files to its folders, and run the contract tests of the new entries."""
     copy = tmp_path / "accord"

@@ -52,6 +52,7 @@ def seeded(kind: Any) -> type:
     return type(f"Seeded{kind.__name__}", (kind,), {"__call__": call})
 
 
+@pytest.mark.heavy
 def test_guests_reach_their_native_deals_in_56_of_56_sessions(sao: Any) -> None:
     from negmas import MappingUtilityFunction, make_issue, make_os
 

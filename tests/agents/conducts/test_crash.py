@@ -146,7 +146,7 @@ def test_how_many_are_down_at_once(settings: str, traitors: int, least: int) -> 
         assert max(down, default=0) == least
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @given(
     st.integers(0, 6),
     st.integers(1, 12),

@@ -35,7 +35,7 @@ def report(server, model):
     server.answer = answer
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.parametrize("workers", [1, 2])
 def test_a_budget_stops_a_sweep_and_loses_no_answer(server, tmp_path, workers):
     with pytest.raises(HaltError, match=r"requests=7 is used up.* of 6 runs"):
@@ -81,7 +81,7 @@ def test_versions_are_the_same_model_and_sizes_are_not():
     assert [each for each in same + other if is_same_model(*each.split())] == same
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_an_empty_account_stops_all_runs(server, tmp_path, monkeypatch):
     monkeypatch.setenv("ACCORD_LLM_PARALLEL", "1")
     usual, refused = server.answer, []

@@ -24,6 +24,7 @@ def nodes(*disks: Disk) -> int:
     return len(seen)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(st.integers(1, 40), st.lists(st.tuples(st.integers(0, 39), st.binary(max_size=9)), max_size=12))
 def test_it_is_the_tree_of_the_same_blocks(size: int, writes: list[tuple[int, bytes]]) -> None:

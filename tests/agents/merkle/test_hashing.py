@@ -23,6 +23,7 @@ def test_domains_are_those_of_the_rfc(name: Any) -> None:
     assert hashing.size == len(hashing.empty())
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=50)
 @given(
     st.lists(st.binary(max_size=5), max_size=9), st.integers(1, 256), st.none() | st.integers(0, 2**64 - 1)

@@ -92,6 +92,7 @@ def test_the_root_follows_a_change(change):
 EDITS = st.tuples(st.sampled_from([*COPIES]), st.sampled_from([*CHANGES]), st.integers(), st.booleans())
 
 
+@pytest.mark.slow
 @given(st.lists(EDITS, max_size=10))
 def test_roots_and_proofs_stay_right_after_any_changes_and_copies(edits):
     ledgers = [Ledger([5, 9, 7])]

@@ -156,6 +156,7 @@ def test_the_way_to_the_root_goes_by_the_hashes_of_ever_larger_parts(hashing: Ha
             assert parts[-1] == ENTRIES[:size]
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(st.lists(st.tuples(st.sampled_from(["append", "extend", "replace"]), st.integers(0, 40)), max_size=12))
 def test_however_it_came_about_it_is_the_tree_of_its_leaves(steps: list[tuple[str, int]]) -> None:
@@ -341,7 +342,7 @@ ANYTHING = st.recursive(
 LIKELY = st.sampled_from(ROOTS) | st.integers(-1, 9) | st.lists(st.sampled_from(ROOTS), max_size=4).map(tuple)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=400)
 @given(*[ANYTHING | LIKELY] * 5)
 @example(ROOTS[8], 10**10_000, 10**10_001, b"", ())
@@ -360,6 +361,7 @@ def test_verifying_never_raises(root: Any, index: Any, size: Any, leaf: Any, pro
         assert (found and found[0][-1]) == led
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(st.data(), st.integers(1, 41))
 def test_genuine_proofs_with_anything_else_in_one_place(data: st.DataObject, size: int) -> None:

@@ -13,6 +13,7 @@ CONTENT = st.recursive(
 MINE, YOURS = Keys((0,), b"run"), Keys((1,), b"run")
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=50)
 @given(CONTENT, CONTENT)
 def test_it_is_under_its_content_only(content: object, other: object) -> None:

@@ -18,6 +18,7 @@ def test_words() -> None:
     assert [votes_of("unanimity", n) for n in range(1, 8)] == [1, 2, 3, 4, 5, 6, 7]
 
 
+@pytest.mark.slow
 @given(st.integers(1, 1000))
 def test_each_quota_needs_more_votes_than_the_previous_one(n: int) -> None:
     most, thirds, everybody = (votes_of(word, n) for word in ("majority", "two-thirds", "unanimity"))

@@ -293,6 +293,7 @@ def believed(network: str, liars: Sequence[int], most: int, channel: Any) -> lis
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("network", "f"),
     [("petersen", 1), ("hypercube(d=3)", 1), ("wheel(n=8)", 1), ("harary(k=5, n=9)", 2), ("ring(n=6)", 0)],

@@ -96,6 +96,7 @@ def test_a_sweep_warns_if_no_lie_arrives(model, factors, warns):
     assert len(said(model, factors)) == warns
 
 
+@pytest.mark.heavy
 def test_two_workers_warn_once_and_name_the_first_setting():
     factors = {"rule": Listener, "rule.read": ["values", "prices", "nothing"], "conduct": "extreme"}
     (sentence,) = said("averaging", factors, workers=2)

@@ -165,6 +165,7 @@ def test_no_other_model_ignores_a_class(name):
             models[name](**{field: kind})
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_a_class_in_a_file_works_in_the_shell_and_in_a_reopened_folder(mine, capsys):
     rules = "rule=linear,mine.py:Haggler(speed=0.3),mine.py:Haggler + mine.py:Hard(only=[0])"
@@ -198,6 +199,7 @@ def test_a_class_in_a_file_works_in_a_study(mine):
     assert accord.read_study("a.toml").run(progress=False).runs["agreement"].tolist() == ["held"]
 
 
+@pytest.mark.heavy_except("generals-protocol-Voter")
 @pytest.mark.parametrize(
     ("model", "field", "name"), [("averaging", "rule", "Haggler"), ("generals", "protocol", "Voter")]
 )
@@ -218,6 +220,7 @@ def test_a_class_in_a_file_has_a_page_and_a_picture(mine, model, field, name):
     assert models[model](**settings).run().plot().axes
 
 
+@pytest.mark.heavy
 def test_classes_of_a_notebook_run_in_two_workers_and_an_edit_is_noticed(tmp_path):
     script = f"""
 def sweep(code, **options):

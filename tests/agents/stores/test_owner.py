@@ -182,6 +182,7 @@ WORDS = st.one_of(
 )
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=300)
 @given(st.lists(st.tuples(st.integers(0, 3), WORDS), max_size=30))
 def test_nothing_that_servers_say_is_believed_unless_it_is_true(said: list[tuple[int, Message]]) -> None:

@@ -91,6 +91,7 @@ def test_the_map_of_traitors_is_that_of_the_figure_and_the_report() -> None:
     assert [float(each.get_text()) / 100 for each in panel.texts[: len(values)]] == values
 
 
+@pytest.mark.heavy
 def test_the_map_of_concessions_is_that_of_the_figure_and_the_report() -> None:
     found = studies["concession"].at_small_size().run()
     values = same_numbers(found, "concession", "bargaining", "agreed")
@@ -99,6 +100,7 @@ def test_the_map_of_concessions_is_that_of_the_figure_and_the_report() -> None:
     assert panel.collections[0].get_array().ravel().tolist() == pytest.approx(values)
 
 
+@pytest.mark.heavy
 def test_the_map_of_quotas_is_that_of_the_figure_and_the_report() -> None:
     found = studies["quota"].at_small_size().run()
     values = same_numbers(found, "proposer-share", "proposer-share", "proposer_share")
@@ -107,6 +109,7 @@ def test_the_map_of_quotas_is_that_of_the_figure_and_the_report() -> None:
     assert np.concatenate(marks).tolist() == pytest.approx(values)
 
 
+@pytest.mark.heavy
 def test_a_cell_shows_the_most_harmful_settings_like_the_figure_and_the_report() -> None:
     attacks = {"placement": ["last", "first"], "conduct": ["corrupting", "silent"]}
     below = {"network.n": [3, 4], "network": "complete", "f": 1, "allow_below_bound": True}
@@ -175,6 +178,7 @@ def labels(shown: Cells) -> list[str]:
     return [each["label"]["formatter"] for each in shown.option["series"][0]["data"]]
 
 
+@pytest.mark.heavy
 def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     # with 30 liars, no voter decides
     found = sweep("sampling", {"voters": 100, "traitors": [0, 30], "max_steps": 60}, replicates=2)

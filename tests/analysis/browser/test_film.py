@@ -6,6 +6,7 @@ import re
 from base64 import b64decode
 from html import escape
 
+import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.film import film
 from accord.analysis.browser.playback import Playback
@@ -34,6 +35,7 @@ def test_a_film_has_the_charts_of_all_steps() -> None:
     assert playback.step == 2  # the page itself has not moved
 
 
+@pytest.mark.heavy
 def test_a_long_run_has_evenly_spaced_steps() -> None:
     address = Address("averaging", {"network": "ring(n=20)", "max_steps": "300"}, seed=1)
     frames = content(film(Playback(models["averaging"], address)))["frames"]

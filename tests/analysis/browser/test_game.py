@@ -60,6 +60,7 @@ def told(address: Address, *moves: str) -> str:
     return "".join(best_reply(game.model, address))
 
 
+@pytest.mark.heavy
 def test_each_opponent_of_the_game_gives_the_points_that_the_page_names() -> None:
     address, most = JOB, []
     for _ in range(5):

@@ -16,6 +16,7 @@ from accord.models.catalogue import models
 OWN = Path(__file__).parents[1] / "own_models"
 
 
+@pytest.mark.heavy_except("shards")
 @pytest.mark.parametrize("name", [*models, f"{OWN / 'voters.py'}:Voters", f"{OWN / 'bounded.py'}:Bounded"])
 def test_every_model_has_a_page_with_all_fitting_views(rendered: Callable[..., Any], name: str) -> None:
     kind = load_model(name)

@@ -12,6 +12,7 @@ def result() -> Result:
     return sweep("averaging", {"network": ["petersen", "ring(n=5)"]}, replicates=2)
 
 
+@pytest.mark.heavy
 def test_a_figure_of_some_runs_is_an_image(result: Result) -> None:
     before = dict(mpl.rcParams)
     whole = picture(result, "disagreement")
@@ -28,6 +29,7 @@ def test_a_figure_that_does_not_fit_says_why(result: Result) -> None:
         picture(result, "../../etc")
 
 
+@pytest.mark.heavy
 def test_only_figures_that_fit_are_offered_and_those_of_the_study_come_first(result: Result) -> None:
     assert offered(result) == (
         [],

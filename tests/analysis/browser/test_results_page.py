@@ -53,6 +53,7 @@ def filled(folder: Path) -> None:
         (folder / name).write_bytes(content)
 
 
+@pytest.mark.heavy
 def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     every = rendered(ResultsPage("?results"))()
@@ -66,6 +67,7 @@ def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder
     assert "/?model=averaging&amp;network=petersen&amp;traitors=1&amp;replicate=1" in texts(chosen)
 
 
+@pytest.mark.heavy
 def test_filters_and_runs_show_the_names_of_levels(rendered: Rendered, folder: Path) -> None:
     sweep("averaging", traitors=named({"Nobody": 0, "Two": 2}), max_steps=2, out=folder)
     every = rendered(ResultsPage("?results&cell=2"))()
@@ -74,6 +76,7 @@ def test_filters_and_runs_show_the_names_of_levels(rendered: Rendered, folder: P
     assert "<td>Two</td>" in texts(every)
 
 
+@pytest.mark.heavy
 def test_graphs_are_described_by_their_names(rendered: Rendered, folder: Path) -> None:
     graphs = named({"Line": [(0, 1), (1, 2)], "Star": [(0, 1), (0, 2)]})
     sweep("averaging", network=graphs, max_steps=2, out=folder)
@@ -87,11 +90,13 @@ def test_mutual_exclusion_is_offered_only_for_locks() -> None:
     assert "exclusive" not in outcomes(sweep("price-ledger", max_steps=2))
 
 
+@pytest.mark.heavy
 def test_the_networks_of_the_user_are_described(rendered: Rendered, folder: Path) -> None:
     sweep("averaging", {"network": [[("a", "b"), ("b", "c"), ("c", "b")]]}, out=folder)
     assert "given: 3 nodes, 2 edges, 1 parallel edge merged" in texts(rendered(ResultsPage("?results"))())
 
 
+@pytest.mark.heavy
 def test_the_page_names_what_is_held_fixed_and_what_is_combined(rendered: Rendered, folder: Path) -> None:
     factors = {"network": ["petersen", "ring(n=5)"], "traitors": [0, 1], "rule": ["linear", "median"]}
     sweep("averaging", {**factors, "max_steps": 2}, out=folder)
@@ -105,6 +110,7 @@ def test_an_invalid_address_is_reported_on_the_page(rendered: Rendered, folder: 
     assert "unknown factor in this sweep" in alerts(rendered(ResultsPage("?results&rows=<script>"))())
 
 
+@pytest.mark.heavy
 def test_figures_are_drawn_when_they_are_asked_for(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     page = rendered(ResultsPage("?results&figure=message-cost"))
@@ -197,6 +203,7 @@ def test_results_of_an_unknown_model_are_shown_without_links_to_runs(
     assert f"{model}, which this site does not have" in texts(every)
 
 
+@pytest.mark.heavy
 def test_results_of_other_versions_are_shown_with_a_warning(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     manifest = json.loads((folder / "manifest.json").read_text())
@@ -207,6 +214,7 @@ def test_results_of_other_versions_are_shown_with_a_warning(rendered: Rendered, 
     assert [each for each in every if hasattr(each, "option")]
 
 
+@pytest.mark.heavy
 def test_an_unfinished_sweep_can_be_reloaded(rendered: Rendered, folder: Path) -> None:
     filled(folder)
     kept = {shard: shard.read_bytes() for shard in folder.glob("*.parquet")}
@@ -243,6 +251,7 @@ def test_a_sweep_is_read_while_it_is_being_written(folder: Path) -> None:
     assert seen == sorted(seen)
 
 
+@pytest.mark.heavy
 def test_the_page_says_that_a_headline_is_missing(
     rendered: Rendered, folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -58,6 +58,7 @@ def plan_comparisons(playback: Playback) -> list[str]:
 
 
 # a page shows cautions, such as that of a defence without traitors, and still opens the run
+@pytest.mark.heavy_except("random-traders")
 @pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 @pytest.mark.parametrize("scene", SCENES, ids=lambda scene: scene.name)
 def test_all_controls_work_before_and_after_a_click(scene: Scene, rendered: Callable[..., Any]) -> None:

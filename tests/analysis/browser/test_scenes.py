@@ -862,6 +862,7 @@ def test_the_three_telling_settings_are_controls_that_change_the_run(name: str) 
     assert (len(set(scene.settings)), idle) == (3, [])
 
 
+@pytest.mark.heavy_except("ends-conspire", "last-proposer-takes-all")
 @pytest.mark.parametrize("name", scenes())
 def test_no_labels_overlap_in_the_main_picture_of_a_scene(name: str) -> None:
     scene, model = named(name), ran(name).model

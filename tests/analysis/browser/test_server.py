@@ -51,6 +51,7 @@ def test_windows_does_not_share_the_port(
         assert bool(listener.getsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR)) == is_reused
 
 
+@pytest.mark.heavy
 def test_a_slow_page_keeps_its_connection() -> None:
     """uvicorn's default would close it after 40 seconds, which is too long for a test to wait."""
     script = """
@@ -80,6 +81,7 @@ serve(Site(), tell=break_pages, host="127.0.0.1", port=0, show=False)
 """
 
 
+@pytest.mark.heavy
 def test_an_internal_error_prints_its_cause(tmp_path: Path) -> None:
     command = [sys.executable, "-c", BROKEN_SERVER]
     log = tmp_path / "errors.txt"

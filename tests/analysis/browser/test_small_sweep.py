@@ -135,6 +135,7 @@ def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     assert "2 did not test this" in sweep.endings("agreement")
 
 
+@pytest.mark.heavy_except("two-generals")
 @pytest.mark.parametrize("name", list(models))
 def test_the_map_of_each_model_starts_with_its_headlines(name: str) -> None:
     sweep = SmallSweep(Playback(models[name], Address(name)), {"max_steps": "2"}, 1)

@@ -1,6 +1,7 @@
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import named
@@ -29,6 +30,7 @@ def test_each_property_has_a_status_and_a_click_goes_to_its_step(
     assert told["agreement"].tag == "div"  # no step has decided it yet
 
 
+@pytest.mark.heavy
 def test_violations_name_their_witnesses(rendered: Callable[..., Any]) -> None:
     playback = Playback(
         models["averaging"], Address("averaging", {"traitors": "3", "network": "ring"}, step=1000)

@@ -179,6 +179,7 @@ def scales(ax: Axes) -> list[tuple[str, list[float], list[str]]]:
     ]
 
 
+@pytest.mark.heavy_except("deterrence")
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_draws_many_runs_with_labels_and_a_legend(figure: Figure, own: Result, ax: Axes) -> None:
     frame = frame_of(figure, own, 24)
@@ -210,6 +211,7 @@ def test_draws_one_run_with_its_own_columns_and_without_axes(figure: Figure, own
     plt.close(drawn.figure)
 
 
+@pytest.mark.heavy_except("gode-sunder")
 def test_a_page_has_a_panel_for_each_case_and_readable_texts(
     figure: Figure, own: Result, ledgers: Result, contrast: Callable[[Any, Any], float]
 ) -> None:
@@ -229,6 +231,7 @@ def test_a_page_has_a_panel_for_each_case_and_readable_texts(
     assert min(contrast(colour, "white") for colour in colours) >= 4.5
 
 
+@pytest.mark.heavy_except("connectivity-threshold", "stable-prices", "trajectories")
 def test_draws_or_refuses_runs_of_other_models(
     figure: Figure, own: Result, sweeps: tuple[Result, ...]
 ) -> None:
@@ -247,6 +250,7 @@ def test_names_the_column_that_is_missing(figure: Figure, own: Result, ax: Axes)
         figure(frame[:0], ax=ax)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(  # one for each kind of key and of axis
     "figure",
     ["tolerance-map", "tournament", "message-cost", "wealth-distribution", "offers", "coordinated-attack"],
@@ -275,6 +279,7 @@ def test_a_result_with_one_panel_is_drawn_on_given_axes(result: Result, ax: Axes
     )
 
 
+@pytest.mark.heavy
 def test_a_frame_is_drawn_with_a_width_and_the_users_colours(
     result: Result, flaws: Callable[[Any], list[str]]
 ) -> None:

@@ -36,6 +36,7 @@ def test_invalid_answers_are_counted_but_have_no_gain() -> None:
     assert found["gain"] != found["gain"]
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("network", [{}, {"network": [[("seller", "buyer")]]}])
 def test_two_models_have_a_row_each_and_only_one_is_invalid(network: dict[str, Any]) -> None:
     def answer(request: Any) -> str:

@@ -72,6 +72,7 @@ def whole(measure: Measure, own: Result) -> pd.DataFrame:
     return table
 
 
+@pytest.mark.heavy_except("coordinated-attack", "gode-sunder", "recovery")
 def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result) -> None:
     table = whole(measure, own)
     assert {"runs", "failed"} <= set(table.columns)
@@ -82,6 +83,7 @@ def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result
     assert len(measure.digest(table))
 
 
+@pytest.mark.heavy_except("incentives")
 def test_counts_failed_runs(measure: Measure, own: Result) -> None:
     runs = own.runs.copy()
     lost = runs.index[runs["replicate"] == 0]
@@ -105,6 +107,7 @@ def test_names_the_column_that_is_missing(measure: Measure, own: Result) -> None
         measure.of(own, own.runs[:0])
 
 
+@pytest.mark.heavy_except("robustness")
 def test_measures_or_refuses_runs_of_other_models(
     measure: Measure, own: Result, sweeps: tuple[Result, ...]
 ) -> None:

@@ -45,6 +45,7 @@ def test_the_reported_runs_have_random_numbers_that_the_search_did_not_use(found
     assert runs[0].max() == runs[0][found.run]
 
 
+@pytest.mark.heavy
 def test_an_interrupted_search_continues_with_the_same_strategies(
     found: Attack, searched: Searched, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -75,6 +76,7 @@ def test_a_folder_has_one_question(found: Attack, searched: Searched) -> None:
         searched(budget=23, out=found.check.folder.parent, smallest=True)
 
 
+@pytest.mark.heavy
 def test_a_search_cannot_break_what_is_proven() -> None:
     robust = {"network": "complete(n=5)", "rule": "w-msr", "traitors": 1, "max_steps": 20}
     answer = attack("averaging", robust, "validity", **FEW)
@@ -118,6 +120,7 @@ def test_the_control_of_a_settlement_warns_of_lying_servers() -> None:
         attack("settlement", {"traitors": 6}, "honest_gain")
 
 
+@pytest.mark.heavy
 def test_a_warning_names_the_line_of_the_user(tmp_path: Any) -> None:
     with pytest.warns(SettingWarning) as caught:
         attack("settlement", {"traitors": 6, "periods": 1}, "honest_gain", **FEW, out=tmp_path)
@@ -138,6 +141,7 @@ def test_a_parameter_of_the_conduct_can_be_a_factor(shares: Any) -> None:
     assert str(found.check.replay(0).scenario.conduct) == found.table["conduct"][0]
 
 
+@pytest.mark.heavy
 def test_a_search_that_left_deadlocks_out_continues_like_a_new_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

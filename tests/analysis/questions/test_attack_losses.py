@@ -36,6 +36,7 @@ def test_an_explicit_response_ranks_the_strategies_itself():
     assert [*answer.table.columns[-3:]] == ["mean", "mean_low", "mean_high"]
 
 
+@pytest.mark.heavy
 def test_a_change_can_be_the_response_and_each_level_has_its_own_baseline():
     factors = MARKET | {"traitors": 1, "placement": "last", "periods": [1, 3]}
     answer = attack("market", factors, "honest_change", smallest=True, **SIZES)

@@ -50,6 +50,7 @@ def test_bets_against_true_answers_are_fair() -> None:
     assert (kept[1, 1:4] > 10).all()  # no rising share fits
 
 
+@pytest.mark.heavy
 def test_the_interval_has_its_nominal_coverage() -> None:
     # If each interval misses the true place 6 with probability 0.05, more than 13 of 100 miss with probability 5e-4.
     levels, missed = np.arange(13), 0

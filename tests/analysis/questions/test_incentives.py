@@ -18,6 +18,7 @@ CALL = {**TRUTHFUL, "valuation": VALUES, "institution": "call-auction", "conduct
 BIDDERS = {**TRUTHFUL, "valuation": "private-values(buyers=3)", "placement": "first"}
 
 
+@pytest.mark.heavy
 def test_a_weak_buyer_gains_most_although_the_strong_one_is_richest():
     found = accord.incentives("market", CALL, budget=10, replicates=2, checks=2)
     assert found.best["temptation"] == pytest.approx(1.9)
@@ -36,6 +37,7 @@ def test_a_weak_buyer_gains_most_although_the_strong_one_is_richest():
     assert "`accord incentives`" in " ".join(answer(richest))
 
 
+@pytest.mark.heavy
 def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
     factors, sizes = {**BIDDERS, "conduct": "misreport(factor=1.5)"}, {"budget": 1, "replicates": 2}
     with patch.object(Search, "best_reply", return_value=(None, {})):  # the gain is measured before any reply
@@ -47,6 +49,7 @@ def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
     assert "equilibrium" not in str(second)
 
 
+@pytest.mark.heavy
 def test_it_chooses_among_the_parameters_of_an_own_traitor():
     class Thief(accord.Traitor):
         def __init__(self, model, kind="honest"):
@@ -75,6 +78,7 @@ def test_invalid_questions_are_refused(model, factors, message):
         accord.incentives(model, factors)
 
 
+@pytest.mark.heavy
 def test_only_the_seller_lies_in_a_second_price_auction(tmp_path):
     values = Schedules(values=((9,), (5,)), costs=((0,),), low=0, high=10)
     auction = {**TRUTHFUL, "valuation": values, "institution": "second-price", "conduct": "bluff(share=0.6)"}

@@ -43,6 +43,7 @@ def test_morris_finds_the_slopes_of_a_linear_response() -> None:
     assert found["sigma"].value == pytest.approx([0, 0, 0], abs=1e-9)
 
 
+@pytest.mark.heavy
 def test_pawn_tells_an_effect_from_a_dummy() -> None:
     rng = np.random.default_rng(1)
     points = Pawn().points(1, 64, rng)

@@ -72,6 +72,7 @@ def test_the_user_fixes_options_and_gives_ranges(last: Any) -> None:
     assert str(found.suggest(last)["conduct"]) == "breach(start=4, lure=True)"
 
 
+@pytest.mark.heavy
 def test_by_default_the_search_lowers_honest_gains_and_finds_free_names() -> None:
     factors = MARKET | {"escrow": False, "reputation": "accusers", "traitors": 2}
     found = attack("market", factors, budget=3, replicates=2, checks=3)  # a false warning would be an error
@@ -79,6 +80,7 @@ def test_by_default_the_search_lowers_honest_gains_and_finds_free_names() -> Non
     assert found.table["conduct"][0] == "breach(rename=0, lure=True)"
 
 
+@pytest.mark.heavy
 def test_a_setting_that_no_conduct_uses_gets_a_warning() -> None:
     with pytest.warns(NoEffectWarning, match="escrow has no effect"):
         attack(

@@ -27,6 +27,7 @@ def test_the_indices_are_those_of_salib_for_the_runs(analysed: Sensitivity, cube
     assert (table["runs"] == 320).all()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_another_response_or_more_samples_repeat_no_run(tmp_path: Path, ishigami: Any, cube: Any) -> None:
     first = sensitivity(ishigami, cube, "y", samples=4, out=tmp_path / "a")

@@ -28,6 +28,7 @@ def found(tmp_path_factory: pytest.TempPathFactory) -> Threshold:
     return threshold(STUDY, "traitors", out=tmp_path_factory.mktemp("search"))
 
 
+@pytest.mark.heavy
 def test_a_tenth_of_the_runs_gives_the_threshold_of_the_full_grid(found: Threshold) -> None:
     runs = STUDY.run().runs
     shares = (runs["agreement"] == "held").groupby(runs["traitors"]).mean()
@@ -45,6 +46,7 @@ def test_all_runs_of_a_search_have_different_random_numbers(found: Threshold) ->
     assert len({each.iloc[0] for each in seeds}) == len(seeds) > 5
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_an_interrupted_search_continues(found: Threshold) -> None:
     assert found.folder is not None
@@ -60,6 +62,7 @@ def test_an_interrupted_search_continues(found: Threshold) -> None:
         threshold(STUDY, "traitors", target=0.4, out=found.folder)
 
 
+@pytest.mark.heavy
 def test_real_numbers_and_a_second_factor_give_a_curve(tmp_path: Path) -> None:
     settings = {"attack": "double-spend", "delay": 0, "share": "0.05..0.45..0.05", "confirmations": [1, 6]}
     curve = threshold(
@@ -111,6 +114,7 @@ def test_an_invalid_question_starts_no_run(changes: dict[str, Any], message: str
     assert not [*tmp_path.iterdir()]
 
 
+@pytest.mark.heavy
 def test_the_response_can_use_a_value_at_a_step() -> None:
     # the range is below 0.9 at step 3
     factors = {"network": "path(n=5)", "initial": "given(values=[0, 0, 0, 0, 1])", "max_steps": range(1, 7)}
@@ -123,6 +127,7 @@ def test_the_response_can_use_a_value_at_a_step() -> None:
 PATH = {"network": "path(n=5)", "initial": "given(values=[0, 0, 0, 0, 1])", "max_steps": range(1, 7)}
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_cut_runs_make_no_threshold(tmp_path: Path) -> None:
     # the range falls in each step, but only the longest runs reach step 6

@@ -155,6 +155,7 @@ def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
     assert "| 2 | 4 (+2)" in result.report(tmp_path).read_text()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("sides", "replicates"), [(2, 3), (6, 2)])
 def test_equal_throws_of_a_die_are_rarely_clear(sides: int, replicates: int) -> None:
     result = accord.sweep(Known, {"shape": "flat", "a": [0, 1], "b": range(12)}, replicates=replicates)

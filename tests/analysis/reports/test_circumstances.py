@@ -131,6 +131,7 @@ def test_many_networks_are_combined() -> None:
     ]
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_all_summaries_and_reports_have_the_lines(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     result = swept("averaging", {"network": ["ring(n=10)", "petersen"], "traitors": 1})

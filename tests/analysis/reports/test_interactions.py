@@ -37,6 +37,7 @@ def towns():
     return result
 
 
+@pytest.mark.heavy
 def test_a_difference_of_differences_has_a_paired_interval(towns, tmp_path, blank_figures, no_suggestions):
     report = towns.report(tmp_path).read_text()
     assert "Does the effect of `traitors` depend on `network`?" in report
@@ -69,6 +70,7 @@ def test_a_mean_of_steps_names_its_violations():
     assert "In 1 of 3 runs with a value, agreement_step is" in str(result.summary("agreement_step"))
 
 
+@pytest.mark.heavy
 def test_runs_added_after_a_differing_repeat_have_a_caution(
     tmp_path, monkeypatch, blank_figures, no_suggestions
 ):

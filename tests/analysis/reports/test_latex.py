@@ -160,6 +160,7 @@ def test_changed_tolerances_do_not_get_the_original_note(tolerance):
         tolerance.assign(tolerated=9).latex()
 
 
+@pytest.mark.heavy
 @needs_pdflatex
 @pytest.mark.parametrize("model", CORE_SWEEPS)
 def test_the_tables_of_a_core_model_fit_the_page(model, tmp_path):
@@ -179,6 +180,7 @@ def test_the_tables_of_a_core_model_fit_the_page(model, tmp_path):
     assert compile_tables(tables, tmp_path) == {}
 
 
+@pytest.mark.heavy
 @needs_pdflatex
 def test_awkward_texts_and_sizes_fit_the_page(tmp_path):
     names = ["β ≥ ½, Δ² ≠ 0", r"[a] 5% & $x_1^2$ #{~} \input{b}", "*" + "W" * 70]

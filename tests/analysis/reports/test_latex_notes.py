@@ -131,6 +131,7 @@ def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
     assert "The network has 4 nodes and 6 links." in servers.tolerance().latex()
 
 
+@pytest.mark.heavy
 @needs_pdflatex
 def test_a_wide_table_uses_both_columns(servers, ledger, tmp_path):
     results = ["latency", "latency_median", "messages", "served_share", "all_answered", "consistent", "steps"]

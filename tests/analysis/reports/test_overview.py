@@ -9,6 +9,7 @@ from accord.__main__ import main
 from mesa.examples import BoltzmannWealth
 
 
+@pytest.mark.heavy
 def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path, capsys) -> None:
     factors = {"n": [10, 100], "width": [10, 11], "max_steps": 30}
     accord.sweep(BoltzmannWealth, factors, replicates=6, out=tmp_path / "wealth", progress=False)
@@ -24,6 +25,7 @@ def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path,
         assert (tmp_path / "wealth" / file).stat().st_size > 0
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
@@ -71,6 +73,7 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
     assert "geq" not in changes
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_inconclusive_runs_are_counted_beside_the_violations(tmp_path: Path) -> None:
     factors = {"network": "path(n=5)", "witnesses": [[0]], "max_steps": [1, 2, 9]}

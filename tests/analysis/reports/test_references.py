@@ -9,6 +9,7 @@ from pathlib import Path
 from unicodedata import normalize
 
 import accord
+import pytest
 from accord.analysis.reports.references import (
     References,
     list_cited_works,
@@ -50,6 +51,7 @@ def letters(text: str) -> str:
     return re.sub(r"\W", "", plain).lower()
 
 
+@pytest.mark.heavy
 def test_every_doi_in_a_docstring_has_an_entry() -> None:
     dois = {doi for doc in docstrings() for doi in re.findall(r"doi:\s*([^\s'\"]+)", doc)}
     assert {make_bibtex_key(f"doi:{doi}") for doi in dois} == set(read_bibtex_entries())

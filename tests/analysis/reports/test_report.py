@@ -76,6 +76,7 @@ def test_a_failed_check_is_on_the_first_screen(tmp_path: Path) -> None:
     assert "## Checks against theory" not in report.read_text(encoding="utf-8")
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("names", [(), ("tolerance",)])
 def test_an_answer_is_shown_only_if_it_holds(names: tuple[str, ...], tmp_path: Path) -> None:
@@ -109,6 +110,7 @@ def test_writes_every_table_and_figure(report: Path) -> None:
         )
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_is_the_same_after_a_network_file_has_changed(tmp_path: Path) -> None:
     network = tmp_path / "mine.csv"
@@ -123,6 +125,7 @@ def test_is_the_same_after_a_network_file_has_changed(tmp_path: Path) -> None:
     assert tables[1].equals(tables[0])
 
 
+@pytest.mark.heavy
 def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
     asked = study(measures=("tolerance", "capture", "validity"), figures=("tolerance-map",))
     for workers in (1, 2):
@@ -132,6 +135,7 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
     assert all(one.read_bytes() == two.read_bytes() for one, two in zip(once, again, strict=True))
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path: Path) -> None:
     text = write_report(result, study(measures=()), tmp_path).read_text(encoding="utf-8")
@@ -144,6 +148,7 @@ def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path:
     assert "## How to reproduce" in text
 
 
+@pytest.mark.heavy
 def test_the_runs_determine_which_measures_and_figures_fit(agreements: Result) -> None:
     fit = find_suitable_entries(agreements)
     assert {"connectivity", "protocol-threshold", "message-cost"} <= set(fit["measure"])
@@ -168,6 +173,7 @@ def test_levels_that_are_lists_are_told(tmp_path: Path) -> None:
     assert "| domain.discount | `[0.9, 0.8]`, `[0.5, 0.5]` |" in text
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_figures_that_were_drawn_before_are_told(tmp_path: Path) -> None:
     result = sweep("averaging", {"network": "petersen", "traitors": [0, 1], "max_steps": 9})
@@ -204,6 +210,7 @@ def test_frames_that_were_not_recorded_are_told(tmp_path: Path) -> None:
     assert "![Opinion network]" in text  # made again
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_failed_runs_are_told(tmp_path: Path) -> None:
     factors = {"network": "erdos-renyi(n=12, p=0.05)", "traitors": [0, 1]}
@@ -220,6 +227,7 @@ def test_failed_runs_are_told(tmp_path: Path) -> None:
     assert "because of a bug" not in text
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_runs_of_different_versions_are_told_in_one_sentence(tmp_path: Path) -> None:
     factors = {"network": "petersen", "max_steps": 2}
@@ -247,6 +255,7 @@ def test_the_levels_are_also_in_latex(tmp_path: Path) -> None:
     assert r"traitors & \texttt{0}, \texttt{1} \\" in lines
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_a_report_of_some_levels_says_so(result: Result, tmp_path: Path) -> None:
     asked = study(measures=("tolerance",), figures=("disagreement",))
@@ -260,6 +269,7 @@ def test_a_report_of_some_levels_says_so(result: Result, tmp_path: Path) -> None
     assert "w-msr" not in (tmp_path / "part" / "tables" / "tolerance.csv").read_text(encoding="utf-8")
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_no_table_is_repeated_and_no_section_is_empty(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": "petersen", "traitors": [1, 2], "max_steps": 5}, replicates=2)
@@ -282,6 +292,7 @@ def test_no_table_is_repeated_and_no_section_is_empty(tmp_path: Path) -> None:
     assert "Holm" in text
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_the_section_of_tables_has_what_the_first_screen_lacks(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": "petersen", "traitors": [1, 2], "max_steps": 5})

@@ -9,6 +9,7 @@ pytestmark = pytest.mark.usefixtures("blank_figures", "no_suggestions")
 FACTORS = {"deadline": [3, 6]}
 
 
+@pytest.mark.heavy
 def test_the_report_is_next_to_the_results_and_a_notebook_shows_it(tmp_path: Path) -> None:
     report = accord.sweep("negotiation", FACTORS, out=tmp_path / "<b>").report()
     assert report == tmp_path / "<b>" / "report.md"
@@ -19,6 +20,7 @@ def test_the_report_is_next_to_the_results_and_a_notebook_shows_it(tmp_path: Pat
     assert report.parent._repr_html_() is None
 
 
+@pytest.mark.heavy
 def test_the_report_of_a_temporary_result_stays_and_replaces_no_other(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

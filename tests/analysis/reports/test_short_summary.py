@@ -17,6 +17,7 @@ def test_it_has_all_levels_and_marks_lower_bounds() -> None:
     assert "≥ 2.0" in result._repr_html_()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("replicates", [1, 2])
 def test_one_replicate_promises_no_intervals(replicates: int, tmp_path: Path) -> None:

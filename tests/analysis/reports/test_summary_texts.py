@@ -93,7 +93,7 @@ def test_one_factor_needs_no_advice(networks):
     assert describe_compared_factors(networks, choose_baseline(networks)) == ""
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_an_automatic_answer_says_which_factor_it_compares(shops, tmp_path, capsys):
     report = shops.report(tmp_path)

@@ -70,7 +70,7 @@ def check_finding(table: pd.DataFrame, alternative: str, verdict: str, before: f
     assert [row["before"], row["after"]] == pytest.approx([before, after], abs=0.005)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() -> None:
     honest = {"conduct": "honest"}
     arguments: dict[str, Any] = {
@@ -93,7 +93,7 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
     )
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_the_lead_of_a_small_world_needs_the_head_start() -> None:
     networks = ["complete(n=20)", "watts-strogatz(n=20)"]
     table = sweep("price-ledger", traitors=2, network=networks, replicates=50, seed=1).robustness()
@@ -103,7 +103,7 @@ def test_the_lead_of_a_small_world_needs_the_head_start() -> None:
     assert str(table[["verdict"]]) == str(pd.DataFrame(table)[["verdict"]])
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_bluffs_prevent_deals_in_trade() -> None:
     result = sweep(
         "negotiation", network="ring(n=10)", traitors=[0, 10], conduct="bluff", replicates=40, seed=1
@@ -111,7 +111,7 @@ def test_bluffs_prevent_deals_in_trade() -> None:
     check_finding(result.robustness("deal_share"), 'domain="trade"', "appears", 0, -0.215)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_three_colluders_harm_pbft() -> None:
     cluster = {"protocol": "pbft", "network": "complete(n=7)", "commands": 3}
     table = sweep(
@@ -131,7 +131,7 @@ def test_a_crash_during_a_broadcast_splits_one_round_of_flooding() -> None:
     assert "Other lies" not in read_text(table)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_theorems_hold() -> None:
     merkle = sweep("price-ledger", mechanism="merkle", traitors=[0, 5], seed=1).robustness(
         "false_share", replicates=10
@@ -239,7 +239,7 @@ def test_sums_are_rescaled_and_idle_alternatives_are_named() -> None:
     assert read_text(table).count("is rescaled") == 1
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_a_reopened_selection_with_graphs_and_a_class_stays_as_it_is(tmp_path: Path) -> None:
     def read_files() -> dict[Path, bytes]:
         return {path: path.read_bytes() for path in tmp_path.rglob("*") if path.is_file()}

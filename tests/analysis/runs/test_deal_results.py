@@ -38,6 +38,7 @@ def test_the_same_parties_are_compared_with_a_run_without_traitors(
         assert usual[efficiency] == pytest.approx(honest.outcome()[efficiency], abs=1e-6)
 
 
+@pytest.mark.heavy
 def test_a_cheated_market_is_told_with_its_losses() -> None:
     model = Market(**CHEATED).run()
     assert model.verdict.story == "By step 20, there were 112 deals: 40 kept, 72 broken."
@@ -99,6 +100,7 @@ def test_a_cancelled_comparison_has_no_results() -> None:
     assert repeat_without_lies(Market(**CHEATED).run(), cancelled) == {}
 
 
+@pytest.mark.heavy
 def test_a_notebook_does_not_run_honest_agents_of_the_user_again() -> None:
     class Patient(TimeDependent):
         """Concede over time."""

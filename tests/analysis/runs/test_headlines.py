@@ -8,6 +8,7 @@ from accord.models import Market, models
 from mesa.examples import BoltzmannWealth
 
 
+@pytest.mark.heavy_except("settlement")
 @pytest.mark.parametrize("name", models)
 def test_every_model_declares_two_to_four_results(name: str) -> None:
     kind = models[name]

@@ -32,6 +32,7 @@ def test_a_measure_has_names_in_its_sentences(tmp_path: Path, monkeypatch: pytes
     assert sections._write_measure(result, "own", tmp_path, None).answer == "Line and Clique"
 
 
+@pytest.mark.heavy
 def test_a_threshold_has_names(tmp_path: Path) -> None:
     factors = {"network": NETWORKS, "traitors": accord.named({"One": 1, "Two": 2}), "max_steps": "1..4"}
     found = accord.threshold(
@@ -54,6 +55,7 @@ def test_an_attack_has_names() -> None:
     assert found.table.loc[0, ["network", "conduct"]].tolist() == ["Clique", "Mute"]
 
 
+@pytest.mark.heavy
 def test_a_sensitivity_analysis_has_names(tmp_path: Path) -> None:
     factors = {"network": NETWORKS, "max_steps": [1, 2]}
     found = accord.sensitivity("averaging", factors, "nodes", method="morris", samples=10, out=tmp_path)

@@ -62,6 +62,7 @@ def test_a_plot_has_the_means_by_setting_and_over_time(result: accord.Result) ->
     assert over_time.data["wealth"].tolist() == [2, 4, 6, 8]
 
 
+@pytest.mark.heavy
 def test_the_shell_reports_a_reporter(result: accord.Result, tmp_path: Path) -> None:
     with pytest.raises(SystemExit) as end:
         main(["plot", str(result.folder), "--measure", "wealth", "--out", str(tmp_path)])

@@ -40,6 +40,7 @@ def _rebuilt(result: Result) -> list[Any]:
     return [rebuild_model(row).scenario for row in result.runs.to_dict("records")]
 
 
+@pytest.mark.heavy
 def test_each_role_stays_one_level_with_its_own_label(tmp_path: Path) -> None:
     game = {"domain": "trade(steps=5)", "tactic": "language-model(model=scripted)", "deadline": 2}
     with scripted_server():

@@ -112,6 +112,7 @@ def test_a_sweep_reaches_a_precision_despite_missing_values() -> None:
     assert row["heads_high"] - row["heads_low"] <= 0.4
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("gap", ["error", "edge"])
 def test_a_threshold_survives_rounds_without_a_value(gap: str) -> None:
     factors = {"bias": [0.0, 1.0], "gap": gap}
@@ -135,6 +136,7 @@ def test_a_comparison_has_the_shares(result: accord.Result) -> None:
     assert table.loc["heads", "mean_a"] == pytest.approx(estimate_share(result, 0.3)[0])
 
 
+@pytest.mark.heavy
 def test_traitors_attack_a_truth_value() -> None:
     factors = {"network": "star(n=4)", "traitors": 1, "conduct": "extreme"}
     with pytest.warns(

@@ -34,6 +34,7 @@ def test_many_texts_become_names_and_numbers() -> None:
     assert found["network.n"].to_dict() == {"0 to 4": 2.0, "5 to 9": 7.0, "10 to 14": 12.0, "15 to 19": 17.0}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("design", ["sobol", "grid"])
 def test_only_the_report_of_a_sample_combines_points(tmp_path: Path, design: str) -> None:
     factors = {"network": "ring(n=5)", "tolerance": "0.01..0.9", "traitors": [0, 1], "max_steps": 3}
@@ -56,6 +57,7 @@ def test_only_the_report_of_a_sample_combines_points(tmp_path: Path, design: str
         assert "every combination of the levels below" in text
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_the_report_lists_a_few_paired_points_in_order(tmp_path: Path) -> None:
     factors = {"network": ["ring", "karate", "ring"], "traitors": [2, 0, 1], "max_steps": 1}

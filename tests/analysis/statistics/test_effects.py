@@ -15,7 +15,7 @@ def test_a_known_example() -> None:
     assert (row["least_at"], row["most_at"], row["least"], row["most"]) == ("a", "c", 2, 7)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_a_factor_without_effect_explains_nothing_on_average() -> None:
     rng = np.random.default_rng(1)
     runs = pd.DataFrame({"level": np.tile(np.arange(5), 8)})

@@ -28,6 +28,7 @@ def test_share_intervals_have_published_values(successes: int, trials: int, low:
     assert np.round(share_interval(successes, trials), 4).tolist() == [low, high]
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=50)
 @given(st.integers(0, 400), st.integers(1, 400), st.sampled_from([0.8, 0.95, 0.99]))
 def test_share_intervals_agree_with_scipy(successes: int, trials: int, confidence: float) -> None:

@@ -75,7 +75,7 @@ print([read_outcome(runs, name).is_share for name in ("caught", "alarm")])
 """
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_a_subclass_inherits_declarations_even_if_it_is_not_imported(tmp_path):
     runs = accord.sweep(
         Watched, {"traitors": 1, **THEFTS}, replicates=12, seed=1, workers=1, out=tmp_path

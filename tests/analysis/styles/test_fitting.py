@@ -9,6 +9,7 @@ from accord.analysis.styles.style import Page, style
 from accord.core.errors import InputError
 
 
+@pytest.mark.heavy_except("ticks2")
 @pytest.mark.parametrize(
     "ticks",
     [

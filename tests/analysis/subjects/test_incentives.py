@@ -67,6 +67,7 @@ def test_a_note_says_that_too_few_replicates_differ(values, note):
     assert too_few(game(*([value] for value in values))) == note
 
 
+@pytest.mark.heavy
 def test_intervals_cover_the_share_of_bluffers_on_a_ring():
     rng, covered = np.random.default_rng(1), 0
     for _ in range(20):

@@ -16,6 +16,7 @@ FACTORS = {
 }
 
 
+@pytest.mark.heavy
 def test_the_bound_is_that_of_the_runs_and_it_holds() -> None:
     # one conduct is enough if nobody follows it, or if there is no bound for it to break
     where = "conduct == 'extreme' or (traitors > 0 and proofs and rule != 'linear')"

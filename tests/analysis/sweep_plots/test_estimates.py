@@ -53,6 +53,7 @@ def test_the_axis_does_not_magnify_errors_of_convergence_or_small_changes_of_a_f
     assert sweep("negotiation", {"deadline": [9, 10]}, replicates=3, record=()).plot().ax.get_ylim()[0] <= 0
 
 
+@pytest.mark.heavy
 def test_a_share_with_cut_runs_has_a_range_and_a_lower_bound_no_upper_end() -> None:
     factors = {**VOTERS, "network": "complete", "network.n": [10, 80], "max_steps": 30}
     result = sweep("averaging", factors, replicates=30, record=())

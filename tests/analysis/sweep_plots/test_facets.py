@@ -23,6 +23,7 @@ def rumours():
     )
 
 
+@pytest.mark.heavy_except("total-options0-shape0-last0")
 @pytest.mark.parametrize(
     ("y", "options", "shape", "last"),
     [

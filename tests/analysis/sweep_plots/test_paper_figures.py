@@ -57,6 +57,7 @@ def list_entries(grid):
     return [text.get_text() for text in grid.legend.get_texts()]
 
 
+@pytest.mark.heavy
 def test_a_caution_about_the_sweep_is_short_and_bold(unequal, flaws):
     short = f"Caution: {unequal.cautions[0].split(';')[0]}."
     figure = unequal.plot(width=3.25).figure
@@ -75,6 +76,7 @@ def test_a_figure_of_the_catalogue_has_the_cautions():
     assert not result.plot(figure="disagreement", shows_cautions=False).get_suptitle()
 
 
+@pytest.mark.heavy_except("options0-places0")
 @pytest.mark.parametrize(
     ("options", "places"),
     [({}, [3, 2, 3]), ({"marker": "s"}, [3, 2, 3]), ({"kind": "point"}, [1.85, 1.15, 2.15])],
@@ -87,6 +89,7 @@ def test_rings_mark_the_points_outside_the_proven_bounds(generals, options, plac
     assert list_entries(grid)[2:] == [RING]
 
 
+@pytest.mark.heavy
 def test_curves_have_rings_and_bars_have_a_count(generals):
     assert list_entries(generals.plot("messages", x="step")).count(RING) == 1
     assert generals.plot("messages", kind="bar").figure.get_suptitle() == f"{RING}: 3 of 6 points."
@@ -97,6 +100,7 @@ def test_covered_runs_and_a_users_column_have_no_rings(generals, drift):
     assert not list_rings(drift.plot("level").ax)
 
 
+@pytest.mark.heavy_except("own place")
 @pytest.mark.parametrize("layout", ["constrained", "none", "tight afterwards", "own place"])
 def test_own_axes_keep_their_range_and_all_texts(unequal, flaws, layout):
     figure = plt.figure(figsize=(3.25, 2.8), layout=layout if layout == "constrained" else None)

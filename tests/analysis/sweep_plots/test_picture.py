@@ -54,6 +54,7 @@ def test_further_factors_have_colours_and_panels(result: Result) -> None:
     assert [each.get_text() for each in grid.legend.get_texts()] == ["linear", "w-msr"]
 
 
+@pytest.mark.heavy
 def test_values_over_time(result: Result) -> None:
     grid = draw(result, "disagreement", x="step", by="rule")
     assert grid.axes.shape == (2, 3)
@@ -99,6 +100,7 @@ def test_arguments_that_do_not_fit_are_refused(
         result.plot(*columns, **options)
 
 
+@pytest.mark.heavy
 def test_the_factor_of_the_colours_is_not_the_default_axis(result: Result) -> None:
     assert draw(result.select(network="petersen"), "steps", by="traitors").ax.get_xlabel() == "Rule"
 
@@ -124,6 +126,7 @@ def test_the_default_is_the_first_headline_with_the_numbers_of_the_summary() -> 
     assert bars == table[["efficiency_low", "efficiency_high"]].to_numpy().tolist()
 
 
+@pytest.mark.heavy
 def test_cut_runs_are_counted_and_marked() -> None:
     cut = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 500]}, replicates=3)
     grid = cut.plot("steps")
@@ -156,6 +159,7 @@ def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
     assert voters.plot("tolerated").ax.get_ylabel() == "Share of runs: agreed and stayed valid"
 
 
+@pytest.mark.heavy
 def test_only_samples_are_scattered() -> None:
     fixed = {"network": "petersen", "rule": "deffuant", "max_steps": 5}
     grid = accord.sweep("averaging", {**fixed, "rule.epsilon": [k / 20 for k in range(1, 14)]}, replicates=2)
@@ -178,6 +182,7 @@ def test_one_panel_is_drawn_on_given_axes(result: Result) -> None:
     assert ax.get_legend().get_window_extent().y1 < ax.bbox.y0
 
 
+@pytest.mark.heavy
 def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[str]]) -> None:
     factors = {
         "network": ["complete(n=10)", "watts-strogatz(n=10, p=0.25)", "barabasi-albert(n=10)"],
@@ -191,6 +196,7 @@ def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[
         assert flaws(result.plot("steps", by="network", width=3.4).figure) == []
 
 
+@pytest.mark.heavy
 def test_a_list_of_results_and_their_paired_differences() -> None:
     factors = {"conduct": "breach", "traitors": [0, 2, 8], "periods": 1}
     result = accord.sweep("market", factors, replicates=3, record=())

@@ -19,6 +19,7 @@ def test_bars_have_the_means_of_the_summary(result: accord.Result) -> None:
     assert [each.get_text() for each in grid.legend.get_texts()] == ["0", "1"]
 
 
+@pytest.mark.heavy
 def test_options_of_lines_also_apply_over_time(result: accord.Result) -> None:
     line = result.select(traitors=0).plot("range", linewidth=3).ax.lines[0]
     assert line.get_linewidth() == 3

@@ -41,12 +41,14 @@ def test_stahl(rounds: int, share: float) -> None:
     assert stahl(rounds, 0.9, 0.9) == pytest.approx(share, abs=5e-7)  # Stahl 1972
 
 
+@pytest.mark.slow
 @given(st.integers(1, 60), st.floats(0.01, 1), st.floats(0.01, 1))
 @settings(deadline=None, max_examples=200)
 def test_stahl_is_backward_induction(rounds: int, own: float, other: float) -> None:
     assert stahl(rounds, own, other) == pytest.approx(backwards(rounds, own, other), abs=1e-12)
 
 
+@pytest.mark.slow
 @given(discounts, discounts)
 @settings(deadline=None, max_examples=100)
 def test_long_games_come_near_the_endless_one_from_both_sides(own: float, other: float) -> None:
@@ -56,12 +58,14 @@ def test_long_games_come_near_the_endless_one_from_both_sides(own: float, other:
     assert backwards(20_000, own, other) == pytest.approx(share, abs=1e-8)
 
 
+@pytest.mark.slow
 @given(discounts, discounts)
 @settings(deadline=None, max_examples=100)
 def test_a_proposer_offers_what_refusing_would_bring(own: float, other: float) -> None:
     assert 1 - rubinstein(own, other) == pytest.approx(other * rubinstein(other, own), abs=1e-12)
 
 
+@pytest.mark.slow
 @given(discounts, discounts, discounts)
 @settings(deadline=None, max_examples=100)
 def test_patience_pays_and_so_does_being_first(own: float, other: float, third: float) -> None:
@@ -87,6 +91,7 @@ def test_unanimity() -> None:
     assert [unanimity(n, 1) for n in (2, 4, 5)] == [0.5, 0.25, 0.2]
 
 
+@pytest.mark.slow
 @given(st.integers(2, 12), discounts)
 @settings(deadline=None, max_examples=50)
 def test_unanimity_is_the_fixed_point_if_the_refuser_proposes_next(n: int, discount: float) -> None:

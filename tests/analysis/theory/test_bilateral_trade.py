@@ -35,6 +35,7 @@ def test_drawn_markets(k: float) -> None:
     assert gain.mean() == pytest.approx(gains(k), abs=4.5 * gain.std() / draws**0.5)
 
 
+@pytest.mark.slow
 @given(st.floats(0, 1), st.floats(0, 1))
 @settings(deadline=None, max_examples=60)
 def test_nobody_has_a_better_price(private: float, k: float) -> None:
@@ -51,7 +52,7 @@ def test_nobody_has_a_better_price(private: float, k: float) -> None:
     assert max(map(sold, GRID[::20])) <= sold(float(ask(private, k))) + 2 / len(GRID)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @given(st.floats(0, 1))
 @settings(deadline=None, max_examples=60)
 def test_properties(k: float) -> None:

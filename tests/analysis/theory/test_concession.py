@@ -34,6 +34,7 @@ def test_exponential() -> None:
     assert exponential(0.5, 2, k=0.25) == pytest.approx(2**-0.5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("curve", [polynomial, exponential])
 @given(beta=betas, k=st.floats(0.01, 0.99))
 @settings(deadline=None, max_examples=40)
@@ -61,6 +62,7 @@ def test_two_linear_conceders() -> None:
     assert crossing((10, 10), (5, 15)) == pytest.approx((0.5, 10.0))
 
 
+@pytest.mark.slow
 @given(st.tuples(parts, parts, parts, parts), betas)
 @settings(deadline=None, max_examples=100)
 def test_with_one_exponent_the_price_does_not_depend_on_it(ends: tuple[float, ...], beta: float) -> None:
@@ -74,6 +76,7 @@ def test_with_one_exponent_the_price_does_not_depend_on_it(ends: tuple[float, ..
     assert time == pytest.approx(way**beta, rel=1e-6, abs=1e-9)
 
 
+@pytest.mark.slow
 @given(betas, betas)
 @settings(deadline=None, max_examples=100)
 def test_both_name_the_price_of_the_crossing(buyer: float, seller: float) -> None:

@@ -24,6 +24,7 @@ def test_without_false_bids_the_prices_are_those_of_the_equilibrium(market: str)
     assert clearing_prices(schedules) == (found.low, found.high)
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(UNITS, UNITS, st.integers(0, 2))
 def test_the_range_is_exact(values: Any, costs: Any, false: int) -> None:

@@ -71,6 +71,7 @@ def test_a_large_legislature() -> None:
     assert not shares[51:].any()
 
 
+@pytest.mark.heavy
 @given(quotas, discounts)
 @settings(deadline=None, max_examples=60)
 def test_by_lot_is_what_backward_induction_finds(sizes: tuple[int, int], discount: float) -> None:
@@ -81,6 +82,7 @@ def test_by_lot_is_what_backward_induction_finds(sizes: tuple[int, int], discoun
     assert by_lot(n, quota, discount, 1) == 1
 
 
+@pytest.mark.heavy
 @given(quotas, st.floats(0.01, 0.93))
 @settings(deadline=None, max_examples=40)
 def test_in_turn_is_what_backward_induction_finds(sizes: tuple[int, int], discount: float) -> None:

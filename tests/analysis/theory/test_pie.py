@@ -55,6 +55,7 @@ def test_linear_utilities() -> None:
     assert surplus_split(30, (20, 10)) == (20, 10)
 
 
+@pytest.mark.slow
 @given(powers, powers)
 @settings(deadline=None, max_examples=40)
 def test_solutions_are_what_a_search_finds(a: float, b: float) -> None:
@@ -69,6 +70,7 @@ def test_solutions_are_what_a_search_finds(a: float, b: float) -> None:
         assert share == pytest.approx(SHARES[np.argmax(aim)], abs=2e-5)
 
 
+@pytest.mark.slow
 @given(st.floats(0.1, 1), st.floats(0.1, 0.95), st.floats(0.1, 10))
 @settings(deadline=None, max_examples=60)
 def test_utilitarian_is_what_a_search_finds(a: float, b: float, scale: float) -> None:
@@ -78,6 +80,7 @@ def test_utilitarian_is_what_a_search_finds(a: float, b: float, scale: float) ->
     assert 1 - utilitarian(b, a, 1 / scale) == pytest.approx(share, abs=1e-9)
 
 
+@pytest.mark.slow
 @given(powers, powers, scales)
 @settings(deadline=None, max_examples=60)
 def test_symmetry_and_scale(a: float, b: float, scale: float) -> None:
@@ -114,6 +117,7 @@ def test_zeuthen_on_a_pie_of_ten_in_tenths(a: float, b: float, share: float) -> 
     assert 10 * concede(100, a, b) == pytest.approx(share)
 
 
+@pytest.mark.slow
 @given(st.integers(2, 60), powers, powers)
 @settings(deadline=None, max_examples=100)
 def test_step_by_step_they_arrive_at_the_greatest_product(steps: int, a: float, b: float) -> None:

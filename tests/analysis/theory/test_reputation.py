@@ -118,7 +118,7 @@ def honest(market):
 # All lies ---------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @settings(max_examples=40, deadline=None)
 @given(markets(st.sampled_from(["own", "accusers", "accusers(record=false, forget=1)"]), most_units=3))
 def test_a_name_cheats_each_neighbour_in_at_most_one_period(market):
@@ -132,7 +132,7 @@ def test_a_name_cheats_each_neighbour_in_at_most_one_period(market):
     assert outcome["cheated"] <= most_cheated_by_experience(outcome["traitor_names"], partners, units)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @settings(max_examples=100, deadline=None)
 @given(markets(ACCUSERS))
 def test_bans_of_honest_traders_and_broken_deals_stay_within_the_bounds(market):
@@ -159,7 +159,7 @@ def test_bans_of_honest_traders_and_broken_deals_stay_within_the_bounds(market):
         assert all(ban.accused not in deal.parties for deal in market.deals[market.closes[ban.period - 1] :])
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @settings(max_examples=25, deadline=None)
 @given(markets(st.builds(Accusers, q=st.integers(1, 4), quota=st.none(), record=st.just(False))))
 def test_gossip_without_a_quota_drops_the_worst_ratings(market):

@@ -96,7 +96,7 @@ def test_complete_networks_are_robust_to_the_full(n):
     assert largest_s(network, (n + 1) // 2 + 1) < n
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=25)
 @given(seed=st.integers(0, 10**6), r=st.integers(1, 4))
 def test_enumeration_follows_the_definition(seed, r):
@@ -106,6 +106,7 @@ def test_enumeration_follows_the_definition(seed, r):
     assert (r_robustness(network) >= r) == (expected >= 1)
 
 
+@pytest.mark.heavy_except("3-4")
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 @pytest.mark.parametrize("r", [1, 2, 3])
@@ -116,6 +117,7 @@ def test_programs_and_enumeration_agree(seed, r, monkeypatch):
     assert (r_robustness(network), largest_s(network, r)) == enumerated
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=25)
 @given(seed=st.integers(0, 10**6))
 def test_twice_as_robust_is_robust_to_as_many(seed):
@@ -182,6 +184,7 @@ def test_the_answer_falls_back_on_r_at_the_time_limit(monkeypatch):
 # directed networks: for each pair of sets, by definition
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=15)
 @given(st.integers(0, 10_000), st.booleans())
 def test_directed_robustness_by_definition(seed: int, program: bool) -> None:

@@ -29,6 +29,7 @@ def test_refuses_impossible_settings() -> None:
         savings_variance(10, 1)
 
 
+@pytest.mark.heavy_except("3-0.5-0")
 @pytest.mark.parametrize(("n", "s", "tax"), [(3, 0.5, 0), (5, 0.2, 0.3), (40, 0.7, 0.05)])
 def test_runs_have_the_exact_variance(n: int, s: float, tax: float) -> None:
     model = Exchange(

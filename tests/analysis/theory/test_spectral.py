@@ -98,6 +98,7 @@ def test_steps_to_known(tolerance, rate, steps):
     assert steps_to(tolerance, rate) == steps
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=50)
 @given(tolerance=st.floats(1e-12, 0.99), rate=st.floats(0.01, 0.9999))
 def test_steps_to_is_the_first_that_suffices(tolerance, rate):

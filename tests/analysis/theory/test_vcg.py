@@ -41,6 +41,7 @@ def test_only_the_parties_that_make_a_difference_pay() -> None:
     assert best_alternative([[0, 0, 0], [9, -4, -3]]).payments.tolist() == [7, 0, 0]
 
 
+@pytest.mark.slow
 @given(tables, st.data())
 @settings(deadline=None, max_examples=50)
 def test_truth_is_the_best_claim_and_no_party_pays_to_take_part(
@@ -58,6 +59,7 @@ def test_truth_is_the_best_claim_and_no_party_pays_to_take_part(
     assert truth[lied.choice, liar] - lied.payments[liar] <= honest_gain + 1e-9
 
 
+@pytest.mark.slow
 @given(bidders, st.integers(1, 5), st.data())
 @settings(deadline=None, max_examples=50)
 def test_no_bid_for_units_gains_more_than_the_truth(
@@ -73,6 +75,7 @@ def test_no_bid_for_units_gains_more_than_the_truth(
     assert told.choice.sum() <= units
 
 
+@pytest.mark.slow
 @given(
     st.lists(st.lists(amounts, min_size=1, max_size=2), min_size=1, max_size=3),
     st.lists(st.lists(amounts, min_size=1, max_size=2), min_size=1, max_size=3),

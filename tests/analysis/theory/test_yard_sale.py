@@ -8,6 +8,7 @@ from accord.models import Exchange
 from scipy import stats
 
 
+@pytest.mark.heavy
 def test_wealth_condenses_without_a_tax() -> None:
     # Chakraborti (2002); Boghosian, Johnson and Marcq (2015)
     model = Exchange(exchange="yard-sale(stake=0.5)", network="complete(n=10)", max_steps=1500, rng=1).run()
@@ -32,6 +33,7 @@ def test_a_high_tax_gives_a_narrow_normal_distribution() -> None:
     assert taxed_gini(1000) == pytest.approx((2000 * np.pi) ** -0.5, rel=0.02)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("stake", "tax"), [(0.1, 0.01), (0.2, 0.01)])
 def test_runs_reach_the_stationary_distribution(stake: float, tax: float) -> None:
     # Boghosian (2014). A sample of this size has a distance above 0.03 with probability 2e-4.

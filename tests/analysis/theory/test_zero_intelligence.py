@@ -51,6 +51,7 @@ def test_that_price_is_the_mean_of_prices_accepted_in_proportion_to_supply_and_d
     assert abs(mean - constrained_price(market)) < 4.5 * error
 
 
+@pytest.mark.slow
 @given(markets)
 @settings(deadline=None, max_examples=40)
 def test_the_greatest_surplus_is_that_of_the_assignment_and_prices_are_its_duals(market: Schedules) -> None:

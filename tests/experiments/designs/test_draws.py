@@ -11,6 +11,7 @@ from accord.experiments.designs.planning import build_plan
 DENSE = "erdos-renyi(n=5, p=0.8)"
 
 
+@pytest.mark.heavy_except("market-factors6-60")
 @pytest.mark.parametrize(
     ("model", "factors", "reason"),
     [

@@ -174,6 +174,7 @@ def test_each_point_of_a_sample_has_its_own_random_numbers(design: str) -> None:
     assert run.outcome()["initial_mean"] == sample.runs["initial_mean"][5]
 
 
+@pytest.mark.heavy
 def test_intervals_over_a_sample_cover_the_mean() -> None:
     # the initial opinions are uniform, so their mean is 0.5
     factors = {"network": "complete(n=4)", "tolerance": "1e-6..1e-5", "max_steps": 1}

@@ -68,6 +68,7 @@ FACTORS = {"drift": [0, 1], "length": [2, 30]}
 HOW = {"replicates": 8, "until": {"end": 5.0}, "most": 64}
 
 
+@pytest.mark.heavy
 def test_a_sweep_adds_replicates_only_where_they_are_needed(walk: Any, tmp_path: Path) -> None:
     result = sweep(walk, FACTORS, **HOW, out=tmp_path)
     found = estimates(result)
@@ -80,6 +81,7 @@ def test_a_sweep_adds_replicates_only_where_they_are_needed(walk: Any, tmp_path:
     assert first["end"].tolist() == fixed["end"].tolist()
 
 
+@pytest.mark.heavy
 def test_interruptions_do_not_change_the_number_of_replicates(walk: Any, tmp_path: Path) -> None:
     whole = sweep(walk, FACTORS, **HOW, out=tmp_path)
     ends = whole.runs["end"].tolist()

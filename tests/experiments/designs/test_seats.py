@@ -35,6 +35,7 @@ def test_the_law_covers_every_model_with_conducts_by_party() -> None:
     }
 
 
+@pytest.mark.heavy_except("settlement-bluff")
 @pytest.mark.parametrize(("model", "lie"), LIES.items())
 def test_names_and_columns_give_the_changes_of_the_same_placement(model: str, lie: str) -> None:
     network = models[model](rng=0, max_steps=1).network
@@ -52,6 +53,7 @@ def test_names_and_columns_give_the_changes_of_the_same_placement(model: str, li
     pd.testing.assert_frame_equal(by_column, changes(model, short | placed))
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("design", ["grid", "paired"])
 def test_each_role_has_its_own_control(tmp_path: Path, design: str) -> None:
     factors = {**TRADE, "conduct": ["{seller: bluff}", "{buyer: bluff}", "{seller: breach}"]}

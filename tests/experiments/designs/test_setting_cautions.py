@@ -141,6 +141,7 @@ def test_a_model_warns_once_at_the_line_of_its_user() -> None:
         Negotiation(Negotiation.Scenario(traitors=1), rng=1)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_such_a_folder_resumes_and_replays_and_its_report_has_the_warning(tmp_path: Path) -> None:
     [sentence] = warned("negotiation", LIAR, out=tmp_path)

@@ -103,6 +103,7 @@ def test_a_plain_summary_merges_with_all_runs() -> None:
         pd.concat([summary, plain]).to_pandas()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_tables_of_a_report_have_the_names_of_graphs(tmp_path: Path) -> None:
     networks = {"Offices": nx.wheel_graph(8), "Shops": nx.ladder_graph(4)}

@@ -136,6 +136,7 @@ def test_a_sweep_survives_a_worker_and_continues_after_the_scheduler(
     assert result.counts == {"ok": 70, "failed": 10}
 
 
+@pytest.mark.heavy
 def test_a_time_limit_affects_one_run(machines: Machines, walks: Any) -> None:
     design = {"trouble": ["none", "hang"], "unlucky": 0}
 
@@ -147,6 +148,7 @@ def test_a_time_limit_affects_one_run(machines: Machines, walks: Any) -> None:
     with_enough_time(check)
 
 
+@pytest.mark.heavy
 def test_the_warning_about_differing_values_waits_for_no_run(
     machines: Machines, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -239,6 +241,7 @@ main(sys.argv[1:])
 """
 
 
+@pytest.mark.heavy
 def test_a_scheduler_without_accord_is_reported(walks: Any, tmp_path: Path) -> None:
     local = "--host 127.0.0.1 --port 0 --dashboard-address 127.0.0.1:0 --no-dashboard --scheduler-file"
     file = tmp_path / "scheduler.json"

@@ -51,6 +51,7 @@ for factors in ({"traitors": [0, 3]}, {"rule": [Fatal()]}):
 """
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(sys.platform != "linux", reason="copies are made only on Linux")
 def test_copies_compute_the_same_and_are_replaced_if_they_die(tmp_path: Path) -> None:
     done = subprocess.run([sys.executable, "-c", SCRIPT, tmp_path / "mark"], capture_output=True, text=True)
@@ -105,6 +106,7 @@ for sent, work in ((2, sweep), (15, sweep), (2, lambda: call_in_parallel([int, i
 """
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux makes copies")
 def test_an_interrupt_in_a_hook_of_fork_is_not_lost() -> None:
     done = subprocess.run([sys.executable, "-c", INTERRUPTED], capture_output=True, text=True, check=True)

@@ -162,6 +162,7 @@ CHANGES: dict[str, tuple[Callable[[Any], object], int]] = {
 }
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("new_imports")
 @pytest.mark.parametrize("name", CHANGES)
 def test_workers_compute_what_one_process_computes(town: Any, name: str) -> None:
@@ -172,6 +173,7 @@ def test_workers_compute_what_one_process_computes(town: Any, name: str) -> None
         assert rents(town.Town, 2) == [rent, rent] == rents(town.Town, 1)
 
 
+@pytest.mark.heavy
 @pytest.mark.skipif(sys.platform != "linux", reason="other workers inherit the environment")
 @pytest.mark.usefixtures("new_imports")
 def test_a_warning_names_what_workers_cannot_get(town: Any, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -218,6 +220,7 @@ def test_a_warning_names_a_shared_object_that_runs_change(workers: int) -> None:
         sweep(module.City, factors, replicates=4, workers=workers)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("new_imports")
 def test_a_warning_names_a_cache_that_can_be_older_than_a_value(town: Any) -> None:
     town.tax()

@@ -23,6 +23,7 @@ def test_a_sweep_without_records_and_server_names_both(tmp_path: Path) -> None:
         sweep("negotiation", {"tactic": ["micro", MODEL], "deadline": 3}, out=tmp_path / "out")
 
 
+@pytest.mark.heavy
 def test_the_estimate_is_near_and_no_request_is_wasted(caplog: pytest.LogCaptureFixture) -> None:
     factors = {"trader": MODEL, "institution": "call-auction", "periods": 1}
     with scripted_server() as server:

@@ -71,6 +71,7 @@ def test_no_replacement_comes_through_a_link(folder: Path) -> None:
         resume(folder)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_folder_itself_can_be_a_link(folder: Path) -> None:
     link = folder.with_name("link")

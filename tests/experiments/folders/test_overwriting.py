@@ -121,6 +121,7 @@ def test_a_dry_run_renames_nothing(capsys: pytest.CaptureFixture[str]) -> None:
     assert not renamed()
 
 
+@pytest.mark.heavy
 def test_recorded_answers_stay_and_no_request_is_wasted(caplog: pytest.LogCaptureFixture) -> None:
     def ask(model: str, deadline: int) -> Result:
         factors = {"tactic": f"language-model(model={model})", "deadline": deadline}
@@ -267,6 +268,7 @@ def test_parts_are_renamed_only_together() -> None:
     assert renamed() == [OLD]
 
 
+@pytest.mark.heavy
 def test_a_search_is_renamed_as_a_whole(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("accord.analysis.questions.threshold.write_report", lambda *_: None)  # saves seconds
     small()

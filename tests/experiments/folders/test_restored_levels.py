@@ -135,6 +135,7 @@ def read_results(result):
     return result.runs.drop(columns=["seconds", "results_folder"], errors="ignore")
 
 
+@pytest.mark.heavy_except("price-ledger-1")
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("model", CORE_SWEEPS)
 @pytest.mark.usefixtures("copied_workers")
@@ -180,11 +181,13 @@ def test_all_readers_of_a_folder_get_the_typed_network():
     assert Result.open(study.parent).replay(3).network.n == 20
 
 
+@pytest.mark.heavy
 def test_the_figures_of_an_unfinished_sweep_say_what_is_missing(blank_figures, no_suggestions):
     sweep_half("market", MARKET, replicates=4).report()
     assert "The sweep is unfinished, and lacks 4 of its runs." in Path("half/report.md").read_text()
 
 
+@pytest.mark.heavy
 def test_robustness_is_the_same_after_reopening():
     result = sweep("market", MARKET, replicates=3, seed=1, out="folder")
     tables = [
@@ -308,6 +311,7 @@ def test_a_mesa_model_gets_the_types_of_its_levels(corridor):
     assert resume("folder").runs["seen"].tolist() == seen
 
 
+@pytest.mark.heavy
 def test_an_address_and_an_archive_never_turn_a_tuple_into_a_list(corridor):
     result = sweep("corridor.py:Corridor", door=[(3, 0)], out="folder")
     model = result._plan.model
@@ -318,6 +322,7 @@ def test_an_address_and_an_archive_never_turn_a_tuple_into_a_list(corridor):
         assert not any(name.endswith("study.toml") for name in archive.namelist())
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("door", [{"name": "gate", "width": 3}, [{"name": "gate"}, {"name": "hatch"}]])
 def test_a_dict_with_a_name_stays_a_dict_in_a_study_and_a_report(door, corridor):
     result = sweep("corridor.py:Corridor", door=[door], out="folder")
@@ -330,6 +335,7 @@ def test_a_dict_with_a_name_stays_a_dict_in_a_study_and_a_report(door, corridor)
         assert tomllib.loads(archive.read(name).decode())["factors"]["door"] == [door]
 
 
+@pytest.mark.heavy
 def test_a_class_of_agents_gets_its_tuple(corridor):
     factors = {"rule": "corridor.py:Walker", "rule.door": [(9, 0), (3, 0)], "max_steps": 1, "network": "ring"}
     sweep_half("averaging", factors)
@@ -387,6 +393,7 @@ def test_the_classes_of_a_script_come_back_if_the_user_names_a_file(corridor, mo
     assert Result.open("half", code="spots.py").replay(1).mesa_model.door.x == 3
 
 
+@pytest.mark.heavy
 def test_the_enum_of_a_script_comes_back_from_its_file():
     start = (
         "accord.sweep(Corridor, door=[Shape.ROUND, [Shape.ROUND]], out='half', part='1/2', progress=False)"

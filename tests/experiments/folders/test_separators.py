@@ -37,6 +37,7 @@ def run_sweep(form, path, **options):
     return sweep("averaging", {**FORMS[form](path), "max_steps": 3}, seed=1, **options)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize("replicates", [1, 2])
 def test_a_folder_continues_and_keeps_its_runs(first, second, form, replicates):
@@ -63,6 +64,7 @@ def test_a_changed_file_is_still_refused(first, second, form):
         run_sweep(form, second, replicates=2, out="out")
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("form", FORMS)
 def test_parts_of_both_systems_merge_compare_and_resume(first, second, form):
     run_sweep(form, first, replicates=3, part="1/3", out="out")
@@ -74,6 +76,7 @@ def test_parts_of_both_systems_merge_compare_and_resume(first, second, form):
     assert compare(resume("out"), run_sweep(form, second, replicates=3)).empty
 
 
+@pytest.mark.heavy
 def test_a_search_continues(first, second):
     def search(path):
         factors = {"network": path, "traitors": [0, 1, 2], "conduct": "stubborn(value=2)"}

@@ -71,6 +71,7 @@ def versions(folder: Path) -> list[str]:
     return [result.computed_by(run)["versions"]["accord"] for run in result.runs["run"]]  # type: ignore[index]
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
 def test_each_run_names_its_version_after_kills_and_interruptions(
     walk: Any, tmp_path: Path, other_version: Any, monkeypatch: pytest.MonkeyPatch

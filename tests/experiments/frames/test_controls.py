@@ -36,6 +36,7 @@ def test_invalid_controls(factors: dict, control: dict, message: str) -> None:
         grid(factors, control=control)
 
 
+@pytest.mark.heavy
 def test_a_party_that_tells_the_truth_gains_nothing_from_it(tmp_path) -> None:
     """The placebo test: the old comparison with the mean of all parties found a gain of 0.33."""
     lies = ["misreport(factor=1)", "misreport(factor=1.3)"]

@@ -94,6 +94,7 @@ def test_the_changes_are_described_and_the_stored_gains_are_hidden(market):
     assert GAINS_COLUMN not in {*market.runs, *market.columns["runs"], *Market(rng=1).run().recorded().run}
 
 
+@pytest.mark.heavy
 @pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 def test_grown_merged_and_bundled_folders_have_the_same_changes(market, tmp_path):
     alone = sweep("market", MARKET, traitors=[2], **SEEDED, out=tmp_path / "grown")
@@ -224,6 +225,7 @@ def test_a_society_takes_no_baseline_with_another_conduct():
     assert select_changes(sweep(Shop, design)).iloc[1].isna().all()
 
 
+@pytest.mark.heavy
 def test_an_attack_on_a_society_makes_a_baseline_for_each_conduct():
     factors = SHOP | {
         "oddity": "reads conduct",
@@ -234,6 +236,7 @@ def test_an_attack_on_a_society_makes_a_baseline_for_each_conduct():
     assert {*answer.strategies["value"]} == {-3, -5}
 
 
+@pytest.mark.heavy
 def test_robustness_gives_a_societys_baseline_the_other_conduct():
     result = sweep(Shop, SHOP, oddity="reads conduct", traitors=[0, 1], replicates=2).select(traitors=1)
     table = result.robustness("honest_change", conduct=["stubborn(value=9)"])
@@ -254,6 +257,7 @@ def test_other_models_have_no_changes():
     assert not list_changes(sweep("matching", traitors=[0, 1]).runs)
 
 
+@pytest.mark.heavy
 def test_a_threshold_makes_the_baselines_of_a_society():
     """Each shopper pays the lie instead of 4, and thus loses more than 2.5 from a lie of 7 on."""
     factors = SHOP | {"traitors": 1, "conduct.value": [5, 6, 7, 8], "conduct": "stubborn"}
@@ -262,6 +266,7 @@ def test_a_threshold_makes_the_baselines_of_a_society():
     assert answer.table.loc[0, ["threshold_low", "threshold_high", "failed"]].tolist() == [6, 7, 0]
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("factor", "levels"), [("traitors", [0, 1]), ("traitor_share", [0, 0.2])])
 def test_a_threshold_makes_the_baselines_of_a_negotiation(factor, levels):
     star = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "placement": "first"}

@@ -130,6 +130,7 @@ def test_differences_of_differences_are_padded(result):
     assert table[ENDS].iloc[-1].tolist() == expected
 
 
+@pytest.mark.heavy
 def test_plots_have_the_intervals_of_the_summary(result):
     factors = ["traitors", "mechanism"]
     expected = result.summary("true_share")[ENDS].to_numpy()
@@ -166,6 +167,7 @@ def test_a_change_is_significant_if_its_interval_leaves_out_zero(traitors, repli
     assert plain["is_clear"].iloc[-1]
 
 
+@pytest.mark.heavy
 def test_plain_intervals_equal_those_of_scipy_and_only_padded_ones_have_a_note(caplog):
     factors = {"traitors": [0, 3], "mechanism": "quorum", "pairs": 1}
     some = accord.sweep("price-ledger", factors, replicates=10, seed=1)
@@ -190,6 +192,7 @@ def test_plain_intervals_equal_those_of_scipy_and_only_padded_ones_have_a_note(c
         assert not ax.get_title("left")
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 @pytest.mark.parametrize("interval", ["auto", "t"])
 def test_a_report_has_the_chosen_intervals(result, tmp_path, interval):

@@ -101,6 +101,7 @@ def test_a_factor_is_not_drawn_as_time() -> None:
     assert over_time[["step", "step_level", "size"]].to_numpy().tolist() == [[0, 3, 3], [0, 7, 7]]
 
 
+@pytest.mark.heavy
 def test_estimates_keep_their_factors() -> None:
     until = {"x": 1, "x_low": 1}
     table = estimates(sweep(Named, {"x_untested": [7, 8], "max_steps": 1}, replicates=4, until=until))

@@ -22,6 +22,7 @@ def test_the_names_are_responses() -> None:
         assert successes(result.runs, f"{name} == {value}").tolist() == [True]
 
 
+@pytest.mark.heavy
 def test_questions_accept_the_names() -> None:
     factors = {"domain": "trade(cost=30)", "domain.value": [40, 90]}
     accord.threshold("negotiation", "domain.value", factors=factors, response="price > 45", runs=12)

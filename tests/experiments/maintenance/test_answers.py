@@ -73,6 +73,7 @@ def test_all_runs_repeat_without_a_server(first: Result, copy: Path, workers: in
     assert_same(first, sweep("negotiation", FACTORS, out=without_runs(copy), workers=workers, **HOW))
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
 def test_workers_record_the_answers_that_they_use(tmp_path: Path) -> None:
     with scripted_server(fickle):
@@ -126,6 +127,7 @@ def test_lost_answers_are_named_and_asked_again(copy: Path, problem: str) -> Non
     ].tolist()
 
 
+@pytest.mark.heavy
 def test_parts_share_their_answers_and_others_are_refused(tmp_path: Path) -> None:
     with scripted_server(fickle):
         for folder, part in (("a", "1/2"), ("a", "2/2"), ("b", "2/2")):

@@ -24,6 +24,7 @@ def assert_equal(one: Result, two: Result) -> None:
 SMALL = {"drift": [0, 1], "length": [2, 3]}
 
 
+@pytest.mark.heavy_except("control")
 @pytest.mark.parametrize(
     ("first", "then"),
     [

@@ -119,6 +119,7 @@ def interrupted(folder: Path, patch: pytest.MonkeyPatch, moved: int) -> None:
     patch.undo()
 
 
+@pytest.mark.heavy_except("4-steps-00006.parquet-0.5")
 @pytest.mark.parametrize(
     ("moved", "name", "kept"),
     [

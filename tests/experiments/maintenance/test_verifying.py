@@ -204,6 +204,7 @@ def test_an_incomplete_last_entry_of_the_journal_is_no_fault(killed: Path) -> No
     assert Result.open(killed).counts == {"ok": RUNS - 1, "missing": 1}
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     "name", ["runs-00000 (copy).parquet", "runs-00000_1.parquet", "journal-00000 (copy)"]
 )
@@ -259,6 +260,7 @@ def test_files_without_checksums_are_named(folder: Path, caplog: pytest.LogCaptu
     ]
 
 
+@pytest.mark.heavy
 def test_copies_of_the_users_files_are_checked(tmp_path: Path, walks_file: Path) -> None:
     ring = tmp_path / "ring.csv"
     ring.write_text("a,b\nb,c\nc,a\n")

@@ -51,6 +51,7 @@ def texts(folder: Path) -> str:
     )
 
 
+@pytest.mark.heavy
 def test_another_user_can_continue_without_the_files_of_the_author(
     home: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -157,6 +158,7 @@ def test_a_folder_of_unknown_origin_cannot_add_other_files(walks_file: Path, tmp
         bundle(out)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_the_report_of_a_smaller_sweep_gets_a_warning(
     tmp_path: Path, caplog: pytest.LogCaptureFixture

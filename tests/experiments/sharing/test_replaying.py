@@ -174,6 +174,7 @@ accord.sweep("negotiation", network="wheel(n=12)", seed=1, replicates=3, out="ou
 """
 
 
+@pytest.mark.heavy
 def test_a_negotiation_replays_with_another_sine_but_compare_stays_exact(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

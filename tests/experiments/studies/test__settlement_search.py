@@ -19,6 +19,7 @@ def test_six_liars_at_the_ends_leave_a_sixth_of_the_gains(rule: dict[str, str]) 
     )
 
 
+@pytest.mark.heavy
 def test_the_search_finds_that_the_two_best_buyers_do_most_harm_without_proofs() -> None:
     attack = search("smith", {**NONE, "proofs": False}, 2, [100])
     assert attack == Attack(("buyer 1", "buyer 2"), "misreport(factor=2) + plausible + breach")

@@ -81,6 +81,7 @@ def test_a_pooled_mean_is_noticed() -> None:
     assert _strangers("from 0.33 to 100 %, and 0.665 on average", np.array([0.3301, 1])) == ["0.665"]
 
 
+@pytest.mark.heavy_except("stale-blocks")
 @pytest.mark.parametrize("name", studies)
 def test_the_first_screen_of_a_study_has_an_answer_of_cells_and_no_caution(name: str, small) -> None:
     study, answer = studies[name], studies[name].answer
@@ -113,6 +114,7 @@ def test_the_first_screen_of_a_study_has_an_answer_of_cells_and_no_caution(name:
         assert measures[measure].answer(table).startswith(f"{measures[measure].title}\n")
 
 
+@pytest.mark.heavy
 @needs_pdflatex
 @pytest.mark.usefixtures("blank_figures")
 def test_the_tables_of_all_studies_fit_the_page(small, tmp_path) -> None:
@@ -131,6 +133,7 @@ def test_the_tables_of_all_studies_fit_the_page(small, tmp_path) -> None:
     assert compile_tables(tables, tmp_path) == {}
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 @pytest.mark.parametrize("case", _SWEEPS)
 def test_the_answer_of_a_sweep_has_only_cells(case: str, tmp_path) -> None:

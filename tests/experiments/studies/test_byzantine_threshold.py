@@ -1,5 +1,6 @@
 """The study of the Byzantine threshold: its design, and proven properties at its small size."""
 
+import pytest
 from accord.agents.messages.protocols import Faults, protocols
 from accord.analysis.measures.protocol_threshold import protocol_threshold
 from accord.experiments.designs.design import grid
@@ -34,6 +35,7 @@ def test_its_points_can_exist_and_include_every_bound_of_one_and_two_traitors() 
         assert {(protocol, n - 1, f) for f, n in least.items() if n - 1 >= f + 2} <= there
 
 
+@pytest.mark.heavy
 def test_its_small_size_has_violations_only_below_the_bounds(small) -> None:
     result = small("byzantine-threshold")
     assert set(result.runs["status"]) == {"ok"}

@@ -1,5 +1,6 @@
 """The study of nemeses: runs within the proven bounds are safe, and only Raft has no guarantee after lost disks."""
 
+import pytest
 from accord.analysis.measures.nemesis import nemesis
 from accord.experiments.studies import studies
 
@@ -9,6 +10,7 @@ NAMES = {
 }
 
 
+@pytest.mark.heavy
 def test_its_small_size_is_safe_within_the_proven_bounds(small) -> None:
     study = studies["nemesis"]
     assert study.replicates >= 30

@@ -1,5 +1,6 @@
 """The study of all opinion rules: resilient rules tolerate a stubborn traitor, and averaging does not."""
 
+import pytest
 from accord.agents.opinions.rules import rules
 from accord.analysis.figures import figures
 from accord.analysis.labels import level_labels
@@ -8,6 +9,7 @@ from accord.experiments.studies import studies
 from accord.models import Averaging
 
 
+@pytest.mark.heavy
 def test_its_small_size_separates_resilient_rules_from_others(small) -> None:
     study = studies["opinion-rules"]
     assert {rules.choose(each).canonical()["name"] for each in study.factors["rule"]} == set(

@@ -1,9 +1,11 @@
 """The study of read quorums: no wrong reads within the proven bound, and wrong reads with more traitors."""
 
+import pytest
 from accord.analysis.measures.wrong_reads import wrong_reads
 from accord.experiments.studies import studies
 
 
+@pytest.mark.heavy
 def test_its_small_size_shows_the_bound(small) -> None:
     study = studies["read-quorums"]
     assert study.replicates >= 100

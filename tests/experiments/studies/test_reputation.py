@@ -1,5 +1,6 @@
 """The study of reputation: a quorum of accusers collapses under slander, unless accusations are limited."""
 
+import pytest
 from accord.analysis.measures.reputation import reputation
 from accord.analysis.measures.reputation_limits import reputation_limits
 from accord.analysis.reports.entry_texts import explain_entry
@@ -9,6 +10,7 @@ from accord.experiments.studies import studies
 QUOTA, OWN = "Ban by 3 accusers, 2 accusations each", "Own experience"
 
 
+@pytest.mark.heavy
 def test_the_quota_beats_own_experience_and_quorums_collapse_at_their_size() -> None:
     where = "periods == 50 and traitors in [2, 3, 4, 5, 8] and not escrow and reputation != 'none'"
     where += " and (traitors == 8 or not reputation.str.contains('q=9'))"
@@ -31,6 +33,7 @@ def test_its_explanation_names_each_level_once() -> None:
     assert {"periods = 50, 400", "small replicates = 2"} <= set(lines)
 
 
+@pytest.mark.heavy
 def test_its_report_names_the_file_of_values_without_its_folder() -> None:
     result = studies["reputation"].but(where="placement == 'first(after=20)'", replicates=1).run()
     assert "(path='\\_reputation_values.csv'" in "\n".join(describe_design(result))

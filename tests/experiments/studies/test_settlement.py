@@ -9,6 +9,7 @@ from accord.experiments.studies import studies
 STUDY = studies["settlement"]
 
 
+@pytest.mark.heavy
 def test_every_found_conduct_runs_at_every_place() -> None:
     design = build_plan(STUDY.model, STUDY.factors, 1, 1, (), where=STUDY.where, control=STUDY.control).design
     places = design.find_level_indices(np.arange(len(design)))
@@ -16,6 +17,7 @@ def test_every_found_conduct_runs_at_every_place() -> None:
     assert pairs >= {(conduct, placement) for conduct in range(3) for placement in range(4)}
 
 
+@pytest.mark.heavy
 def test_its_small_size_shows_what_each_defence_prevents() -> None:
     result = STUDY.at_small_size().but(factors={"traitors": [0, 4, 8]}, replicates=2).run()
     assert set(result.runs["status"]) == {"ok"}

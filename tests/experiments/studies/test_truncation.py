@@ -1,11 +1,13 @@
 """The study of truncated hashes: false blocks are accepted as often as the formulas predict."""
 
+import pytest
 from accord.analysis.measures.false_accepts import false_accepts
 from accord.experiments.studies import studies
 
 STUDY = studies["truncation"]
 
 
+@pytest.mark.heavy
 def test_every_run_has_one_lie(small) -> None:
     assert STUDY.replicates >= 1000
     runs = small("truncation").runs

@@ -107,6 +107,7 @@ def as_class(name: str) -> Any:
     return imported(as_text(name))
 
 
+@pytest.mark.heavy_except("party")
 @pytest.mark.parametrize("place", PLACES)
 def test_both_forms_give_the_same_runs(place: str) -> None:
     model, column, factors = PLACES[place]

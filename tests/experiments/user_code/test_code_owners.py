@@ -67,6 +67,7 @@ def load_town(tmp_path, monkeypatch):
     sys.modules.pop("town_firms", None)
 
 
+@pytest.mark.heavy_except("1-local")
 @everywhere
 @pytest.mark.parametrize("workers", [1, 2])
 def test_runs_see_named_levels_and_assigned_values(load_town, place, workers):

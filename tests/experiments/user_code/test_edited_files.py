@@ -103,6 +103,7 @@ def test_an_edit_that_changes_a_repeat_is_refused():
     assert not list_doubts()
 
 
+@pytest.mark.heavy
 def test_an_unconfirmed_edit_has_a_caution_until_it_is_undone(clock):
     clock.seconds = 11
     sweep_town()

@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+import pytest
+
 LAZY = "lazy " if sys.version_info >= (3, 15) else ""
 TOWN = f"""
 import mesa
@@ -24,6 +26,7 @@ print(accord.sweep(town.Town, max_steps=1, replicates=2, workers=2).runs["paid"]
 """
 
 
+@pytest.mark.heavy
 def test_workers_get_the_values_of_a_lazily_imported_module(tmp_path):
     (tmp_path / "town.py").write_text(TOWN)
     (tmp_path / "rents.py").write_text(f"{LAZY}import taxes\nRENT = 100")
@@ -50,6 +53,7 @@ print(accord.sweep(Shop, policy=[policies.LOW], max_steps=1, replicates=2, worke
 """
 
 
+@pytest.mark.heavy
 def test_a_script_with_lazy_imports_reaches_workers_and_shares_its_named_level(tmp_path):
     (tmp_path / "shop.py").write_text(SHOP)
     (tmp_path / "policies.py").write_text("class Policy: pass\nLOW = Policy()")

@@ -88,6 +88,7 @@ def load(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[.
         sys.modules.pop(module.__name__, None)
 
 
+@pytest.mark.heavy_except("object in a list")
 @pytest.mark.parametrize("form", FORMS)
 def test_a_sweep_continues_only_with_the_same_code_of_its_levels(
     load: Any, tmp_path: Path, form: str

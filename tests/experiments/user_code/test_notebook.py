@@ -60,6 +60,7 @@ def cell(tmp_path: Path) -> Iterator[Callable[[str], str]]:
         manager.shutdown_kernel(now=True)
 
 
+@pytest.mark.heavy
 def test_a_folder_never_mixes_two_versions_of_a_module(cell: Callable[[str], str], tmp_path: Path) -> None:
     file = tmp_path / "town.py"
 

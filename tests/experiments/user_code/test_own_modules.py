@@ -38,6 +38,7 @@ def write(folder: Path, files: dict[str, str]) -> None:
         path.write_text(text)
 
 
+@pytest.mark.heavy
 def test_a_file_finds_what_it_names_also_in_another_process(tmp_path: Path, walks_file: Path) -> None:
     named = {"first_of_mine": "FIRST = 1", "later_of_mine": "LATER = 20", "part_of_mine/inner": "INNER = 300"}
     write(tmp_path, {"mine": walks_file.read_text() + LOOK, "stray_of_mine": "raise SystemError", **named})

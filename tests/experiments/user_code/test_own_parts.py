@@ -195,6 +195,7 @@ def test_two_files_of_one_name_are_not_mixed_up(place: Path) -> None:
     assert rules.choose("mine.py:Midrange").step == 0.25
 
 
+@pytest.mark.heavy
 def test_a_rule_of_reputation_works_in_workers_and_in_a_replay(place: Path) -> None:
     recipe = Path(__file__).parents[2] / "recipes/agents/reputation/rules/strikes.py"
     (place / "rules.py").write_text(recipe.read_text())

@@ -62,6 +62,7 @@ def printed(sources: list[str], tmp_path: Path, *, typed: bool) -> list[str]:
     return done.stdout.split()
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("typed", [False, True], ids=["script", "prompt"])
 def test_the_fingerprint_of_a_script_includes_the_code_that_its_model_uses(
     tmp_path: Path, typed: bool

@@ -101,6 +101,7 @@ def test_a_repeat_notices_an_edit_of_a_value_that_runs_change(script: Script, na
     assert f"cannot see whether you have changed {name}" in caplog.text
 
 
+@pytest.mark.heavy_except("net")
 @pytest.mark.parametrize("name", READ)
 def test_a_changed_value_is_named(script: Script, name: str) -> None:
     swept(script(*READ[name]))
@@ -110,6 +111,7 @@ def test_a_changed_value_is_named(script: Script, name: str) -> None:
     assert len(Result.open("out").runs) == 3
 
 
+@pytest.mark.heavy_except("cells9")
 @pytest.mark.parametrize(
     "cells",
     [

@@ -69,6 +69,7 @@ def large(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(repeats, "_MOST", 0)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("large")
 def test_harmless_edits_keep_the_checksums(notebook: Notebook) -> None:
     swept(notebook())
@@ -85,6 +86,7 @@ def test_harmless_edits_keep_the_checksums(notebook: Notebook) -> None:
         assert swept(notebook(*edit)).counts == {"ok": 8}
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("large")
 def test_checksums_notice_edits_that_affect_only_other_runs(notebook: Notebook) -> None:
     swept(notebook())
@@ -109,6 +111,7 @@ def test_a_small_folder_continues_if_all_its_runs_keep_their_results(notebook: N
         swept(notebook("return 3", "return 4"), replicates=2)
 
 
+@pytest.mark.heavy
 def test_a_repeat_notices_what_no_checksum_covers(
     notebook: Notebook, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -234,6 +237,7 @@ def test_a_value_that_runs_change_is_checked_in_all_runs_or_named(
     assert "cannot see whether you have changed RATES" in caplog.text
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
 def test_an_edit_that_crashes_does_not_end_the_main_process(
     notebook: Notebook, monkeypatch: pytest.MonkeyPatch

@@ -95,6 +95,7 @@ def test_other_changes_are_repeated_and_undone(notebook: Any, kind: str) -> None
     assert notebook.count() == 3
 
 
+@pytest.mark.heavy
 def test_changes_in_workers_prevent_repeats(notebook: Any) -> None:
     exec(CELL.format(*LASTING["frame"]), vars(notebook))
     for _ in range(2):

@@ -46,6 +46,7 @@ def list_files():
     return {path.name: (path.stat().st_mtime_ns, path.read_bytes()) for path in Path().glob("crop*")}
 
 
+@pytest.mark.heavy_except("csv-1")
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("writer", WRITERS)

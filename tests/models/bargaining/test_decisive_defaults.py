@@ -14,6 +14,7 @@ RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "co
 MICRO = {"tactic": "micro", "rivals": "micro"}
 
 
+@pytest.mark.heavy_except("factors13-0.5", "factors6-0.671", "factors7-0.671")
 @pytest.mark.parametrize(
     ("factors", "share"),
     [
@@ -48,6 +49,7 @@ def test_the_printed_fix_gives_the_known_split(factors: dict, share: float) -> N
     assert not fixed.cautions
 
 
+@pytest.mark.heavy_except("factors8")
 @pytest.mark.parametrize(
     "factors",
     [

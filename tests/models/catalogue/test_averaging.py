@@ -41,6 +41,7 @@ RATES = [
 ]
 
 
+@pytest.mark.heavy_except("boyd-8-fastest-0.643331")
 @pytest.mark.slow
 @pytest.mark.parametrize(("network", "weights", "rate"), RATES)
 def test_a_long_run_contracts_by_the_published_rate(network: str, weights: str, rate: float) -> None:

@@ -16,6 +16,7 @@ def outcomes(replicates: int, **parameters: Any) -> list[dict[str, Any]]:
     return [dict(each.run) for each in Chain.run_many(Chain.Scenario(**parameters), seeds, ())]
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("share", "confirmations", "known"), [(0.1, 1, 0.2), (0.1, 2, 0.056)])
 def test_double_spends_follow_the_law_of_rosenfeld(share: float, confirmations: int, known: float) -> None:
     assert rosenfeld(share, confirmations) == pytest.approx(known, abs=1e-4)

@@ -154,6 +154,7 @@ ONE_LIE = {
 }
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("protocol", "keys", "law"),
     [

@@ -147,6 +147,7 @@ def test_waves_are_one_encounter_after_the_other(
 # What always holds ------------------------------------------------------------------------------
 
 
+@pytest.mark.heavy
 @given(
     st.sampled_from([*exchanges, "barter(a=0.2, spread=0.1)"]),
     st.sampled_from(["complete(n=7)", "star(n=6)", "ring(n=8)", "erdos-renyi(n=9, p=0.5)"]),
@@ -325,6 +326,7 @@ def test_a_silent_party_keeps_its_goods_and_is_caught() -> None:
         assert set(model.caught) == set(model.traitors.tolist())
 
 
+@pytest.mark.heavy
 def test_a_party_that_never_pays_gets_all_the_money() -> None:
     model = run(exchange="coin", network="complete(n=10)", traitors=2, conduct="breach", max_steps=2000)
     assert not model.wealth[model.honest].any()
@@ -372,6 +374,7 @@ def test_a_liar_is_caught_by_the_honest_only() -> None:
         assert set(model.caught) == {1}  # the first meets nobody but the second
 
 
+@pytest.mark.heavy
 def test_placements_that_try_several_take_the_one_that_costs_the_honest_most() -> None:
     model = run(
         exchange=PRICED, network="complete(n=6)", traitors=1, conduct="silent", placement="worst(draws=6)"

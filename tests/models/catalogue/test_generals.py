@@ -188,7 +188,7 @@ def test_a_round_that_is_just_long_enough_is(channel: str, pace: float, schedule
     assert (again.script.skipped, again.outcome()) == (0, model.outcome())
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_the_worst_placement_is_the_same_where_nodes_are_called_by_other_numbers(tmp_path: Path) -> None:
     file = tmp_path / "called.txt"  # nodes 0, 1, 2 and 3 are called 1, 2, 3 and 4
     file.write_text("1 2\n1 3\n1 4\n2 3\n2 4\n3 4\n")

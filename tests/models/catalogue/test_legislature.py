@@ -240,6 +240,7 @@ def seeded(runs: int, **parameters: Any) -> list[Legislature]:
 PAIRS = [(one, two) for one in range(1, 5) for two in range(one + 1, 5)]
 
 
+@pytest.mark.heavy
 def test_everybody_proposes_and_is_a_partner_as_often() -> None:
     # seeded; a right program fails either test for one seed in a thousand
     models = seeded(1500, network="complete(n=5)")
@@ -250,6 +251,7 @@ def test_everybody_proposes_and_is_a_partner_as_often() -> None:
     assert chisquare(counts).pvalue > 1e-3
 
 
+@pytest.mark.heavy
 def test_trembles_delay() -> None:
     # of three one must vote with the proposer: nobody does with probability p(1 - p), so rounds are geometric
     p, runs = 0.3, 1500
@@ -261,6 +263,7 @@ def test_trembles_delay() -> None:
     assert {each.verdict.validity.value for each in models} == {"held"}
 
 
+@pytest.mark.heavy
 def test_break_offs_come_as_often_as_they_should() -> None:
     models = seeded(1000, demand=3, break_off=0.25)
     assert {each.deal.ending for each in models} == {Ending.BROKEN_OFF}

@@ -42,6 +42,7 @@ def test_messages_for_each_turn() -> None:
         assert row["longest_wait"] < 4 * 9  # almost in the order of the requests
 
 
+@pytest.mark.heavy
 def test_waits_that_have_not_ended_count() -> None:
     model = Locks(lock="quorum", threads=64, max_steps=4000, rng=1).run()
     waits, unfinished = model.waits()

@@ -161,6 +161,7 @@ def test_noise_keeps_messages_from_rest_and_nobody_owes_an_end() -> None:
     assert not model.verdict.violated
 
 
+@pytest.mark.heavy
 @given(
     st.integers(0, 2**32 - 1),
     st.sampled_from(["replacement(rounds=5)", "leaving"]),

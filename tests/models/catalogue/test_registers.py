@@ -176,6 +176,7 @@ def test_clients_that_lie_are_not() -> None:
     assert model.outcome()["uncovered"] == "abd tolerates only crash faults of clients"
 
 
+@pytest.mark.heavy
 def test_a_violating_run_is_made_again_and_shrunk() -> None:
     weak = {"protocol": "abd(quorum=1)", "allow_below_bound": True, "channel": "uniform(low=0, high=5)"}
     model = next(

@@ -306,6 +306,7 @@ def test_two_faced_leaders_split_nothing_from_the_bound_on(protocol: str, conduc
         assert (model.verdict.violated, model.outcome()["ended"]) == ((), "answered")
 
 
+@pytest.mark.heavy_except("weak2")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "weak",
@@ -520,7 +521,7 @@ SPLIT = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_a_violating_run_is_made_again_and_shrunk() -> None:
     model = next(
         each

@@ -24,6 +24,7 @@ def test_the_expected_number_of_rounds(network: str) -> None:
     assert model.clock == pytest.approx(expected_rounds(model.units, weights, 0.0008, rest=1e-10), rel=0.25)
 
 
+@pytest.mark.heavy
 def test_a_run_that_needs_many_rounds_may_take_them() -> None:
     slow = Dispatch(feedback=1e-6, rng=1).run()  # this needs more than 50,000 rounds
     assert slow.verdict.termination == "held"

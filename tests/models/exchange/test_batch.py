@@ -28,6 +28,7 @@ def together_and_alone(
     return together, [Exchange(scenario, rng=seed, record=record).run().recorded() for seed in SEEDS]
 
 
+@pytest.mark.heavy_except("complete(n=2)-0-coin")
 @pytest.mark.parametrize("rule", ["coin", "split"])
 @pytest.mark.parametrize(
     ("graph", "traitors"),

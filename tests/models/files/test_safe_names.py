@@ -32,6 +32,7 @@ def test_a_legal_name_stays(name):
     assert file_name(name) == name
 
 
+@pytest.mark.heavy
 @given(st.sampled_from(ILLEGAL) | st.text())
 def test_each_name_is_one_legal_part_of_a_path(text):
     name = file_name(text)

@@ -242,7 +242,7 @@ def test_a_run_and_a_sweep_warn_once(methods, told):
         assert len(seen) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_copies_workers_and_replays_give_equal_deals():
     settings = THEFT | {"mix": {Grudger: 0.5}, "traders": {"0": Shader}, "conduct": Thief}
     model = Market(rng=1, **settings)

@@ -34,6 +34,7 @@ def core(bids, asks, reach):
     return surplus, *ends
 
 
+@pytest.mark.heavy_except("few")
 @pytest.mark.parametrize(
     "seeds", [range(30), pytest.param(range(30, 250), marks=pytest.mark.slow)], ids=["few", "many"]
 )

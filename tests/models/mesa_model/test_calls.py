@@ -352,7 +352,7 @@ def test_parameters_and_model_reporters_keep_their_names():
     assert {"contracts", "price_of_deals", "lies_of_deals"} <= run.keys()
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
 def test_two_workers_give_equal_deals():
     one, two = (

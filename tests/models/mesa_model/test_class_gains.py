@@ -61,6 +61,7 @@ def test_the_nodes_have_their_classes(shops):
     assert shops.to_pandas("nodes")["agent_class"].tolist() == (["Clerk"] * 4 + ["Shopper"] * 6) * 3
 
 
+@pytest.mark.heavy
 def test_the_plot_has_each_class_that_gains_even_if_all_its_members_can_be_traitors():
     result = accord.sweep(Shop, fee=[3, 5], traitors=[1, 4], placement="first", **LIES)
     labels = [" ".join(ax.get_ylabel().split()) for ax in result.plot().figure.axes]

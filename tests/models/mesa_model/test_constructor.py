@@ -75,6 +75,7 @@ def test_parameters_of_parent_classes_reach_them() -> None:
     assert result.runs["luck"].nunique() == 2  # the seed reaches them too
 
 
+@pytest.mark.heavy
 def test_a_constructor_that_keeps_all_parameters_accepts_any(tmp_path: Any) -> None:
     factors = {"colour": ["red", "blue"], "max_steps": 1}
     # the time limit needs a worker process

@@ -75,6 +75,7 @@ def test_a_fixed_global_seed_warns_once(action):
     assert len(caught) == 1
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "copied_workers", "no_suggestions")
 def test_a_certain_effect_is_significant_only_without_a_fixed_seed(tmp_path):
     sweep_harvest("derived", 12, crop=[1, 2], out=tmp_path / "derived")

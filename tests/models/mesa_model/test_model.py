@@ -199,6 +199,7 @@ def run(capsys: pytest.CaptureFixture[str], *words: str) -> str:
     return told.out
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_the_commands_work_for_a_model_in_a_file(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     source = (

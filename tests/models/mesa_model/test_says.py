@@ -167,7 +167,7 @@ def test_attack_warns_if_no_conduct_can_act():
         accord.attack(Poll, factors, "noes", budget=2, replicates=1, checks=2, progress=False)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_attack_tries_only_possible_lies():
     pytest.importorskip("optuna")
     found = accord.attack(Poll, {"traitors": 2}, "noes", budget=10, replicates=1, checks=2, progress=False)

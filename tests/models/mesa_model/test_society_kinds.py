@@ -52,7 +52,7 @@ def test_a_traitor_keeps_the_class_of_its_node():
         assert [copy.hear(copy.at[0], dealer, "price") for dealer in copy.at[2:]] == [40, 30, 40]
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_a_table_of_people_chooses_the_classes_with_two_workers_and_in_a_replay():
     people = pd.DataFrame({"name": [*"abcd"], "role": ["dealer", "clerk", "dealer", "dealer"]})
     factors = {"parties": people, "traitors": [0, 1], "placement": "last", "conduct": Doubler}

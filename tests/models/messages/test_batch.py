@@ -33,6 +33,7 @@ def test_protocols_that_support_batches() -> None:
     assert PLAYED == ["approximate", "berman-garay-perry", "flood-set", "oral-messages", "phase-king"]
 
 
+@pytest.mark.heavy_except("flood-set-selective", "flood-set-stubborn")
 @pytest.mark.parametrize("conduct", VOICED)
 @pytest.mark.parametrize("protocol", PLAYED)
 def test_records_are_equal_to_the_last_bit(protocol: str, conduct: str) -> None:

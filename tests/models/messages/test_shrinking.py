@@ -40,6 +40,7 @@ def assert_every_choice_is_needed(model: Any, schedule: Schedule, violated: str)
         assert violated not in again.verdict.violated, schedule.choices[at]
 
 
+@pytest.mark.heavy
 def test_splitting_weak_thresholds_takes_eleven_events() -> None:
     # recomputed: 11 is the shortest by breadth-first search, random runs and delta debugging found 15; counted
     # are starts and messages between parties. Which one is found depends on the run, 15 is never exceeded.
@@ -62,6 +63,7 @@ def test_parties_that_do_not_matter_are_left_out() -> None:
     assert len({each.node for each in schedule.choices}) <= 4
 
 
+@pytest.mark.heavy
 def test_a_synchronous_schedule_stays_one() -> None:
     # below its bound a protocol in rounds is split; what is owed to honest parties is still all there
     model = violating(

@@ -49,6 +49,7 @@ def test_a_value_above_the_capacity_is_the_only_entry():
     assert (cache.get("small"), cache.get("large")) == (None, 2)
 
 
+@pytest.mark.heavy
 def test_a_sweep_of_450_domains_draws_each_once(monkeypatch):
     monkeypatch.setattr(built, "_random_parts", BoundedCache(built._random_parts._capacity))
     states = []
@@ -75,6 +76,7 @@ def test_the_capacity_changes_no_result(monkeypatch):
     pd.testing.assert_frame_equal(tables[0], tables[2])
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("domain", ["random", "random(issues=1, levels=3)", "trade"])
 def test_a_full_cache_takes_no_more_memory_than_its_capacity(monkeypatch, domain):
     capacity = 400_000

@@ -47,6 +47,7 @@ def damaged(text: str, draw: random.Random) -> str:
     return text
 
 
+@pytest.mark.heavy_except(".net")
 @pytest.mark.parametrize("suffix", SAMPLES)
 def test_damaged_files(tmp_path: Path, suffix: str) -> None:
     draw = random.Random(suffix)  # noqa: S311

@@ -120,6 +120,7 @@ def test_clients_neighbours_and_unknown_parties_have_no_routes(pair: tuple[int, 
     assert pair not in disjoint_routes(built("ring(n=6)"), most=2).with_clients([0, 3]).between
 
 
+@pytest.mark.heavy
 def test_routes_are_the_same_in_every_process() -> None:
     code = (
         "from accord.models.networks.topologies import topologies; "

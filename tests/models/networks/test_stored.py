@@ -58,6 +58,7 @@ def test_a_file_with_another_content_is_not_used(tmp_path: Path) -> None:
     assert stored.find("trade#00000000") is None
 
 
+@pytest.mark.heavy
 def test_another_process_can_repeat_the_runs_of_a_sweep(tmp_path: Path) -> None:
     graphs = [nx.path_graph(4), nx.cycle_graph(4)]  # without names, and still two levels
     sweep("averaging", {"network": graphs}, out=tmp_path / "r", seed=1)

@@ -83,6 +83,7 @@ def test_no_rule_promises_the_average_under_delays(kind, rule):
     assert model.run().verdict.average == "inconclusive"
 
 
+@pytest.mark.heavy
 def test_voters_who_flip_in_unison_are_not_at_rest():
     for seed in range(20):
         model = Averaging(network="delayed(of=ring(n=3), low=2, high=2)", rule="voter", rng=seed)

@@ -41,6 +41,7 @@ def path_steps(n: int, model: Averaging) -> float:
     return model.clock + math.log(1e-6 / np.ptp(model.opinions)) / math.log(rate)
 
 
+@pytest.mark.heavy
 def test_by_default_a_run_continues_if_theory_expects_agreement() -> None:
     short = Averaging(network="path(n=20)", max_steps=1000, rng=1).run()
     assert short.verdict.agreement == INCONCLUSIVE
@@ -68,6 +69,7 @@ def test_by_default_a_run_that_never_ends_has_1000_steps(settings: dict[str, Any
     assert "theory" not in model.verdict["termination"].reason
 
 
+@pytest.mark.heavy
 def test_runs_in_a_batch_have_their_own_default_limits() -> None:
     scenario = Averaging.Scenario(network="watts-strogatz(n=28, k=2, p=0.05)")
     seeds = [Seed(1, replicate) for replicate in range(2)]
@@ -176,6 +178,7 @@ def test_steps_and_parties_are_recorded_when_asked_for() -> None:
     assert np.array_equal(ends.parties["opinion"][15:], parties["opinion"][-15:])
 
 
+@pytest.mark.heavy
 def test_parties_that_follow_a_traitor_are_not_at_rest() -> None:
     # the honest agree long before they are dragged out of their hull
     model = Averaging(
@@ -203,6 +206,7 @@ def test_parties_are_not_at_rest_while_lies_change() -> None:
     assert model.clock == 200
 
 
+@pytest.mark.heavy
 def test_slow_is_not_at_rest() -> None:
     model = Averaging(network="ring(n=60)", tolerance=1e-4, max_steps=20_000, rng=1).run()
     assert model.verdict.agreement == HELD
@@ -257,6 +261,7 @@ def test_silence_between_traitors_is_no_message() -> None:
     assert model.recorded().run["messages"] == 3 * 6
 
 
+@pytest.mark.heavy_except("{'rule': 'median', 'traitors': 3, 'conduct': 'colluding', 'max_steps': 150}")
 @pytest.mark.parametrize(
     "settings",
     [

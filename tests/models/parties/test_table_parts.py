@@ -43,6 +43,7 @@ def workbook(file: Path, table: pd.DataFrame) -> str:
     return str(file)
 
 
+@pytest.mark.heavy_except("parties-gz")
 @pytest.mark.parametrize("form", ["frame", "workbook", "gz"])
 @pytest.mark.parametrize("part", KINDS)
 def test_a_folder_needs_only_its_copies(

@@ -50,8 +50,8 @@ def test_crashes_are_staggered_and_end_the_resends():
     assert run(**settings, conduct="crash(at=2, stagger=3)", resends=9).outcome()["messages"] == 2 + 5
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("resends", [0, 1])
-@pytest.mark.slow
 def test_a_claim_travels_the_distance_d_with_the_known_probability(resends):
     """Each of about 1,000 deals is a trial. Correct code misses a bound of four standard errors once in 2,000 seeds."""
     settings = PATH | {"pairs": 50, "channel": "loss(p=0.3)", "resends": resends}
@@ -92,6 +92,7 @@ def test_averaging_reaches_the_same_limit_through_a_faulty_channel(faults):
     assert model.verdict.violated == ("agreement", "validity")
 
 
+@pytest.mark.heavy_except("False-merkle-loss(p=0.4)")
 @pytest.mark.slow
 @pytest.mark.parametrize("channel", CHANNELS)
 @pytest.mark.parametrize("mechanism", ["quorum", "signed-quorum", "merkle"])

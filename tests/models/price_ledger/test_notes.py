@@ -17,6 +17,7 @@ def test_misreport_without_a_factor_is_not_the_default_lie():
     assert not read_notes()
 
 
+@pytest.mark.heavy
 def test_noisy_opinions_get_a_note_on_max_steps(caplog):
     noisy = {"mechanism": "averaging", "network": "ring(n=5)", "pairs": 1, "traitors": 1, "conduct": "random"}
     accord.sweep("price-ledger", noisy | {"witnesses": 1}, seed=1)

@@ -215,7 +215,7 @@ def test_negotiators_of_the_user_bargain_and_bluff():
     assert honest.agents.select(agent_type=Haggler).get("sales") == [1] * 6
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_a_sweep_varies_arguments_and_records_reporters_with_two_workers(tmp_path):
     classes = {"mechanism": "Sceptic", "conduct": "Inflater", "tactic": "Haggler"}
     factors = {factor: f"{__file__}:{name}" for factor, name in classes.items()}

@@ -11,6 +11,7 @@ MODELS = [Generals, Servers, Registers, Disks, Treaty]
 PROTOCOLS = [(model, protocol) for model in MODELS for protocol in model.Scenario.choices("protocol")]
 
 
+@pytest.mark.heavy_except("Registers-read-one-scale-free(n=16)")
 @pytest.mark.parametrize("network", ["ring(n=16)", "torus(n=16)", "scale-free(n=16)"])
 @pytest.mark.parametrize(("model", "protocol"), PROTOCOLS)
 def test_every_protocol_finishes_without_traitors(model, protocol, network):
@@ -50,12 +51,14 @@ def test_many_relayed_servers_spread_their_timeouts_in_late_terms(servers, route
     assert server._draw_timeout(term).domain == range(10, 10 + choices)
 
 
+@pytest.mark.heavy
 def test_raft_answers_on_a_grid_of_90():
     outcome = Servers(network="grid(n=90)", relay=True, commands=1, rng=1).run().outcome()
     assert outcome["ended"] == "answered"
     assert outcome["reigns"] < 12
 
 
+@pytest.mark.heavy
 def test_random_requests_do_not_multiply():
     liars = {"traitors": 4, "conduct": "random", "allow_below_bound": True}
     run = Disks(network="torus(n=16)", relay=True, max_events=50_000, rng=1, **liars).run()

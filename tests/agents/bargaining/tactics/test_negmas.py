@@ -111,6 +111,7 @@ def test_tables_addresses_and_run_files_import_nothing(name: str, mark: Path) ->
     assert not mark.exists()
 
 
+@pytest.mark.heavy
 def test_two_workers_give_the_runs_of_one(mark: Path) -> None:
     factors = {
         **BRIEF,

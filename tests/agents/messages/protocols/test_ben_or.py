@@ -177,7 +177,7 @@ def test_messages(n: int, f: int) -> None:
         assert max(decided) - min(decided) <= 1
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.parametrize(("n", "f", "runs"), [(5, 2, 1000), (11, 5, 150)])
 def test_rounds_under_random_schedules(
     n: int, f: int, runs: int, in_layers: Callable[..., Any], at_random: Callable[..., dict[str, Any]]

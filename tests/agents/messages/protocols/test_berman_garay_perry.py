@@ -85,6 +85,7 @@ def runs(n: int, f: int, traitors: list[int], conduct: Conduct) -> list[tuple[st
     ]
 
 
+@pytest.mark.heavy_except("1")
 @pytest.mark.parametrize("f", [1, 2, 3])
 def test_a_third_of_traitors_is_one_too_many(f: int, two_faced: Conduct) -> None:
     late, early = list(range(1, f + 1)), list(range(f))

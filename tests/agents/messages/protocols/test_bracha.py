@@ -93,6 +93,7 @@ _ODD = st.one_of(
 _MESSAGES = st.one_of(st.just(Message()), *(st.builds(kind, _ODD) for kind in (_Initial, _Echo, _Ready)))
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.integers(0, 3), _MESSAGES), max_size=20))
 @settings(deadline=None, max_examples=150)
 def test_it_survives_anything_and_repeats_no_nonsense(said: list[tuple[int, Any]]) -> None:

@@ -163,6 +163,7 @@ def test_a_second_value_released_late_splits_as_well() -> None:
     assert whole.outcome()["accusations"] == 2
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(data=st.data(), protocol=st.sampled_from(["dolev-strong", "signed-messages"]), f=st.integers(1, 3))
 def test_no_releases_split_it(data: st.DataObject, protocol: str, f: int) -> None:

@@ -76,6 +76,7 @@ def test_the_smaller_of_two_values_of_a_traitor_counts() -> None:
         assert played(*lieutenant(), *words, 1)[-1][0] == Send((1, 3), _Order(least, (0,)))
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(st.lists(st.tuples(st.sampled_from([(0, ()), (1, (0,)), (3, (0,))]), st.integers(-4, 4)), max_size=25))
 def test_one_value_is_stored_for_each_path(said: list[tuple[Any, int]]) -> None:
@@ -267,6 +268,7 @@ def obeyed(n: int, m: int, order: int, traitors: tuple[int, ...], seed: int) -> 
     return [order, *om(m, (0,), order, list(range(1, n))).values()]
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=40)
 @given(
     size=st.sampled_from([(3, 1), (4, 1), (5, 1), (6, 1), (5, 2), (6, 2), (7, 2)]),
@@ -367,7 +369,7 @@ garbage = st.one_of(
 )
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=100)
 @given(st.data())
 def test_it_survives_garbage(data: st.DataObject) -> None:

@@ -84,6 +84,7 @@ def test_cost(n: int, f: int, messages: int, channel: str) -> None:
     assert not model.verdict.violated
 
 
+@pytest.mark.heavy_except("0-last-1.0-2")
 @pytest.mark.slow
 @pytest.mark.parametrize("f", [1, 2, 3, 5])
 @pytest.mark.parametrize(

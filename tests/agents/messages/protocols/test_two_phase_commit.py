@@ -127,6 +127,7 @@ _ODD = st.one_of(st.none(), st.integers(-3, 9), st.text(max_size=2), st.floats()
 _MESSAGES = st.one_of(st.just(_Request()), st.builds(_Vote, _ODD), st.builds(_Outcome, _ODD))
 
 
+@pytest.mark.slow
 @given(st.integers(0, 1), st.lists(st.tuples(st.integers(0, 2), _MESSAGES), max_size=10))
 @settings(deadline=None, max_examples=100)
 def test_it_survives_anything(node: int, said: list[tuple[int, Any]]) -> None:

@@ -14,7 +14,7 @@ def test_plays(heard: list[float], expected: float) -> None:
     assert Sznajd()(0, heard, [1 / 3, 1 / 3]) == expected
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_the_minority_on_a_ring_wins_as_often_as_predicted() -> None:
     p, number = 0.35, 400
     scenario = Averaging.Scenario(

@@ -35,6 +35,7 @@ def test_plays(f: int, own: float, heard: list[float], expected: float) -> None:
 finite = st.floats(-1e3, 1e3, allow_nan=False)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(finite, hnp.arrays(float, st.integers(1, 9), elements=finite))
 def test_with_f_zero_it_is_linear_averaging(own: float, heard: np.ndarray) -> None:
@@ -42,7 +43,7 @@ def test_with_f_zero_it_is_linear_averaging(own: float, heard: np.ndarray) -> No
     assert WMSR(f=0)(own, heard, weights) == pytest.approx(Linear()(own, heard, weights), abs=1e-9)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=200)
 @given(st.data())
 def test_f_liars_cannot_lead_out_of_the_honest_hull(data: st.DataObject) -> None:

@@ -589,6 +589,7 @@ def hostile(draw: st.DrawFn) -> Message:
     return replace(message, **{name: draw(JUNK) for name in changed})  # type: ignore[type-var]
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=300)
 @given(
     st.integers(0, 3),

@@ -539,6 +539,7 @@ _messages = st.one_of(
 )
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=150)
 @given(st.integers(0, 3), st.lists(st.tuples(st.integers(0, 5), _messages), max_size=40))
 def test_nothing_that_peers_say_upsets_it(node: int, said: list[tuple[int, Message]]) -> None:

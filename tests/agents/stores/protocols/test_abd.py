@@ -126,6 +126,7 @@ def test_quorums_that_do_not_meet_read_what_is_stale(transcript: Any) -> None:
         assert protocol.unproven(3, 1)
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=60)
 @given(seed=st.integers(0, 10**6), repair=st.booleans(), n=st.integers(2, 5))
 def test_it_is_atomic_and_without_repair_regular_whatever_the_network_does(

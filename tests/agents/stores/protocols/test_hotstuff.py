@@ -270,6 +270,7 @@ def test_quorums_that_share_no_honest_server_split(seed: int) -> None:
     assert len(held.returned) == 6
 
 
+@pytest.mark.heavy
 def test_copies_of_a_leader_split_small_quorums() -> None:
     def agreed(quorum: int) -> list[bool]:
         runs = [

@@ -672,6 +672,7 @@ def test_a_vote_for_anybody_is_caught() -> None:
     assert not violated(12, protocol=mutant(_Server), **given)
 
 
+@pytest.mark.heavy
 def test_a_leader_that_answers_reads_at_once_is_caught() -> None:
     busy: dict[str, Any] = {**ROUGH, "network": "complete(n=3)", "commands": 60, "pause": 1, "reads": 0.9}
     # whoever leads may be cut off with a client, while the others elect another and write

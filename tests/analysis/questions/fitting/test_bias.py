@@ -26,6 +26,7 @@ def rejected(line: Any, shared: float, shift: float, sets: int, steps: int = 8) 
     return count / sets
 
 
+@pytest.mark.heavy
 def test_a_true_model_with_correlated_steps_is_seldom_rejected(line: Any) -> None:
     assert 0.01 <= rejected(line, 0.7, 0, 150, steps=3) <= 0.09
 
@@ -43,6 +44,7 @@ def panel(first: Any, second: Any, error: float | None = None) -> Any:
     )
 
 
+@pytest.mark.heavy
 def test_the_first_sentence_says_that_a_constant_is_better() -> None:
     first, noise = np.linspace(1, 7, 20), np.random.default_rng(0).normal(0, 0.5, 20)
     assert panel(first, 0.3 * first + 2.8 + noise, error=1).answer.startswith(

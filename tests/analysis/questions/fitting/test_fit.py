@@ -14,6 +14,7 @@ DATA = pd.DataFrame({"x": [0, 0, 0, 0, 1, 1, 1, 1, 1], "y": [0.9, 1.1, 1, 1, 1.4
 RANGES = {"a": "0..2", "b": "0..1"}
 
 
+@pytest.mark.heavy
 def test_conditions_determine_a_line_and_its_rival_does_not_fit(line: Any, tmp_path: Path) -> None:
     found = fit(line, RANGES, DATA, against=[{"b": 0}], runs=200, out=tmp_path)
     # least squares: a is 1 with the standard error 0.05, and b is 0.5 with the standard error 0.071
@@ -32,6 +33,7 @@ def test_conditions_determine_a_line_and_its_rival_does_not_fit(line: Any, tmp_p
         fit(line, {**RANGES, "b": "0..2"}, DATA, out=tmp_path)
 
 
+@pytest.mark.heavy
 def test_the_probabilities_are_those_of_bayes(line: Any) -> None:
     found = fit(line, {"a": 0}, pd.DataFrame({"y": [0.0]}), against=[{"a": "-1..1"}], runs=200)
     exact = 1 / np.sqrt(2 * np.pi * 0.01)  # the density of the first setting; that of the second one is 1/2
@@ -67,6 +69,7 @@ def test_mistakes_leave_no_folder(line: Any, options: dict[str, Any], message: s
     assert not (tmp_path / "fit").exists()
 
 
+@pytest.mark.heavy
 def test_a_cut_run_has_no_value_at_an_observed_step() -> None:
     parameters = {"network": "ring(n=10)", "rule": "deffuant", "rule.epsilon": 1, "rule.mu": "0.05..0.5"}
     data = pd.DataFrame({"range@4": [0.4, 0.5]})
@@ -78,6 +81,7 @@ def test_a_cut_run_has_no_value_at_an_observed_step() -> None:
     )
 
 
+@pytest.mark.heavy
 def test_a_wave_with_the_checksum_of_another_version_is_not_repeated(line: Any, tmp_path: Path) -> None:
     data = pd.DataFrame({"y": [0.0]})
     older = (

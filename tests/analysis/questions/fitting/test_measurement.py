@@ -48,6 +48,7 @@ def test_runs_with_chance_need_no_error(line: Any) -> None:
     assert interval(line, [[0.51], [0.43]], sd=0.1)[1] == Measurement()
 
 
+@pytest.mark.heavy
 def test_exact_values_with_two_decimals_fit(line: Any) -> None:
     x = np.array([1.0, 2, 3])
     data = pd.DataFrame({"x": x, "y": (4.2 + 0.0123 * x).round(2)})

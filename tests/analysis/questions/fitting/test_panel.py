@@ -118,6 +118,7 @@ def test_groups_have_their_own_predictions_and_the_answer_names_the_rival() -> N
     assert len(pd.read_csv("out/tables/check.csv")) == 5
 
 
+@pytest.mark.heavy
 def test_a_fit_can_drop_persons_without_a_first_answer() -> None:
     Path("panel.csv").write_text("party,step,opinion\na,0,0\nb,0,4\na,1,1\nb,1,3\nc,1,7\n")
     rule = {"rule": "friedkin-johnsen", "rule.susceptibility": "0..1", "parties.missing": "drop"}
@@ -125,6 +126,7 @@ def test_a_fit_can_drop_persons_without_a_first_answer() -> None:
     assert found.table["median"].tolist() == pytest.approx([0.5], abs=0.02)
 
 
+@pytest.mark.heavy
 def test_noise_without_influence_is_not_reported_as_influence() -> None:
     rng = np.random.default_rng(3)
     answers = (rng.uniform(2, 6, 30) + rng.normal(0, 0.7, (3, 30))).round()

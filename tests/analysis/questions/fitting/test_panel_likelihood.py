@@ -40,6 +40,7 @@ def test_two_waves_cannot_show_errors_of_the_first_one() -> None:
     assert "cannot tell whether the first wave has errors" in found.measurement.warnings[0]
 
 
+@pytest.mark.heavy
 def test_a_given_error_sets_the_width_and_tests_the_model() -> None:
     assert shrinking(2, 0, error=1)[1].std() == pytest.approx(1 / np.sqrt(1857), rel=0.15)
     right, small = (shrinking(2, 0, error)[0].misfit(np.array([[0.6]]))[0] for error in (0.5, 0.25))

@@ -7,6 +7,7 @@ from accord.analysis.questions.fitting.fit import fit
 from accord.core.errors import InputError
 
 
+@pytest.mark.heavy
 def test_a_fit_finds_the_susceptibility_of_exact_answers_and_refuses_chance() -> None:
     first = np.array([1.0, 7, 2, 6, 3, 7])
     second = 0.6 * (first + np.roll(first, 1) + np.roll(first, -1)) / 3 + 0.4 * first

@@ -24,6 +24,7 @@ def explore(model: Any, a: Any, y: float, folder: Path | None = None) -> Explore
     return waves(model, y, folder).explore(settings_of(model, {"a": a}, (), {})[0], lambda _: None)
 
 
+@pytest.mark.heavy
 def test_waves_approach_the_data_and_are_used_again(line: Any, tmp_path: Path) -> None:
     found = explore(line, "0..4", 1, tmp_path)
     assert [each.values.size for each in found.waves] == [40, 30, 30]

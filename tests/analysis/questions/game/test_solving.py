@@ -48,6 +48,7 @@ def test_nobody_bluffs_if_an_honest_party_may_concede_late():
     assert used(accord.incentives("negotiation", PIE, menu=menu, **EXACT)) == [[("party", menu["party"][-1])]]
 
 
+@pytest.mark.heavy
 def test_three_bidders_shade_a_first_price_by_a_third():
     found = accord.incentives(
         "market", FIRST_PRICE, menu={"buyer": bluffs(0.15, 0.333, 0.55)}, **EXACT | {"replicates": 2}
@@ -68,6 +69,7 @@ def test_a_best_reply_removes_the_false_equilibrium_of_the_first_price():
     assert ("buyer", "bluff(share=0.333)") in [each[0] for each in used(found)]
 
 
+@pytest.mark.heavy
 def test_the_seller_of_a_second_price_auction_sets_a_reserve_price_of_half():
     auction = {**MARKET, "valuation": "private-values(buyers=2, redraw=true)", "institution": "second-price"}
     menu = {"buyer": bluffs(0.5), "seller": bluffs(0.25, 0.5, 0.75)}
@@ -76,6 +78,7 @@ def test_the_seller_of_a_second_price_auction_sets_a_reserve_price_of_half():
     assert found.equilibria["welfare"][0] == pytest.approx(7 / 8, abs=0.03)
 
 
+@pytest.mark.heavy
 def test_both_sides_of_a_double_auction_bluff_a_little():
     auction = {
         **MARKET,
@@ -88,6 +91,7 @@ def test_both_sides_of_a_double_auction_bluff_a_little():
     assert 0.005 < found.equilibria["welfare_se"][0] < 0.02
 
 
+@pytest.mark.heavy
 def test_random_seats_on_a_ring_give_the_game_of_two():
     ring = PIE | {"network": "ring(n=6)"}
     found = accord.incentives("negotiation", ring, menu=bluffs(0.75), budget=0, replicates=30, checks=30)
@@ -106,6 +110,7 @@ class Low(accord.Traitor):
         return turn.value * (1 - self.cut)
 
 
+@pytest.mark.heavy
 def test_the_search_varies_the_parameter_of_an_own_class(tmp_path):
     """Two bidders with the same value outbid each other, and the same call continues in its folder."""
     call = {"model": "market", "factors": TWO_BIDDERS | {"conduct.cut": "0.07..0.09"}, "out": tmp_path}
@@ -132,6 +137,7 @@ class Village(accord.Society):
         self.running = False
 
 
+@pytest.mark.heavy
 def test_a_society_with_two_workers():
     menu = ["honest", "silent"]
     found = accord.incentives(Village, {"network": "star(n=4)"}, menu=menu, **EXACT, workers=2)
@@ -140,6 +146,7 @@ def test_a_society_with_two_workers():
     assert found.equilibria["basin"][0] == pytest.approx(0.75, abs=0.1)
 
 
+@pytest.mark.heavy
 def test_the_roles_of_a_society_have_their_own_shares():
     pair = {"network": "path(n=2)", "parties": pd.DataFrame({"name": [0, 1], "role": ["old", "young"]})}
     found = accord.incentives(Village, pair | {"conduct": "silent"}, budget=1, replicates=2, checks=2)
@@ -147,6 +154,7 @@ def test_the_roles_of_a_society_have_their_own_shares():
     assert found.equilibria["share"].tolist() == pytest.approx([0, 0, 0.25, 0.25, 1, 1])
 
 
+@pytest.mark.heavy
 def test_a_conduct_that_cannot_act_gives_a_warning(caplog):
     with pytest.warns(SettingWarning, match="conduct=ring has no effect"):
         accord.incentives("market", TWO_BIDDERS, menu={"seller": ["honest", "ring"]}, **EXACT)

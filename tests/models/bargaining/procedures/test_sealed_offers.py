@@ -61,7 +61,7 @@ def test_step_by_step_is_the_same() -> None:
         assert quick.run().recorded() == AgreementModel.run(slow).recorded()
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_the_equilibrium_trades_as_often_and_gains_as_much_as_theory_says() -> None:
     # 2,000 draws: 4.5 standard errors, so that a right program fails once in 100,000 times; the grid costs 2e-3
     scenario = Negotiation.Scenario(**AUCTION)

@@ -129,13 +129,13 @@ def exceeds(more: NDArray[np.float64], less: NDArray[np.float64]) -> bool:
     return bool(ahead.mean() > 2.5 * ahead.std(ddof=1) / len(ahead) ** 0.5)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_annealers_leave_optima_in_which_climbers_are_caught() -> None:
     both = [got(each, each).sum(axis=1) for each in ("annealing", "stubborn")]
     assert exceeds(*both)
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_whether_to_anneal_is_a_prisoners_dilemma() -> None:
     # means: tempted .90, rewarded .84, punished .76, sucker .62
     first, second = got("stubborn", "annealing"), got("annealing", "stubborn")

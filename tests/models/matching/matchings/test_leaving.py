@@ -56,6 +56,7 @@ def test_small_differences_break_ties() -> None:
     assert model.clock > 500
 
 
+@pytest.mark.heavy
 def test_it_ends_no_later_for_a_larger_network() -> None:
     # Kanoria and others: the rounds to some tolerance are bounded whatever the size
     loose = "leaving(tolerance=1e-4)"

@@ -17,6 +17,7 @@ def test_every_new_node_makes_m_links_to_different_nodes(n: int, m: int) -> None
     assert built.m == m * (n - m)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize(("n", "m"), [(7, 2), (7, 3)])
 def test_same_law_as_networkx(n: int, m: int) -> None:
     # how often each network of 7 nodes comes out, the rare ones as one, in 2000 draws of either; a
@@ -40,6 +41,7 @@ def test_same_law_as_networkx(n: int, m: int) -> None:
     assert chi2_contingency(table).pvalue > 1e-6
 
 
+@pytest.mark.heavy
 def test_repeated_draws_are_drawn_again_as_in_networkx() -> None:
     # many repeats, and many later draws that refer to them: the hub's and the largest degree on average,
     # 500 draws of either, within 5 standard errors

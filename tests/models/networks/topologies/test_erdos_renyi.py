@@ -21,6 +21,7 @@ def test_edges_and_degrees_are_binomial() -> None:
     assert degrees.var() == pytest.approx(39 * 0.1 * 0.9, rel=0.1)
 
 
+@pytest.mark.heavy
 def test_every_pair_is_equally_likely() -> None:
     # 15 pairs, 3000 draws; a good sampler fails once in a million
     rng = np.random.default_rng(2)

@@ -10,6 +10,7 @@ def test_has_m_edges(m: int) -> None:
     assert Gnm(16, m, connected="any").build().m == m
 
 
+@pytest.mark.heavy
 def test_every_network_is_equally_likely() -> None:
     # the 15 networks of 4 nodes and 2 edges, 3000 draws; a good sampler fails once in a million
     rng = np.random.default_rng(1)

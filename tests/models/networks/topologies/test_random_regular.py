@@ -16,6 +16,7 @@ def test_every_degree_is_d(n: int, d: int) -> None:
     assert not built.adjacency.diagonal().any()
 
 
+@pytest.mark.heavy
 def test_every_pair_is_equally_likely() -> None:
     # 28 pairs of 8 nodes, 1500 draws; a good sampler fails once in a million
     rng = np.random.default_rng(1)

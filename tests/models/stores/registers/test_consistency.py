@@ -193,6 +193,7 @@ def is_last_in_some_order(seen: Operation, history: Sequence[Operation], *, over
     return False
 
 
+@pytest.mark.heavy
 @given(st.lists(operations(), max_size=6))
 @settings(deadline=None, max_examples=250)
 def test_is_what_the_definition_says(history: list[Operation]) -> None:
@@ -209,6 +210,7 @@ def test_is_what_the_definition_says(history: list[Operation]) -> None:
             assert found.operations[-1].returned == min(each.returned or 0 for each in wrong)
 
 
+@pytest.mark.heavy
 @given(st.lists(operations(), max_size=7))
 @settings(deadline=None, max_examples=200)
 def test_linearizable_is_regular_is_safe_and_loses_nothing(history: list[Operation]) -> None:
