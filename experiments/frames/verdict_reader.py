@@ -15,7 +15,7 @@ __all__ = ["JointVerdicts", "VerdictReader"]
 class JointVerdicts(NamedTuple):
     """The verdict of each run on several properties. `held` is 1 or 0, or NaN if the run did not decide them."""
 
-    held: NDArray[np.float64]
+    held: NDArray[np.floating[Any]]
     is_untested: NDArray[np.bool_]
     is_inconclusive: NDArray[np.bool_]
 
