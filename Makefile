@@ -90,7 +90,7 @@ FALLBACKS = tests/agents/party/test_lies.py tests/analysis/browser/test_mesa_pag
 	tests/models/price_ledger/test_arrays.py tests/models/test_batch_run.py
 
 test-oldest: $(VENV)-oldest/ready
-	$(VENV)-oldest/bin/python $(PYTEST) -m "not heavy" -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(FALLBACKS) $(ARGS)
+	$(VENV)-oldest/bin/python $(PYTEST) -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(FALLBACKS) $(ARGS)
 
 wheel: $(VENV)/with-uv
 	$(UV) venv --clear --python $(VENV)/bin/python $(VENV)-wheel

@@ -57,9 +57,8 @@ class Stopwatch:
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
-        self.switch_to(
-            f"{item.parent.nodeid}::{item.name}"
-        )  # xdist has appended a group to the test's own id
+        # xdist appends the name of a group to `item.nodeid`
+        self.switch_to(f"{item.parent.nodeid}::{item.name}")
 
     @pytest.hookimpl(wrapper=True)
     def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef[Any]) -> Iterator[None]:

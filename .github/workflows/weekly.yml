@@ -22,7 +22,7 @@ jobs:
           python-version: "3.15"
       - name: Install pdflatex
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends texlive-latex-recommended
-      # The runner comes with Chromium. Without one of the two programs, their tests would only be skipped.
+      # The runner comes with Chromium. If either program were missing, its tests would be skipped silently.
       - name: Check Chromium and pdflatex
         run: chromium --version && pdflatex --version && kpsewhich booktabs.sty
-      - run: make test-all PYTHON=python
+      - run: make --keep-going test-all test-oldest PYTHON=python

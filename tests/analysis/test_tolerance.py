@@ -77,6 +77,7 @@ def test_the_named_runs_show_the_failures(quorums):
                 "placement": "first",
                 "commands": 2,
                 "max_steps": 400,
+                "replicates": 3,
             },
             [[0, 2]] * 3,
             marks=pytest.mark.slow,
@@ -95,13 +96,14 @@ def test_the_named_runs_show_the_failures(quorums):
                 "witnesses": 5,
                 "pairs": 1,
                 "traitors": range(5),
+                "replicates": 3,
             },
             [[0, 2, 4], [0, 2, 4], [None] * 3],
         ),
     ],
 )
 def test_known_bounds(model, factors, expected):
-    result = sweep(model, **{"network": "complete(n=7)", "traitors": range(4)} | factors)
+    result = sweep(model, **{"network": "complete(n=7)", "traitors": range(4), "replicates": 10} | factors)
     assert read_columns(result.tolerance(), "tolerated", "safe", "proven") == expected
 
 

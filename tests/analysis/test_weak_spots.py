@@ -54,13 +54,7 @@ def test_the_first_note_says_that_random_traitors_miss_the_cut(cube):
     [
         ("price-ledger", 6, {"mechanism": "quorum(size=3)"}, "safe", 2),
         ("averaging", 10, {"rule": "w-msr(f=2)", "max_steps": 30}, "safe", 2),
-        (
-            "generals",
-            4,
-            {"protocol": "dolev-strong", "initial": "bits(p=1)", "replicates": 1},
-            "tolerated",
-            3,
-        ),
+        ("generals", 4, {"protocol": "dolev-strong", "initial": "bits(p=1)"}, "tolerated", 3),
     ],
 )
 def test_known_bounds_on_a_torus(model, side, factors, column, expected):

@@ -14,7 +14,6 @@ SAVINGS = [
 ]
 
 
-@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_fit_finds_the_propensity_of_theory(
     called: Callable[..., int], capsys: pytest.CaptureFixture[str]

@@ -12,7 +12,6 @@ Called = Callable[..., int]
 QUICK = ["network=petersen", "max_steps=20"]
 
 
-@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_plot_repeats_the_report_and_adds_requested_figures(
     study: str, called: Called, tmp_path: Path
@@ -122,7 +121,6 @@ def test_a_figure_that_was_asked_for_and_cannot_be_drawn_is_an_error(
     assert re.search(r"^accord: tolerance is not available: ", shown.err, re.MULTILINE)
 
 
-@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_opinions_under_a_trust_matrix_are_drawn(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     Path("trust.csv").write_text("0.5,0.5,0\n0.2,0.3,0.5\n0.6,0,0.4\n")
@@ -131,7 +129,6 @@ def test_opinions_under_a_trust_matrix_are_drawn(called: Called, capsys: pytest.
     assert Path("trust/figures/trajectories.png").exists()
 
 
-@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_renamed_entry_writes_files_with_the_name_that_was_typed(called: Called) -> None:
     assert called("sweep", "generals", "protocol=ben-or", "--replicates", "2", "--out", "r") == 0
@@ -141,7 +138,6 @@ def test_a_renamed_entry_writes_files_with_the_name_that_was_typed(called: Calle
     assert "not drawn again: [rounds](figures/rounds.png)" in Path("r/report.md").read_text()
 
 
-@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_figure_of_negotiations_does_not_hide_the_efficiency_of_a_market(called: Called) -> None:
     assert called("sweep", "market", "periods=1,2", "--out", "r") == 0

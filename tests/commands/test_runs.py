@@ -262,7 +262,6 @@ def test_an_output_file_that_cannot_be_written_is_reported_before_the_search(
     assert not told.out
 
 
-@pytest.mark.heavy
 def test_a_chart_too_wide_for_the_terminal_is_left_to_a_file(
     called: Called, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

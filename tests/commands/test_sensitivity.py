@@ -11,7 +11,6 @@ Called = Callable[..., int]
 SETTINGS = ["network=ring(n=4)", "max_steps=9", "traitors=0..1", "tolerance=0.01..0.5"]
 
 
-@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 @pytest.mark.filterwarnings("ignore:the response is random")
 def test_the_command_gives_the_answer_of_the_python_call(

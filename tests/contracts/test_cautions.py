@@ -109,7 +109,6 @@ def test_a_caution_of_each_origin_reaches_all_outputs(factors, tmp_path, caplog,
         check_output(printed.err + printed.out)
 
 
-@pytest.mark.heavy
 def test_the_tables_of_a_sweep_only_name_its_cautions():
     result = accord.sweep("averaging", network=["ring", "star(n=5)"], max_steps=[2, 3], seed=1)
     line = (

@@ -55,9 +55,11 @@ def _of_figure(name: str, **changes: Any) -> Result:
 
 @pytest.mark.heavy_except(
     "availability",
+    "bargaining-power",
     "best-lies",
     "deterrence",
     "dispatch",
+    "inequality",
     "locks",
     "market",
     "optimisers",

@@ -482,6 +482,7 @@ def in_memory(result: Result) -> Result:
 @pytest.mark.heavy_except(
     "availability",
     "bias",
+    "command-cost",
     "coordinated-attack",
     "dispatch-rounds",
     "flock-order",

@@ -49,7 +49,6 @@ def follow_validity_advice(settings, replicates=8):
     return advised.runs
 
 
-@pytest.mark.heavy
 def test_the_advice_on_a_broadcast_shows_which_placements_a_wheel_survives():
     runs = follow_validity_advice(
         {"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2, "initial": "bits(p=0)"}, 100

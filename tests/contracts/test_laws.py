@@ -417,7 +417,6 @@ def test_a_longer_run_begins_alike(case):
         assert longer[name][: len(column)] == near(column)
 
 
-@pytest.mark.heavy
 @law(cases(market), examples=30)
 def test_a_later_shock_does_not_change_the_first_period(case):
     arguments = case.arguments | {"periods": 2}
@@ -499,7 +498,6 @@ def test_a_seller_who_can_never_trade_changes_nothing(case):
 # The other models -----------------------------------------------------------------------------------
 
 
-@pytest.mark.heavy
 @law(cases(negotiation), examples=60)
 def test_the_accounts_of_a_negotiation_add_up(case):
     row, parties, endings = case.run.row, case.run.parties, case.run.deals.ending

@@ -424,8 +424,11 @@ def test_every_measure_is_tested() -> None:
     "bargaining-power",
     "bias",
     "clusters",
+    "command-cost",
+    "coordinated-attack",
     "decision-time",
     "dispatch",
+    "flock-order",
     "inequality",
     "ledger-entries",
     "lie-checks",
@@ -434,8 +437,11 @@ def test_every_measure_is_tested() -> None:
     "optimisers",
     "proof-cost",
     "ratification",
+    "recovery",
     "sampling",
+    "scaling",
     "shards",
+    "stale-blocks",
     "voting-power",
 )
 @pytest.mark.parametrize("name", _POINTS)

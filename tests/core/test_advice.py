@@ -234,7 +234,6 @@ def test_a_factor_applies_to_the_levels_that_have_it() -> None:
     assert sweep("averaging", factors, where="rule == 'w-msr'").runs["rule.f"].tolist() == [1, 2]
 
 
-@pytest.mark.heavy
 def test_the_name_of_a_figure_or_a_factor_can_be_plotted() -> None:
     factors = {"network": "ring", "reputation": ["none", "accusers"], "conduct": "breach", "traitors": [0, 2]}
     result = sweep("market", factors)

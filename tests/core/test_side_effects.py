@@ -103,7 +103,6 @@ def test_only_threads_that_the_block_starts_are_guarded(tmp_path):
     assert [path.name for path in tmp_path.iterdir()] == ["allowed"]
 
 
-@pytest.mark.heavy
 def test_the_garbage_collector_may_remove_a_temporary_result():
     result = sweep("averaging", max_steps=1)
     folder = result.folder

@@ -9,6 +9,8 @@ from accord.experiments.studies import studies
 from accord.experiments.studies._run_counts import RUN_COUNTS
 from accord.experiments.study import Study
 
+LARGE_PLANS = ("byzantine-threshold", "dispatch", "settlement", "settlement-networks")
+
 
 def test_each_study_has_one_page_and_one_place_in_the_index() -> None:
     assert sorted(page.stem for page in PAGES.glob("*.md")) == sorted(studies)
@@ -32,8 +34,9 @@ def test_the_index_is_current() -> None:
     assert (PAGES.parent / "results.md").read_text(encoding="utf-8") == gallery(), "run make generate"
 
 
-@pytest.mark.heavy_except("language-models")
-@pytest.mark.parametrize("name", studies)
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=pytest.mark.heavy) if name in LARGE_PLANS else name for name in studies]
+)
 def test_the_stored_numbers_of_runs_are_those_of_the_plans(name: str) -> None:
     assert RUN_COUNTS.get(name) == count_full_and_small_runs(name), "run make generate"
 

@@ -19,7 +19,7 @@ WITH_OWN_TESTS = (
     "docs/models-compared.md",
     "docs/spread.md",
 )
-# The tutorials are missing here on purpose, so that CI runs them.
+# The tutorials are left out on purpose, so that CI runs them.
 HEAVY_PAGES = (
     "docs/attacks.md",
     "docs/auctions.md",

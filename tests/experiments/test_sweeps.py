@@ -128,7 +128,7 @@ def test_pairs_run_side_by_side(walk: Any) -> None:
     assert list(zip(runs["drift"], runs["steps"], strict=True)) == [(0, 2), (1, 5)]
 
 
-@pytest.mark.heavy
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_points_that_are_left_out_have_no_runs(walk: Any, tmp_path: Path) -> None:
     factors = {"drift": [0, 1, 2], "length": [2, 3]}

@@ -29,7 +29,6 @@ def test_suggested_levels_are_valid(name: str) -> None:
             SmallSweep(playback, {each.path: suggest_levels(each, playback.scenario)}, 1)
 
 
-@pytest.mark.heavy
 def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
     playback = Playback(models["averaging"], Address("averaging", {"network": "petersen", "max_steps": "5"}))
 

@@ -25,7 +25,6 @@ def test_a_step_does_not_depend_on_earlier_steps_of_the_user(name: str) -> None:
     assert there.model.recorded() == back.model.recorded()
 
 
-@pytest.mark.heavy
 def test_play_goes_on_from_an_earlier_step() -> None:
     whole, again = opened("averaging"), opened("averaging")
     whole.go(1000)

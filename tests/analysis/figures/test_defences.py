@@ -42,7 +42,6 @@ def test_a_point_shows_the_most_harmful_attack(choice: str) -> None:
 FACTORS = {"traitors": [0, 6], "conduct": ["extreme", "equivocating"], "periods": 1}
 
 
-@pytest.mark.heavy
 def test_the_page_compares_random_with_chosen_places() -> None:
     chosen = "given(nodes=['seller 1', 'seller 2', 'seller 3', 'buyer 9', 'buyer 10', 'buyer 11'])"
     factors = {**FACTORS, "rule": "w-msr(f=21)", "placement": ["random", chosen], "faulty_servers": [0, 2]}

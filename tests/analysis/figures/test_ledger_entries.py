@@ -11,7 +11,6 @@ class Deaf(Mechanism):
         pass
 
 
-@pytest.mark.heavy
 def test_each_row_shows_the_means_of_its_share(price_ledgers, flaws):
     page = ledger_entries.page(price_ledgers)
     runs = price_ledgers.select(network="torus(rows=3, columns=3)", mechanism="quorum").runs

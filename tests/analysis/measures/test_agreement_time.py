@@ -17,7 +17,6 @@ def test_linear_averaging_stays_below_its_bound() -> None:
     assert table["messages"].tolist() == pytest.approx([2 * table["time"][0], 16 / 9 * table["time"][1]])
 
 
-@pytest.mark.heavy
 def test_meetings_are_counted_in_steps_of_one_meeting_for_each_party() -> None:
     result = sweep(
         "averaging",

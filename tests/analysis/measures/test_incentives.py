@@ -24,7 +24,6 @@ def test_only_the_strong_buyer_gains_from_a_large_lie():
     assert table["temptation_of_buyer"].notna().tolist() == [True] * 3 + [False] * 3
 
 
-@pytest.mark.heavy
 def test_no_bidder_gains_in_a_second_price_auction():
     auction = {**TRUTHFUL, "valuation": "private-values(buyers=3)", "institution": "second-price"}
     lies = ["misreport(factor=0.5)", "misreport(factor=2)"]

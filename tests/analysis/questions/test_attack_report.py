@@ -93,7 +93,6 @@ def _stalled_by_random(_: Response, runs: pd.DataFrame) -> Outcome:
     return Outcome(pd.Series(0.0, index=runs.index).mask(stalled), True, {"inconclusive": stalled})
 
 
-@pytest.mark.heavy
 def test_a_delay_beyond_the_limit_is_a_lower_bound() -> None:
     # a traitor that says something new in each step keeps the others moving; honest parties agree in a few steps
     point = {"network": "complete(n=4)", "traitors": 1, "conduct": ["random", "silent"], "max_steps": 60}

@@ -150,7 +150,7 @@ def test_the_label_of_lies_says_that_it_counts_only_deals():
     assert find_result_title("lies", [*totals, "lies_of_deals"]) == "Lies"  # the user's own reporter
 
 
-@pytest.mark.heavy
+@pytest.mark.slow
 def test_the_assumptions_end_with_the_call_that_tests_them(bluffs):
     assert str(bluffs.summary()).endswith('Test them: result.robustness("realised_efficiency")')
     assert str(bluffs.summary("deal_share")).endswith('Test them: result.robustness("deal_share")')

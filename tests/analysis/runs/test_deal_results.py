@@ -38,7 +38,6 @@ def test_the_same_parties_are_compared_with_a_run_without_traitors(
         assert usual[efficiency] == pytest.approx(honest.outcome()[efficiency], abs=1e-6)
 
 
-@pytest.mark.heavy
 def test_a_cheated_market_is_told_with_its_losses() -> None:
     model = Market(**CHEATED).run()
     assert model.verdict.story == "By step 20, there were 112 deals: 40 kept, 72 broken."

@@ -55,7 +55,6 @@ def test_an_attack_has_names() -> None:
     assert found.table.loc[0, ["network", "conduct"]].tolist() == ["Clique", "Mute"]
 
 
-@pytest.mark.heavy
 def test_a_sensitivity_analysis_has_names(tmp_path: Path) -> None:
     factors = {"network": NETWORKS, "max_steps": [1, 2]}
     found = accord.sensitivity("averaging", factors, "nodes", method="morris", samples=10, out=tmp_path)

@@ -32,7 +32,7 @@ def test_a_range_and_missing_intervals() -> None:
     assert not unknown.any()
 
 
-@pytest.mark.heavy
+@pytest.mark.slow
 def test_chance_misleads_in_at_most_5_percent_of_tables() -> None:
     drawn = np.random.default_rng(1).normal(size=(150, 20))
     wrong = [

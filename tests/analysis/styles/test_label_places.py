@@ -74,7 +74,6 @@ def test_a_scene_shows_what_each_party_asks_for(name: str) -> None:
         assert asked <= {label["name"] for label in media["option"]["series"][0]["data"]}
 
 
-@pytest.mark.heavy
 def test_all_families_keep_their_names() -> None:
     model = Matching(network="florentine-families", matching="leaving", rng=1).run()
     page, names = model.plot(), set(model.network.node_labels)

@@ -41,7 +41,6 @@ def test_options_and_methods_of_seaborn_arrange_the_grid(result: accord.Result) 
     assert grid.refline(y=0.5).set(ylim=(0, 2)).ax.get_ylim() == (0, 2)
 
 
-@pytest.mark.heavy
 def test_levels_that_are_no_finite_numbers_are_names() -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": [None, 3]})
     ax = result.plot("steps").ax

@@ -100,7 +100,6 @@ def test_arguments_that_do_not_fit_are_refused(
         result.plot(*columns, **options)
 
 
-@pytest.mark.heavy
 def test_the_factor_of_the_colours_is_not_the_default_axis(result: Result) -> None:
     assert draw(result.select(network="petersen"), "steps", by="traitors").ax.get_xlabel() == "Rule"
 
@@ -196,7 +195,6 @@ def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[
         assert flaws(result.plot("steps", by="network", width=3.4).figure) == []
 
 
-@pytest.mark.heavy
 def test_a_list_of_results_and_their_paired_differences() -> None:
     factors = {"conduct": "breach", "traitors": [0, 2, 8], "periods": 1}
     result = accord.sweep("market", factors, replicates=3, record=())

@@ -8,7 +8,6 @@ from accord.models import Exchange
 from scipy import stats
 
 
-@pytest.mark.heavy
 def test_wealth_condenses_without_a_tax() -> None:
     # Chakraborti (2002); Boghosian, Johnson and Marcq (2015)
     model = Exchange(exchange="yard-sale(stake=0.5)", network="complete(n=10)", max_steps=1500, rng=1).run()

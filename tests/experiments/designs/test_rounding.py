@@ -84,7 +84,6 @@ def test_a_folder_with_unrounded_points_still_grows(tmp_path: Path, monkeypatch:
     assert old["surplus"].tolist() == new["surplus"].tolist()
 
 
-@pytest.mark.heavy
 def test_sensitivity_and_fit_round_too(tmp_path: Path) -> None:
     (setting,) = settings_of(Market, {"tax": "0..1"}, (), {})
     assert setting.design(Market, np.array([[0.123], [0.5]]), [{}]).levels["tax"] == (0.12, 0.5)

@@ -241,7 +241,6 @@ main(sys.argv[1:])
 """
 
 
-@pytest.mark.heavy
 def test_a_scheduler_without_accord_is_reported(walks: Any, tmp_path: Path) -> None:
     local = "--host 127.0.0.1 --port 0 --dashboard-address 127.0.0.1:0 --no-dashboard --scheduler-file"
     file = tmp_path / "scheduler.json"

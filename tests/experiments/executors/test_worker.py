@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import cloudpickle
-import pytest
 from accord.experiments.executors.block import Job
 from accord.experiments.executors.module_state import ModuleState
 from accord.experiments.executors.parcel import Parcel
@@ -35,7 +34,6 @@ class Loud(AgreementModel):
 """
 
 
-@pytest.mark.heavy
 def test_a_worker_serves_one_block_and_ends_with_its_parent(tmp_path: Path) -> None:
     (tmp_path / "loud.py").write_text(LOUD)
     model: Any = load_model(f"{tmp_path}/loud.py:Loud")

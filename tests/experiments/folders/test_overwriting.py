@@ -121,7 +121,6 @@ def test_a_dry_run_renames_nothing(capsys: pytest.CaptureFixture[str]) -> None:
     assert not renamed()
 
 
-@pytest.mark.heavy
 def test_recorded_answers_stay_and_no_request_is_wasted(caplog: pytest.LogCaptureFixture) -> None:
     def ask(model: str, deadline: int) -> Result:
         factors = {"tactic": f"language-model(model={model})", "deadline": deadline}

@@ -335,7 +335,6 @@ def test_a_dict_with_a_name_stays_a_dict_in_a_study_and_a_report(door, corridor)
         assert tomllib.loads(archive.read(name).decode())["factors"]["door"] == [door]
 
 
-@pytest.mark.heavy
 def test_a_class_of_agents_gets_its_tuple(corridor):
     factors = {"rule": "corridor.py:Walker", "rule.door": [(9, 0), (3, 0)], "max_steps": 1, "network": "ring"}
     sweep_half("averaging", factors)

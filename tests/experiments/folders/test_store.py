@@ -43,7 +43,7 @@ def whole(plan: Plan) -> Result:
     return sweep(plan.model, {"drift": [0.0, 1.0, 2.0]}, replicates=4)
 
 
-@pytest.mark.heavy
+@pytest.mark.heavy_except("100")
 @pytest.mark.parametrize("per_shard", [5, 100])
 def test_a_store_that_is_left_at_any_time_is_gone_on_with(
     plan: Plan, whole: Result, tmp_path: Path, monkeypatch: Any, per_shard: int

@@ -11,6 +11,7 @@ from accord.experiments.maintenance.corrections import CORRECTIONS
 from accord.models import Averaging
 
 HEAVY = [("a", "b", 5), ("b", "c", 1)]
+EQUILIBRIUM = {"domain": "pie", "tactic": "equilibrium", "information": "complete", "deadline": 3}
 TRUST = [[[0, 0.99, 0.01], [0.5, 0.5, 0], [0.5, 0, 0.5]]]
 
 
@@ -31,10 +32,13 @@ def aged(folder: Path) -> None:
             {"rule": ["linear", "voter"], "network": ["ring(n=3)", HEAVY]},
             "random-neighbours",
         ),
+        ("averaging", {"network": [[*HEAVY, ("a", "a", 3)]]}, "self-weights"),
         ("averaging", {"rule": "voter"}, None),
         ("averaging", {"weights": TRUST}, None),
         ("biased-averaging", {"controller": "average-estimator", "kind": "sensor"}, "measured-opinions"),
         ("biased-averaging", {"kind": "sensor"}, None),
+        ("negotiation", {**EQUILIBRIUM, "break_off": 0.1}, "break-off"),
+        ("negotiation", EQUILIBRIUM, None),
         ("negotiation", {"discounting": "deals"}, "one-answer"),
         ("negotiation", {"domain": "trade", "network": [[("seller", "buyer")]]}, "named-roles"),
         ("negotiation", {"domain": "trade", "network": [[("buyer", "seller")]]}, None),

@@ -260,7 +260,6 @@ def test_files_without_checksums_are_named(folder: Path, caplog: pytest.LogCaptu
     ]
 
 
-@pytest.mark.heavy
 def test_copies_of_the_users_files_are_checked(tmp_path: Path, walks_file: Path) -> None:
     ring = tmp_path / "ring.csv"
     ring.write_text("a,b\nb,c\nc,a\n")

@@ -1,11 +1,9 @@
 """The study of alternatives: further buyers and invented offers pay, and signatures stop only the latter lie."""
 
-import pytest
 from accord.analysis.measures.alternatives import alternatives
 from accord.analysis.measures.balanced_outcomes import balanced_outcomes
 
 
-@pytest.mark.heavy
 def test_its_small_size_shows_the_expected_gains(small) -> None:
     result = small("alternatives")
     assert set(result.runs["status"]) == {"ok"}

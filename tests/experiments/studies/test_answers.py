@@ -81,8 +81,22 @@ def test_a_pooled_mean_is_noticed() -> None:
     assert _strangers("from 0.33 to 100 %, and 0.665 on average", np.array([0.3301, 1])) == ["0.665"]
 
 
-@pytest.mark.heavy_except("stale-blocks")
-@pytest.mark.parametrize("name", studies)
+_LONG_STUDIES = (
+    "byzantine-threshold",
+    "collusion",
+    "nemesis",
+    "read-quorums",
+    "reputation",
+    "settlement",
+    "stable-wages",
+    "truncation",
+)
+
+
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(name, marks=pytest.mark.heavy) if name in _LONG_STUDIES else name for name in studies],
+)
 def test_the_first_screen_of_a_study_has_an_answer_of_cells_and_no_caution(name: str, small) -> None:
     study, answer = studies[name], studies[name].answer
     if name in _NAMED:

@@ -16,7 +16,6 @@ def test_its_design_is_complete() -> None:
         assert there == set(range(n))  # the result is obvious if all servers have crashed
 
 
-@pytest.mark.heavy
 def test_its_small_size_finds_the_formulas(small) -> None:
     table = availability(small("availability").runs)
     assert table["available"].to_numpy() == pytest.approx(table["formula"].to_numpy())

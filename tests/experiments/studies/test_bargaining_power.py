@@ -1,13 +1,11 @@
 """The study of bargaining power: the shares on a network depend on the institution."""
 
-import pytest
 from accord.analysis.measures.bargaining_power import bargaining_power
 from accord.experiments.studies import studies
 
 STUDY = studies["bargaining-power"]
 
 
-@pytest.mark.heavy
 def test_its_small_size_shows_the_expected_shares(small) -> None:
     result = small("bargaining-power")
     assert set(result.runs["status"]) == {"ok"}

@@ -1,11 +1,9 @@
 """The study of Ben-Or's protocol: the number of rounds is between the best and the worst case."""
 
-import pytest
 from accord.analysis.measures.consensus_rounds import consensus_rounds
 from accord.experiments.studies import studies
 
 
-@pytest.mark.heavy
 def test_its_small_size_lies_between_the_exact_means(small) -> None:
     study = studies["ben-or"]
     assert {"earliest", "random", "blind", "omniscient"} <= set(study.factors["scheduler"])

@@ -1,10 +1,8 @@
 """The study of biases: one integrator for a constant bias, two for a growing one."""
 
-import pytest
 from accord.analysis.measures.bias import bias
 
 
-@pytest.mark.heavy
 def test_its_small_size_shows_the_answer(small) -> None:
     result = small("bias")
     assert set(result.runs["status"]) == {"ok"}

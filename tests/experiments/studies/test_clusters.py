@@ -1,10 +1,8 @@
 """The study of bounded confidence: fewer clusters with a greater confidence bound."""
 
-import pytest
 from accord.analysis.measures.clusters import clusters
 
 
-@pytest.mark.heavy
 def test_its_small_size_has_the_expected_numbers_of_clusters(small) -> None:
     table = clusters.of(small("clusters"))
     hegselmann_krause = table[table["theory"].notna()]

@@ -6,7 +6,6 @@ from accord.experiments.studies import studies
 from accord.experiments.studies._deterrence_search import worst
 
 
-@pytest.mark.heavy
 def test_a_deposit_takes_the_gain_of_three_late_thefts() -> None:
     study = studies["deterrence"].at_small_size()
     table = deterrence.of(study.but(factors={"conduct": "breach(start=28, lure=true)"}).run()).set_index(

@@ -16,7 +16,6 @@ def test_its_design_is_complete() -> None:
     assert STUDY.factors["case"] == "ieee(case30)"
 
 
-@pytest.mark.heavy
 def test_its_small_size_shows_the_effect_of_trimming(small) -> None:
     result = small("dispatch")
     assert len(result.runs) == 24 + 14  # 14 control runs

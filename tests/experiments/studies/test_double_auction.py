@@ -1,6 +1,5 @@
 """The study of the sealed double auction: its design, and the formula at its small size."""
 
-import pytest
 from accord.analysis.measures.bilateral_trade import bilateral_trade
 from accord.experiments.studies import studies
 
@@ -14,7 +13,6 @@ def test_the_procedure_and_both_tactics_have_the_same_k() -> None:
     assert (runs["procedure.k"] == runs["rivals.k"]).all()
 
 
-@pytest.mark.heavy
 def test_its_small_size_is_near_the_formula(small) -> None:
     # 50 runs at each of five points; with five standard errors, a correct program fails about once in 100,000 tests
     table = bilateral_trade(small("double-auction").runs)

@@ -1,10 +1,8 @@
 """The study `double-spending`: its results match theory."""
 
-import pytest
 from accord.analysis.measures.double_spending import double_spending
 
 
-@pytest.mark.heavy
 def test_its_small_size_matches_theory(small) -> None:
     result = small("double-spending")
     assert set(result.runs["status"]) == {"ok"}

@@ -1,7 +1,6 @@
 """The study of flocks: noise destroys the common direction."""
 
 import numpy as np
-import pytest
 from accord.analysis.measures.flock_order import flock_order
 from accord.models import Swarm
 
@@ -14,7 +13,6 @@ def test_its_small_size_shows_the_answer(small) -> None:
     assert calm.min() > wild.max()
 
 
-@pytest.mark.heavy
 def test_one_traitor_turns_a_flock_that_stays_aligned() -> None:
     angles = []
     for seed in range(4):

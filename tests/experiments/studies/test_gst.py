@@ -1,12 +1,10 @@
 """The study of stabilisation: runs are always safe, and parties decide soon after message delays are bounded."""
 
 import numpy as np
-import pytest
 from accord.analysis.measures.decision_time import decision_time
 from accord.experiments.studies import studies
 
 
-@pytest.mark.heavy
 def test_its_small_size_is_safe_and_decides_after_stabilisation(small) -> None:
     study = studies["gst"]
     assert study.replicates >= 100

@@ -1,12 +1,10 @@
 """The study of locks: all are safe except the broken one, and queues are fair."""
 
-import pytest
 from accord.agents.locks import locks as catalogue
 from accord.analysis.measures.locks import locks
 from accord.experiments.studies import studies
 
 
-@pytest.mark.heavy
 def test_its_small_size_shows_which_locks_are_safe_and_fair(small) -> None:
     study = studies["locks"]
     assert set(study.factors["lock"]) == set(catalogue)

@@ -1,6 +1,5 @@
 """The study of Merkle proofs: every lie is detected with at most log2 B + 1 hashes."""
 
-import pytest
 from accord.analysis.measures.proof_cost import proof_cost
 from accord.experiments.studies import studies
 
@@ -13,7 +12,6 @@ def test_its_design_is_complete() -> None:
     assert max(keys) >= 10**6
 
 
-@pytest.mark.heavy
 def test_its_small_size_detects_every_lie_at_the_expected_cost(small) -> None:
     result = small("merkle")
     assert set(result.runs["status"]) == {"ok"}

@@ -1,9 +1,6 @@
 """The study of opposition: random offers lose possible gains, and concession tactics lose fewer."""
 
-import pytest
 
-
-@pytest.mark.heavy
 def test_its_small_size_shows_the_lost_gains(small) -> None:
     result = small("opposition")
     runs = result.runs

@@ -1,10 +1,8 @@
 """The study `scaling`: only shards become faster with more nodes."""
 
-import pytest
 from accord.analysis.measures.scaling import scaling
 
 
-@pytest.mark.heavy
 def test_only_shards_become_faster(small) -> None:
     result = small("scaling")
     assert set(result.runs["status"]) == {"ok"}

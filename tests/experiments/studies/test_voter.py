@@ -1,10 +1,8 @@
 """The study of the voter model: exact times on complete networks."""
 
-import pytest
 from accord.analysis.measures.agreement_time import agreement_time
 
 
-@pytest.mark.heavy
 def test_its_small_size_contains_the_exact_times(small) -> None:
     table = agreement_time.of(small("voter"))
     exact = table[table["theory"].notna()]

@@ -4,7 +4,6 @@ import pytest
 from accord.analysis.measures.inequality import inequality
 
 
-@pytest.mark.heavy
 def test_its_small_size_comes_near_theory(small) -> None:
     result = small("wealth")
     table = inequality(result.runs).set_index(["network", "traitors"])

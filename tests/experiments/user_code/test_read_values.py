@@ -151,10 +151,14 @@ def test_a_value_without_a_checksum_is_left_to_the_repeats(script: Script) -> No
     [
         ("Mover.seen", ("", "self.opinion = len(self.seen); self.seen.add(self.opinion)", "seen = set()"), 1),
         ("rng", ("rng = np.random.default_rng(1)", "self.opinion = rng.random()"), 1),
-        ("Mover.seen", ("", "self.opinion = self.seen[len(self.seen)] = len(self.seen)", "seen = {}"), 2),
+        pytest.param(
+            "Mover.seen",
+            ("", "self.opinion = self.seen[len(self.seen)] = len(self.seen)", "seen = {}"),
+            2,
+            marks=pytest.mark.heavy,
+        ),
     ],
 )
-@pytest.mark.usefixtures("copied_workers")
 def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, workers: int) -> None:
     module = script(*cells)
     with pytest.warns(SettingWarning, match=f"the runs change {name}, and repeated runs give different"):

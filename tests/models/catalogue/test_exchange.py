@@ -374,7 +374,6 @@ def test_a_liar_is_caught_by_the_honest_only() -> None:
         assert set(model.caught) == {1}  # the first meets nobody but the second
 
 
-@pytest.mark.heavy
 def test_placements_that_try_several_take_the_one_that_costs_the_honest_most() -> None:
     model = run(
         exchange=PRICED, network="complete(n=6)", traitors=1, conduct="silent", placement="worst(draws=6)"

@@ -256,7 +256,6 @@ def test_whatever_happens_safety_holds(data: st.DataObject) -> None:
 # Replay
 
 
-@pytest.mark.heavy
 def test_it_is_made_again_and_shrunk() -> None:
     model = split("colluding", 7, 2, 4)
     again = Schedule.of(model).replay(model)

@@ -353,7 +353,6 @@ def test_parameters_and_model_reporters_keep_their_names():
 
 
 @pytest.mark.heavy
-@pytest.mark.usefixtures("copied_workers")
 def test_two_workers_give_equal_deals():
     one, two = (
         accord.sweep(Shop, {"max_steps": 3}, replicates=4, record=["deals"], workers=workers, progress=False)

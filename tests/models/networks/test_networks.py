@@ -74,7 +74,6 @@ def test_invalid_input_is_refused(choice: Any, parameters: dict[str, Any], told:
     assert "\n" not in str(error.value)
 
 
-@pytest.mark.heavy
 def test_importing_it_loads_nothing_heavy() -> None:
     code = "import sys, accord.models.networks; print(*sys.modules)"
     loaded = subprocess.run(

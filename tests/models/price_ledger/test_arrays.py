@@ -67,7 +67,8 @@ def has_used_arrays(model):
     return "rounds" not in vars(model)
 
 
-@pytest.mark.heavy
+@pytest.mark.slow
+@pytest.mark.heavy_except("quorum")
 @pytest.mark.parametrize("mechanism", COMPILED)
 @settings(max_examples=120, deadline=None)
 @given(random=st.randoms(use_true_random=True))

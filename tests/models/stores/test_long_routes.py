@@ -58,7 +58,6 @@ def test_raft_answers_on_a_grid_of_90():
     assert outcome["reigns"] < 12
 
 
-@pytest.mark.heavy
 def test_random_requests_do_not_multiply():
     liars = {"traitors": 4, "conduct": "random", "allow_below_bound": True}
     run = Disks(network="torus(n=16)", relay=True, max_events=50_000, rng=1, **liars).run()

@@ -369,7 +369,7 @@ garbage = st.one_of(
 )
 
 
-@pytest.mark.heavy
+@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(st.data())
 def test_it_survives_garbage(data: st.DataObject) -> None:

@@ -127,7 +127,6 @@ def test_a_large_threshold_is_not_enumerated() -> None:
 systems = st.lists(st.frozensets(st.integers(0, 5), min_size=1), min_size=1, max_size=5)
 
 
-@pytest.mark.heavy
 @given(systems, st.integers(0, 3), st.sampled_from(Purpose))
 @settings(deadline=None, max_examples=300)
 def test_is_what_the_definition_says(sets: list[frozenset[int]], f: int, purpose: Purpose) -> None:

@@ -34,7 +34,6 @@ def test_a_party_can_be_named_like_a_role(names):
     assert found.query("strategy != 'honest'")["share"].tolist() == pytest.approx([0.25])
 
 
-@pytest.mark.heavy
 def test_a_payoff_of_zero_is_exact():
     assert "e-30" not in str(solve_trade(("farm", "mill", "shop"), 0))
 

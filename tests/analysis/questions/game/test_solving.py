@@ -154,7 +154,6 @@ def test_the_roles_of_a_society_have_their_own_shares():
     assert found.equilibria["share"].tolist() == pytest.approx([0, 0, 0.25, 0.25, 1, 1])
 
 
-@pytest.mark.heavy
 def test_a_conduct_that_cannot_act_gives_a_warning(caplog):
     with pytest.warns(SettingWarning, match="conduct=ring has no effect"):
         accord.incentives("market", TWO_BIDDERS, menu={"seller": ["honest", "ring"]}, **EXACT)

@@ -74,7 +74,7 @@ def test_a_bluff_can_pay_for_a_receiver_but_not_for_a_proposer() -> None:
     assert changes["deferred-acceptance"] <= 1e-9 < 1 < changes[SECOND]
 
 
-@pytest.mark.heavy
+@pytest.mark.slow
 def test_the_temptation_is_positive_only_for_a_receiver() -> None:
     factors = {"parties": PEOPLE, "roles": {"O": "seller", "*": "buyer"}, "procedure": "deferred-acceptance"}
     limit = "attribute(name=limit)"
