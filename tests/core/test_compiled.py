@@ -7,6 +7,7 @@ import sys
 from types import SimpleNamespace
 
 import pytest
+from accord.core.compiled import QUIET, is_fast
 from accord.core.loop_cache import is_cached
 from accord.models import Averaging
 
@@ -232,3 +233,15 @@ def test_functions_of_users_are_not_stored_next_to_their_files(tmp_path, monkeyp
     assert form(imported(f"{tmp_path}/mine/mine.py:Half")())[0] is not None
     assert [each.name for each in (tmp_path / "mine").iterdir()] == ["mine.py"]
     assert [*(tmp_path / "configuration").rglob("*.nbi")]
+
+
+def test_a_broken_numba_causes_a_warning_unless_the_process_is_quiet(monkeypatch):
+    monkeypatch.setattr("accord.core.compiled.is_enabled", lambda: True)
+    monkeypatch.setitem(sys.modules, "numba", None)  # its import now fails
+    is_fast_without_cache = is_fast.__wrapped__
+    monkeypatch.setenv(QUIET, "1")
+    assert not is_fast_without_cache()
+
+    monkeypatch.delenv(QUIET)
+    with pytest.warns(RuntimeWarning, match="numba is installed but its import fails"):
+        assert not is_fast_without_cache()

@@ -5,7 +5,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from accord.core.signatures import read_annotations, read_signature
 
+HEADER = "" if sys.version_info >= (3, 14) else "from __future__ import annotations"
 SCRIPT = """
 import dataclasses, functools
 import accord, mesa
@@ -64,9 +66,15 @@ if __name__ == "__main__":
 
 @pytest.mark.heavy
 def test_models_and_agents_with_unresolved_hints_run_with_one_and_two_workers(tmp_path: Path) -> None:
-    header = "" if sys.version_info >= (3, 14) else "from __future__ import annotations"
-    (tmp_path / "farms.py").write_text(header + SCRIPT)
+    (tmp_path / "farms.py").write_text(HEADER + SCRIPT)
     finished = subprocess.run(
         [sys.executable, "farms.py"], cwd=tmp_path, capture_output=True, text=True, check=False
     )
     assert finished.returncode == 0, finished.stderr
+
+
+def test_one_unresolved_hint_turns_all_hints_into_strings() -> None:
+    names = {}
+    exec(f"{HEADER}\ndef sow(size: int, soil: Missing): ...", names)
+    assert read_annotations(names["sow"]) == {"size": "int", "soil": "Missing"}
+    assert str(read_signature(names["sow"])) == "(size: 'int', soil: 'Missing')"

@@ -131,6 +131,12 @@ def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
     assert "The network has 4 nodes and 6 links." in servers.tolerance().latex()
 
 
+def test_a_part_of_the_tolerance_table_counts_its_settings(servers):
+    table = servers.tolerance()
+    assert "The table shows" not in table.latex()
+    assert "The table shows 1 of 2 settings." in table.head(1).latex()
+
+
 @pytest.mark.heavy
 @needs_pdflatex
 def test_a_wide_table_uses_both_columns(servers, ledger, tmp_path):

@@ -210,6 +210,13 @@ def test_a_broken_deal_moves_something_only_without_escrow(thief, gains):
     assert pair[0].remembered[1].partner == pair[1].unique_id
 
 
+def test_a_conduct_breaks_a_deal_that_the_agent_would_honour():
+    buyer, seller = people()
+    seller.conduct = "breach"
+    seller.honours = lambda deal: True
+    assert bargain(buyer, seller, 80, 20, **PRICES).broken_by == (seller,)
+
+
 def test_each_call_draws_one_number():
     buyer, seller = people()
     buyer.tactic, seller.conduct = "random", "breach(p=0.5)"

@@ -33,3 +33,9 @@ def test_the_traitors_take_the_nodes_that_the_victim_hears(placement, expected):
 def test_ties_do_not_follow_the_numbering():
     pairs = {tuple(place(Around(), network("ring(n=5)"), 2, seed)) for seed in range(40)}
     assert pairs == {(0, 2), (1, 3), (2, 4), (0, 3), (1, 4)}
+
+
+def test_a_witness_is_not_the_victim_even_if_the_others_hear_only_one_node():
+    placement = Around().with_witnesses([0])
+    star = network(nx.star_graph(2))
+    assert [place(placement, star, 1, seed) for seed in range(20)] == [[0]] * 20
