@@ -5,6 +5,7 @@ the run's own witnesses, and decides on the graph whether a set of traitors leav
 """
 
 from collections.abc import Callable, Iterator
+from functools import partial
 from itertools import combinations, pairwise
 
 import accord
@@ -21,7 +22,11 @@ Rule = Callable[[Neighbours, set[int], set[int]], bool]
 
 def measure() -> Iterator[str]:
     """Yield each cell in which the two differ, and then the number of equal cells."""
-    rules: dict[str, Rule] = {"quorum(size=2)": _stalls_quorum, "signed-quorum": _stalls_signed_quorum}
+    rules: dict[str, Rule] = {
+        "quorum(size=2)": partial(_stalls_quorum, size=2),
+        "quorum(size=3)": partial(_stalls_quorum, size=3),
+        "signed-quorum": _stalls_signed_quorum,
+    }
     equal_cells = 0
     for seed in range(NETWORKS):
         graph = _draw_clusters(np.random.default_rng(seed))
@@ -64,10 +69,10 @@ def _count_tolerated(neighbours: Neighbours, witness_sets: list[set[int]], stall
     return MOST_TRAITORS
 
 
-def _stalls_quorum(neighbours: Neighbours, witnesses: set[int], silent: set[int]) -> bool:
+def _stalls_quorum(neighbours: Neighbours, witnesses: set[int], silent: set[int], size: int) -> bool:
     voters = witnesses - silent
     waiting = neighbours.keys() - voters - silent
-    while convinced := {node for node in waiting if len(neighbours[node] & voters) >= 2}:
+    while convinced := {node for node in waiting if len(neighbours[node] & voters) >= size}:
         voters |= convinced
         waiting -= convinced
     return bool(waiting)

@@ -77,11 +77,9 @@ def may_tell_truth(factors: Mapping[str, Any]) -> bool:
 
 
 def may_cut_mechanism(factors: Mapping[str, Any], mechanism: str) -> bool:
-    """Return whether the placement `cut` may meet a mechanism of `price-ledger`, under `quorum` with one traitor."""
+    """Return whether the placement `cut` may meet a mechanism of `price-ledger`."""
     placements = [levels for factor, levels in factors.items() if factor.partition(".")[0] == "placement"]
     mechanisms = {_get_name(level) for level in factors.get("mechanism", ["quorum"])}
-    if mechanism == "quorum" and 1 not in factors.get("traitors", [1]):
-        return False
     return mechanism in mechanisms and "cut" in str(placements)
 
 

@@ -7,10 +7,11 @@ stays honest, unless it lies in a smaller cut and the traitors are too few to cu
 ``placement="weak-spots"`` includes this placement.
 **Quorums.** Two mechanisms of `price-ledger` can stall without such a cut. If silent traitors would not stall a run at
 the nodes above, they look for others. Under `signed-quorum`, they hide at least half of the witnesses from one server,
-with a smaller cut and, if needed, some witnesses on its side. Under `quorum`, a single traitor takes a node without
-whose vote somebody never gets `size` votes. If the run stalls even without traitors, they stay where they are.
+with a smaller cut and, if needed, some witnesses on its side. Under `quorum`, they take nodes without whose votes
+somebody never gets `size` votes. If the run stalls even without traitors, they stay where they are.
 **Limit.** If the network is complete and has no witnesses, or if somebody is cut off anyway, the nodes are random.
-Under `quorum`, all nodes are tried only for exactly one traitor, and on networks of up to 300 nodes.
+Under `quorum`, they try all sets of nodes, but only if there are at most 300 nodes, and the number of nodes times the
+number of sets is at most a million. This allows two traitors among 126 nodes, three among 50, and four among 31.
 **Cost.** Runs with the same network and witnesses share the search for the smallest cuts. It takes less than a second
 on a small world of 1,000 nodes, and on ``erdos-renyi(n=300, p=0.3)``.
 **Names.** Minimum vertex cut, separator.

@@ -6,6 +6,9 @@ traitors to such nodes, unless their silence stalls it where they are, or it sta
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
+from itertools import combinations
+from math import comb
 
 import numpy as np
 from numpy.typing import NDArray
@@ -23,9 +26,12 @@ from ..placements.spare_witnesses import SpareWitnesses
 from ..placements.worst import Worst
 from .scenario import PriceLedgerScenario
 
-__all__ = ["aim_at_stall", "looks_for_stalls"]
+__all__ = ["aim_at_stall", "can_try_all_sets", "looks_for_stalls"]
 
 _MAX_TRIED_NODES = 300
+_MAX_NODES_TIMES_SETS = (
+    1_000_000  # this allows two traitors among 126 nodes, three among 50, and four among 31
+)
 _MAX_ORIGINS = 12  # a cut that hides half of the witnesses escapes so many random ones once in 4,096 searches
 
 
@@ -36,9 +42,13 @@ def looks_for_stalls(scenario: PriceLedgerScenario) -> bool:
         placement = placement.of
     if type(placement) is not Cut:
         return False
-    if type(scenario.mechanism) is Quorum:  # a subclass may follow another rule
-        return scenario.traitors == 1
-    return type(scenario.mechanism) is SignedQuorum and scenario.traitors > 0
+    # a subclass may follow another rule
+    return type(scenario.mechanism) in (Quorum, SignedQuorum) and scenario.traitors > 0
+
+
+def can_try_all_sets(nodes: int, traitors: int) -> bool:
+    """Return whether a network is small enough to try every set of traitors for a stall of `quorum`."""
+    return nodes <= _MAX_TRIED_NODES and nodes * comb(nodes, traitors) <= _MAX_NODES_TIMES_SETS
 
 
 def aim_at_stall(
@@ -55,7 +65,7 @@ def aim_at_stall(
     spared = list(witnesses) if scenario.placement.spares_sender else []
     search = _Search(network, witnesses, spared, traitors.tolist(), rng)
     if isinstance(scenario.mechanism, Quorum):
-        spot = search.find_blocking_node(scenario.mechanism.size)
+        spot = search.find_blocking_nodes(scenario.mechanism.size)
     else:
         spot = search.find_hiding_cut()
     if spot is None:
@@ -63,6 +73,16 @@ def aim_at_stall(
 
     others = np.setdiff1d(np.arange(network.n), [*spot.nodes, *spot.victims, *spared])
     return np.concatenate([spot.nodes, rng.permutation(others)])[: len(traitors)].astype(np.intp)
+
+
+@lru_cache(maxsize=8)
+def _tabulate_sets(n: int, members: int) -> NDArray[np.bool_]:
+    """Return a matrix, (n, sets), whose columns mark all sets of nodes with this number of members."""
+    sets = np.array(list(combinations(range(n), members)))
+    is_member = np.zeros((n, len(sets)), dtype=bool)
+    is_member[sets.T, np.arange(len(sets))] = True
+    is_member.flags.writeable = False
+    return is_member
 
 
 @dataclass(frozen=True)
@@ -75,28 +95,37 @@ class _Search:
     drawn: Sequence[int]
     rng: np.random.Generator
 
-    def find_blocking_node(self, size: int) -> WeakSpot | None:
-        """Return a random node without whose vote somebody never gets a quorum; None to keep the drawn one."""
+    def find_blocking_nodes(self, size: int) -> WeakSpot | None:
+        """Return random nodes without whose votes somebody never gets a quorum; None to keep the drawn ones."""
         n = self.network.n
-        if n > _MAX_TRIED_NODES:
+        if not can_try_all_sets(n, len(self.drawn)):
+            return None
+        is_drawn = np.isin(np.arange(n), self.drawn)
+        nobody = np.zeros(n, dtype=bool)
+        if self._mark_stalls(np.column_stack([is_drawn, nobody]), size).any():
             return None
 
-        # All cases spread side by side. In column k, node k is silent, and in the last column, nobody is.
-        is_honest = ~np.eye(n, n + 1, dtype=bool)
-        has_voted = is_honest & np.isin(np.arange(n), self.witnesses)[:, None]
-        heard = self._build_links(silent=())
+        is_silent = _tabulate_sets(n, len(self.drawn))
+        is_allowed = ~is_silent[list(self.spared)].any(axis=0)
+        blocking = np.flatnonzero(is_allowed & self._mark_stalls(is_silent, size))
+        if not len(blocking):
+            return None
+        chosen = self.rng.choice(blocking)
+        return WeakSpot(np.flatnonzero(is_silent[:, chosen]).tolist())
+
+    def _mark_stalls(self, is_silent: NDArray[np.bool_], size: int) -> NDArray[np.bool_]:
+        """Mark the columns of `is_silent`, (n, sets), in which some honest server never gets a quorum."""
+        is_witness = np.isin(np.arange(self.network.n), self.witnesses)[:, None]
+        has_voted = ~is_silent & is_witness
+        is_waiting = ~is_silent & ~is_witness
+        heard = self._build_links(silent=()).astype(np.int16)  # small integers are faster than floats
         while True:
-            has_quorum = heard @ has_voted.astype(np.float32) >= size
-            begins_to_vote = has_quorum & is_honest & ~has_voted
+            has_quorum = heard @ has_voted.astype(np.int16) >= size
+            begins_to_vote = has_quorum & is_waiting
             if not begins_to_vote.any():
-                break
+                return np.asarray(is_waiting.any(axis=0))
             has_voted |= begins_to_vote
-
-        stalls = np.count_nonzero(is_honest & ~has_voted, axis=0) > 0
-        blocking = np.setdiff1d(np.flatnonzero(stalls), self.spared)
-        if stalls[n] or stalls[self.drawn[0]] or not len(blocking):
-            return None
-        return WeakSpot([int(self.rng.choice(blocking))])
+            is_waiting &= ~begins_to_vote
 
     def find_hiding_cut(self) -> WeakSpot | None:
         """Return nodes that hide at least half of the witnesses from somebody; None to keep the drawn ones."""

@@ -1,4 +1,4 @@
-"""Folders with the placement `cut` that version 0.10.0 wrote."""
+"""Folders with the placement `cut` that versions 0.10.0 and 0.11.0 wrote."""
 
 import tarfile
 from pathlib import Path
@@ -10,6 +10,7 @@ from accord.experiments.maintenance.corrections import CORRECTIONS
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
 
+RING = "circulant(n=30, offsets=[1, 2, 3, 4])"
 SWEEPS = {
     "cut-quorum": {"mechanism": "quorum", "traitors": [0, 1]},
     "cut-signed-quorum": {
@@ -19,6 +20,12 @@ SWEEPS = {
     },
     "many-witnesses": {"mechanism": "quorum", "witnesses": 30, "traitors": [1, 2]},
     "no-small-cut": {"mechanism": ["signed-quorum", "merkle"], "traitors": [1, 3]},
+    # version 0.11.0 wrote the remaining folders
+    "cut-quorum-sets": {"mechanism": "quorum(size=3)", "network": RING, "witnesses": 8, "traitors": [1, 2]},
+    "single-traitor": {"mechanism": "quorum", "traitors": [0, 1]},
+    "single-by-share": {"mechanism": "quorum", "traitor_share": [0.03]},
+    "no-blocking-pair": {"mechanism": "quorum", "network": RING, "witnesses": 12, "traitors": [2]},
+    "too-many-sets": {"mechanism": "quorum(size=3)", "network": RING, "witnesses": 12, "traitors": [5]},
 }
 
 
@@ -30,19 +37,17 @@ def sweep_cut(name, replicates, out=None):
 @pytest.fixture(autouse=True)
 def released(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    with tarfile.open(Path(__file__).with_name("released_0100_stalls.tar.xz")) as archive:
-        for member in filter(tarfile.TarInfo.isfile, archive):
-            Path(member.name).parent.mkdir(exist_ok=True, parents=True)
-            Path(member.name).write_bytes(archive.extractfile(member).read())
+    for file in ("released_0100_stalls.tar.xz", "released_0110_stalls.tar.xz"):
+        with tarfile.open(Path(__file__).with_name(file)) as archive:
+            for member in filter(tarfile.TarInfo.isfile, archive):
+                Path(member.name).parent.mkdir(exist_ok=True, parents=True)
+                Path(member.name).write_bytes(archive.extractfile(member).read())
 
 
-@pytest.mark.parametrize(
-    ("name", "other"), [("cut-quorum", "cut-signed-quorum"), ("cut-signed-quorum", "cut-quorum")]
-)
-def test_a_folder_that_missed_a_stall_opens_but_does_not_grow(name, other, caplog):
+@pytest.mark.parametrize("name", ["cut-quorum", "cut-signed-quorum", "cut-quorum-sets"])
+def test_a_folder_that_missed_a_stall_opens_but_does_not_grow(name, caplog):
     old = Result.open(name).runs
-    assert CORRECTIONS[name].meaning in caplog.text
-    assert CORRECTIONS[other].meaning not in caplog.text
+    assert [key for key, correction in CORRECTIONS.items() if correction.meaning in caplog.text] == [name]
 
     new = sweep_cut(name, 4).runs
     assert new["termination"].eq("held").sum() < old["termination"].eq("held").sum()
@@ -50,7 +55,17 @@ def test_a_folder_that_missed_a_stall_opens_but_does_not_grow(name, other, caplo
         sweep_cut(name, 5, out=name)
 
 
-@pytest.mark.parametrize("name", ["many-witnesses", "no-small-cut"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "many-witnesses",
+        "no-small-cut",
+        "single-traitor",
+        "single-by-share",
+        "no-blocking-pair",
+        "too-many-sets",
+    ],
+)
 def test_a_folder_whose_runs_keep_their_traitors_grows(name, caplog):
     Result.open(name)
     grown = sweep_cut(name, 5, out=name).runs

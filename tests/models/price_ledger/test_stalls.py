@@ -3,6 +3,7 @@
 import networkx as nx
 import pytest
 from accord.models import PriceLedger
+from accord.models.price_ledger.stalls import can_try_all_sets
 
 
 def join_cliques(*sizes, links):
@@ -83,6 +84,30 @@ def test_all_nodes_are_tried_on_networks_of_up_to_300(nodes, is_tried):
     # Nodes 0 and 1 are the only witnesses with a common neighbour, so the votes cannot start without them.
     settings = {"network": f"circulant(n={nodes}, offsets=[1, 2])", "witnesses": [0, 1, *range(10, 290, 10)]}
     assert (build_model("quorum", **settings).traitors[0] in (0, 1)) == is_tried
+
+
+@pytest.mark.parametrize("placement", ["cut", "spare-witnesses(of=cut)", "worst(draws=2, of=cut)"])
+@pytest.mark.parametrize(("size", "needed"), [(2, 3), (3, 2)])
+def test_several_traitors_leave_too_few_votes_at_a_bridge(size, needed, placement):
+    # Of the second site, nodes 14 to 16 hear nodes 0 to 3, and each other node hears a single witness.
+    bridge = [(speaker, listener) for speaker in range(4) for listener in (14, 15, 16)]
+    graph = join_cliques(14, 12, links=[*bridge, *((node - 13, node) for node in range(17, 26))])
+    settings = {"network": graph, "witnesses": [*range(4, 14)], "placement": placement}
+    mechanism = f"quorum(size={size})"
+    assert not stalls(mechanism, traitors=needed - 1, **settings)
+    assert all(stalls(mechanism, traitors=needed, rng=seed, **settings) for seed in range(3))
+
+
+def test_a_blocking_pair_spares_the_witnesses_on_request():
+    settings = {"network": nx.complete_bipartite_graph(9, 12), "witnesses": [0, 1, 2, 3], "traitors": 2}
+    assert stalls("quorum(size=3)", **settings)
+    assert keeps_nodes("quorum(size=3)", placement="spare-witnesses(of=cut)", **settings)
+
+
+@pytest.mark.parametrize(("traitors", "nodes"), [(1, 300), (2, 126), (3, 50), (4, 31)])
+def test_the_largest_networks_on_which_all_sets_are_tried(traitors, nodes):
+    assert can_try_all_sets(nodes, traitors)
+    assert not can_try_all_sets(nodes + 1, traitors)
 
 
 @pytest.mark.parametrize(
