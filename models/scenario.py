@@ -187,6 +187,7 @@ class Scenario(Parameters):
                 if better != str(error):
                     raise InputError(better) from None
                 raise
+            self._check_row_labels()
 
     def __bool__(self) -> bool:
         """Return True, except to Mesa's page `SolaraViz`.
@@ -270,6 +271,9 @@ class Scenario(Parameters):
 
     def _resolve_node_names_to_ids(self) -> None:
         """Give the parts that name nodes the ids of these nodes. By default, there are no such parts."""
+
+    def _check_row_labels(self) -> None:
+        """Raise InputError if rows of a pandas object would go to the wrong nodes. By default, there are none."""
 
     def _check_parts_and_find_per_party_parameters(self) -> dict[str, PerParty]:
         """Return the parameters with a value for each party, or raise InputError if the model cannot use one."""

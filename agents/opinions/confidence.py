@@ -1,5 +1,6 @@
 """Bounded confidence: the base of rules in which parties ignore distant opinions."""
 
+from collections.abc import Mapping
 from typing import Any, ClassVar
 
 import numpy as np
@@ -9,6 +10,7 @@ from pydantic import Field, field_serializer, field_validator
 from ...core.by_party import PerParty, numbers_in, serialised
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
+from ...core.row_labels import USE_DICT
 from .rules import Coordinates, Rule, within
 
 __all__ = ["BoundedConfidence"]
@@ -31,6 +33,8 @@ class BoundedConfidence(Rule):
         "each party, as attribute(name=...), by name or as a list",
         json_schema_extra={"unit": "opinion"},
     )
+
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {"epsilon": USE_DICT}
 
     @field_validator("epsilon", mode="wrap")
     @classmethod

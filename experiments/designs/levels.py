@@ -66,7 +66,10 @@ MOST_LEVELS = 1_000_000
 PLAIN = frozenset({bool, int, float, type(None)})
 """The types of levels that have no parts and no parameters."""
 RECORDED_LEVEL = "__accord_level__"
-"""The attribute with the label and the content that loaded code, or the member of an enum, has in its folder."""
+"""The attribute with the label and the content that loaded code, or the member of an enum, has in its folder.
+
+A restored Series has this key in its `attrs`.
+"""
 _MAX_ENTRIES_IN_LABEL = 10  # largest number of entries of an array that its label lists
 _ADDRESS = re.compile(r"(<function \S+|<\S+ object) at 0x[0-9a-fA-F]+>")
 _ASSIGNMENT = re.compile(r"[^\W\d]\w*\s*=")
@@ -253,6 +256,8 @@ def level_to_label(level: Any) -> Any:
         return level
     if isinstance(level, type | FunctionType) and RECORDED_LEVEL in vars(level):
         return vars(level)[RECORDED_LEVEL][0]
+    if _is_restored_series(level):
+        return level.attrs[RECORDED_LEVEL][0]
     if isinstance(level, Mapping) and "name" in level:
         settings = ", ".join(_format_setting(key, value) for key, value in level.items() if key != "name")
         return make_repr_stable(f"{level['name']}({settings})") if settings else str(level["name"])
@@ -264,6 +269,10 @@ def level_to_label(level: Any) -> Any:
     if isinstance(shape, tuple) or ("..." in text and not isinstance(level, str | Parameters)):
         return f"{type(level).__name__}{shape or ''}#{compute_object_checksum(level)[:8]}"
     return text
+
+
+def _is_restored_series(level: Any) -> bool:
+    return hasattr(type(level), "iloc") and RECORDED_LEVEL in getattr(level, "attrs", ())
 
 
 def level_to_manifest(level: Any) -> Any:
@@ -368,6 +377,8 @@ def level_to_json(
     if checksum_of is compute_object_checksum:
         if isinstance(level, type | FunctionType | Enum) and RECORDED_LEVEL in vars(level):
             return vars(level)[RECORDED_LEVEL][1]
+        if _is_restored_series(level):
+            return level.attrs[RECORDED_LEVEL][1]
         with suppress(InputError):  # an object with a lock or an open file has no such checksum
             if sorts_sets and (checksum := compute_checksum_with_sorted_sets(level)):
                 text = make_repr_stable(str(level))

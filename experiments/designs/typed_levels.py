@@ -15,7 +15,7 @@ from ...core.typed_text import format_as_typed, keeps_given_type
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies import Topology, find_innermost_topology
 from .levels import PLAIN, levels_to_cells
-from .typed_values import describe_value, has_lost_types, name_value_class
+from .typed_values import describe_series, describe_value, has_lost_types, name_value_class
 
 __all__ = ["describe_shared_labels", "describe_typed_levels", "is_label_ambiguous"]
 
@@ -86,8 +86,9 @@ def is_label_ambiguous(model: type[AgreementModel], factors: Mapping[str, Any], 
 def _describe_level(level: Any, dotted: Sequence[str], reaches_user: bool) -> Any:
     """Return the typed form of a level; None if it needs none. Dotted factors set the parameters in `dotted`."""
     if not isinstance(level, Parameters):
-        if not reaches_user:  # accord's own parameters convert what they get
-            return None
+        if not reaches_user:
+            # accord's own parameters convert what they get, but the label of a Series lacks its values
+            return describe_series(level)
         return describe_value(level) if has_lost_types(level) or _resembles_part(level) else None
 
     text = format_as_typed(level, without=dotted)

@@ -4,6 +4,7 @@
 a list, or ``{"tuple": [...]}``     the forms of the items
 ``{"dict": [...]}``                 the forms of the keys and values, in pairs
 ``{"numpy": DTYPE, "plain": 3}``    one of numpy's integers
+``{"series": [...], ...}``          the values of a pandas Series, with its index and its recorded label and content
 ``{"class": NAME, "plain": FORM}``  a value of the user's class, which is restored as the plain value without this class
 ==================================  ====================================================================================
 
@@ -19,9 +20,16 @@ import numpy as np
 
 from ...core.errors import InputError
 from ...models.mesa_model.constructor import ClassAddress
-from .levels import level_to_label, level_to_manifest
+from .levels import RECORDED_LEVEL, level_to_json, level_to_label, level_to_manifest
 
-__all__ = ["describe_value", "has_lost_types", "has_recipe", "name_value_class", "read_typed_form"]
+__all__ = [
+    "describe_series",
+    "describe_value",
+    "has_lost_types",
+    "has_recipe",
+    "name_value_class",
+    "read_typed_form",
+]
 
 _BUILT_IN = (bool, int, float, str, list, tuple)
 
@@ -58,6 +66,18 @@ def describe_value(value: Any) -> Any:
     return form
 
 
+def describe_series(value: Any) -> dict[str, Any] | None:
+    """Return the typed form of a pandas Series whose labels and values are numbers or strings; otherwise None."""
+    if not hasattr(value, "iloc") or value.ndim != 1:
+        return None
+    values = value.tolist()
+    index = value.index.tolist()
+    if not all(isinstance(entry, int | float | str) for entry in (*values, *index)):
+        return None
+    # The label and the content have the checksum of a pickle, which can differ between two equal Series.
+    return {"series": values, "index": index, "recorded": [level_to_label(value), level_to_json(value)]}
+
+
 def read_typed_form(form: Any, find_class: Callable[[str], Any], report_loss: Callable[[str], None]) -> Any:
     """Return the level for a typed form.
 
@@ -78,6 +98,8 @@ def read_typed_form(form: Any, find_class: Callable[[str], Any], report_loss: Ca
         return np.dtype(form["numpy"]).type(form["plain"])
     if "dict" in form:
         return dict(read_items(form["dict"]))
+    if "series" in form:
+        return _restore_series(form)
 
     plain = read_typed_form(form.get("plain"), find_class, report_loss)
     try:
@@ -106,6 +128,14 @@ def has_recipe(value: Any) -> bool:
 def name_value_class(kind: type) -> str:
     """Return the name of a class in typed forms."""
     return f"{kind.__module__}.{kind.__qualname__}"
+
+
+def _restore_series(form: Mapping[str, Any]) -> Any:
+    import pandas as pd
+
+    series = pd.Series(form["series"], form["index"])
+    series.attrs[RECORDED_LEVEL] = form["recorded"]
+    return series
 
 
 def _follow_recipe(form: Mapping[str, Any], plain: Any, find_class: Callable[[str], Any]) -> Any:

@@ -144,7 +144,8 @@ def _warn_of_other_types(
     for old, new in sorted({*zip(old_indices.tolist(), new_indices.tolist(), strict=True)}):
         before = manifest["plan"]["typed"][factor][old] if factor in manifest["plan"]["typed"] else None
         now = typed[factor][new] if factor in typed else None
-        if before != now:
+        is_series = isinstance(now, Mapping) and "series" in now  # up to 0.11.0, it had no typed form
+        if before != now and not is_series:
             warn_at_user_line(
                 f"{factor}={shorten_text(layout.design.levels[factor][old])} now has another type than in the runs in "
                 f"{folder}, such as a list for a tuple; if this matters to your code, use another folder",

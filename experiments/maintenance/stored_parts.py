@@ -18,6 +18,7 @@ __all__ = [
     "may_derive_f",
     "may_gossip",
     "may_list_quorums",
+    "may_read_network_file",
     "may_tell_truth",
     "may_wrap_network",
 ]
@@ -43,6 +44,12 @@ def may_delay_links(factors: Mapping[str, Any]) -> bool:
 def may_wrap_network(factors: Mapping[str, Any]) -> bool:
     """Return whether some network may have delays or changing links."""
     return may_delay_links(factors) or may_change_links(factors)
+
+
+def may_read_network_file(factors: Mapping[str, Any]) -> bool:
+    """Return whether some network may come from a file."""
+    levels = factors.get("network", ())
+    return any(_get_name(level) in ("file", "shuffled") or isinstance(level, str) for level in levels)
 
 
 def may_derive_f(factors: Mapping[str, Any]) -> bool:

@@ -1,6 +1,6 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -19,6 +19,7 @@ from ...core.by_party import PerParty, numbers_in, serialised
 from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord, list_changed_parameters
+from ...core.row_labels import USE_DICT
 from ..deals.base import DealingScenario
 from ..limits import UTILITIES, Sizes
 from ..networks.built import count_nodes_and_edges
@@ -126,6 +127,8 @@ class NegotiationScenario(DealingScenario):
     _replaced_rivals: Tactic | None = PrivateAttr(None)
     """The value that `rivals` had before `tactic` replaced it."""
 
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {"capacity": USE_DICT}
+
     @field_validator("capacity", mode="wrap")
     @classmethod
     def _of_each_party(cls, given: Any, usual: Any) -> Any:
@@ -134,6 +137,9 @@ class NegotiationScenario(DealingScenario):
     @field_serializer("capacity", mode="wrap")
     def _plain(self, value: Any, usual: Any) -> Any:
         return serialised(value, usual)
+
+    def _list_seated_names(self) -> Sequence[str]:
+        return self.domain.party_names if self.roles is None else ()
 
     def _cast(self) -> tuple[Network, Sequence[str]]:
         seating = Seating(self)

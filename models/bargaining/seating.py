@@ -16,6 +16,7 @@ from ..networks.built import build, build_undirected_network
 from ..networks.names import with_names
 from ..networks.network import Network
 from ..networks.routes import is_complete
+from ..parties.ids_from_zero import name_nodes_by_id
 from ..seeds import UNUSED, Purpose, Seed
 from .bargain import Bargain
 from .domains import Domain
@@ -97,6 +98,7 @@ class Seating:
         network = build_undirected_network(
             scenario.topology, self._choose_stream(scenario.network, Purpose.NETWORK)
         )
+        network = name_nodes_by_id(network, scenario.network, scenario._list_seated_names())
         return name_parties(network, self._domain, scenario.roles)
 
     @cached_property

@@ -24,6 +24,7 @@ from pydantic import BeforeValidator, Field, field_serializer, field_validator, 
 from ...agents.negotiator import Negotiator
 from ...core.by_party import PerParty, numbers_in, serialised
 from ...core.errors import InputError
+from ...core.row_labels import USE_DICT, get_row_labels
 from ...core.text_form import text_to_value
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature
@@ -31,6 +32,7 @@ from ..networks.built import build
 from ..networks.everybody import Everybody
 from ..networks.network import Network
 from ..parties.joining import Join
+from ..parties.row_order import is_reordering
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..records import Column
@@ -92,6 +94,8 @@ class CoalitionScenario(PartyScenario):
     # objects if the user gave the numbers by name or as a column of the table `parties`.
     per_party: ClassVar[tuple[str, ...]] = ("benefits", "costs")
 
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {"benefits": USE_DICT, "costs": USE_DICT}
+
     @field_validator("benefits", "costs", mode="wrap")
     @classmethod
     def _read_numbers_by_name(cls, value: Any, handler: Any) -> Any:
@@ -129,6 +133,17 @@ class CoalitionScenario(PartyScenario):
             numbers = getattr(self, name)
             if isinstance(numbers, tuple) and len(numbers) > 1:
                 yield name, numbers
+
+    def cautions(self) -> list[str]:
+        """Also warn if there is no table, and two Series list the same countries in different orders."""
+        sentences = super().cautions()
+        indexes = [row_labels.labels for row_labels in get_row_labels(self).values()]
+        if self.parties is None and len(indexes) == 2 and is_reordering(*indexes):
+            sentences.append(
+                "benefits and costs are paired by position, but their indexes have different orders; use "
+                "costs.loc[benefits.index]"
+            )
+        return sentences
 
     @cached_property
     def names(self) -> Sequence[str] | None:

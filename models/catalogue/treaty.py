@@ -107,6 +107,9 @@ class TreatyScenario(MessageScenario, FittedScenario):
         domain: Domain = self.domain.but(parties=nodes)
         return domain
 
+    def _list_seated_names(self) -> Sequence[str]:
+        return self.domain.party_names
+
     def _find_fixed_labels(self) -> Sequence[str]:
         """Return the names of the nodes. Those of the domain have priority, because the nodes follow its order."""
         return self.domain.party_names or super()._find_fixed_labels()

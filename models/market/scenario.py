@@ -145,6 +145,7 @@ class MarketScenario(DealingScenario, FittedScenario):
     keeps_directions: ClassVar[bool | None] = False
     fitted: ClassVar[str] = "valuation"
     sorts_nodes: ClassVar[bool] = True
+    has_random_seats: ClassVar[bool] = True
     has_buyers_and_sellers: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "trader")
     acting: ClassVar[tuple[str, ...]] = ("trader", "sellers", "traders", "mix", "conduct")
@@ -292,6 +293,10 @@ class MarketScenario(DealingScenario, FittedScenario):
             network: Network = build(self.topology, np.random.default_rng(0), changing=True)
             return network
         return self.build_all_to_all_network(build(self.valuation, np.random.default_rng(0)))
+
+    def _list_seated_names(self) -> Sequence[str]:
+        names: Sequence[str] = build(self.valuation, np.random.default_rng(0)).names
+        return names
 
     def _cast(self) -> tuple[Network, Sequence[str]]:
         rng = np.random.default_rng(0)

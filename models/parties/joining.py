@@ -39,11 +39,14 @@ class Join:
         The columns of the table, except those with the names.
     notes
         What the user must know about the rows that did not simply go to the node with their name.
+    key_column
+        The column whose entries were compared with the nodes.
     """
 
     network: Network
     columns: tuple[str, ...]
     notes: tuple[str, ...]
+    key_column: str = ""
 
     @classmethod
     def of(
@@ -114,7 +117,7 @@ class Join:
         keys = list(filter(None, roster.columns[match.key_column]))
         notes += [f"{roster.name} has {note}" for note in notes_on_spelling(keys)]
         columns = tuple(attribute for attribute in column_by_attribute if attribute != match.key_column)
-        return cls(answered, columns, (*match.notes, *notes))
+        return cls(answered, columns, (*match.notes, *notes), match.key_column)
 
 
 def _name_attributes(

@@ -51,7 +51,8 @@ class Given(Placement):
                 f"traitors={traitors}, but placement {self} has only {len(self.nodes)} nodes; add nodes, or use fewer "
                 "traitors"
             )
-        ids = index_labels(network.labels or ()) if traitors else {}
+        has_names = network.labels is not None or any(isinstance(node, str) for node in self.nodes)
+        ids = index_labels(network.node_labels) if traitors and has_names else {}
         noun = f"node of {network.name}"
         chosen = [find_node(node, ids, noun, among=network.n) for node in self.nodes[:traitors]]
         if len(set(chosen)) < len(chosen):

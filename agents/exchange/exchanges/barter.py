@@ -29,6 +29,7 @@ Examples
 (array([1.]), [[150], [-150]])
 """
 
+from collections.abc import Mapping
 from typing import ClassVar
 
 import numpy as np
@@ -62,6 +63,8 @@ class Barter(ExchangeRule):
         description="greatest possible difference between a party's exponent and the parameter a; the actual "
         "difference is drawn uniformly",
     )
+
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {"a": "put the Series in the order of the nodes, with .loc"}
 
     @model_validator(mode="after")
     def _inside(self) -> "Barter":

@@ -23,6 +23,7 @@ Examples
 1.125
 """
 
+from collections.abc import Mapping
 from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
@@ -31,6 +32,7 @@ from pydantic import Field, field_serializer, field_validator, model_validator
 
 from ....core.by_party import GivenNumbers, PerParty, numbers_in, serialised
 from ....core.errors import InputError
+from ....core.row_labels import USE_DICT
 from . import Rule
 from .linear import Linear
 
@@ -55,6 +57,8 @@ class FriedkinJohnsen(Rule):
         None,
         description="weight of the first opinion, which is one minus the susceptibility; give only one of the two",
     )
+
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {"susceptibility": USE_DICT, "stubbornness": USE_DICT}
 
     @field_validator("susceptibility", "stubbornness", mode="wrap")
     @classmethod

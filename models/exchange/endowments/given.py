@@ -3,6 +3,9 @@
 **Names.** Fixed endowments.
 """
 
+from collections.abc import Mapping
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
@@ -20,6 +23,10 @@ class Given(Endowment):
         min_length=1,
         description="for each party, its amount of each good; for exchanges of money, one number for each party",
     )
+
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {
+        "amounts": "make the Series a column of parties, and use endowment='attribute(name=COLUMN)'"
+    }
 
     def build(self, n: int, goods: int, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return the amounts from the list."""

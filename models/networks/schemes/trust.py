@@ -28,6 +28,7 @@ The parties agree on 1/3 and 2/3 of their initial opinions.
 2.0
 """
 
+from collections.abc import Mapping
 from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
@@ -72,6 +73,10 @@ class Trust(Scheme):
     )
     sheet: SheetName = None
     where: Where = None
+
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {
+        "values": "put the rows and the columns in the order of the nodes, with .loc"
+    }
 
     @model_validator(mode="before")
     @classmethod

@@ -13,7 +13,8 @@ Three parties have one number each.
 array([1., 2., 6.])
 """
 
-from typing import Self
+from collections.abc import Mapping
+from typing import ClassVar, Self
 
 import numpy as np
 from pydantic import Field, model_validator
@@ -33,6 +34,10 @@ class Given(DataSet):
     features: tuple[tuple[float, ...], ...] = Field(
         (), description="features of each sample, one list for each target; none: only the constant"
     )
+
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {
+        "targets": "put the targets and their features in the order of the nodes, with .loc"
+    }
 
     @model_validator(mode="after")
     def _fits(self) -> Self:

@@ -1,6 +1,7 @@
 """A table of parties in a data frame of pandas. The names of the parties are in a column, or in the index."""
 
-from typing import Annotated, Any
+from collections.abc import Mapping
+from typing import Annotated, Any, ClassVar
 
 import numpy as np
 from pydantic import BeforeValidator
@@ -33,6 +34,8 @@ class Given(FromFrame, Table):
     names: Names = None
     missing: Missing = None
     where: Where = None
+
+    _advice_on_ids: ClassVar[Mapping[str, str]] = {"frame": "use .rename_axis('id')"}
 
     def build(self, rng: np.random.Generator | None = None) -> Roster:
         return self.frame if self.where is None else Roster.of_table(self.frame.name, self.spreadsheet(()))
