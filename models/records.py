@@ -14,6 +14,7 @@ from ..core.errors import InputError, UnknownNameError, quote_value
 
 __all__ = [
     "HONEST_MEAN_PREFIX",
+    "OBSERVERS_COLUMN",
     "TRAITOR_NODES",
     "Column",
     "Detail",
@@ -31,6 +32,8 @@ __all__ = [
 
 HONEST_MEAN_PREFIX = "_honest_of_accord_"
 """The beginning of the hidden columns that frames show as `honest_NAME`."""
+OBSERVERS_COLUMN = "_observers_of_accord"
+"""The hidden column with the number of agents without a node that a society has created, if there were any."""
 
 _NAME_WITHOUT_QUOTING = re.compile(r"[^\s'\";\\]+")  # no blank, quotation mark, semicolon or backslash
 

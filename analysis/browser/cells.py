@@ -21,6 +21,7 @@ from ..labels import heading, level_labels, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
 from ..runs.outcomes import list_properties
 from ..statistics.endings import Outcome, read_outcome
+from ..statistics.population_notes import describe_populations
 from ..statistics.summary import summarise
 from ..statistics.tallies import negate_share
 from ..styles.style import VALUES, VERMILION, ink
@@ -106,6 +107,7 @@ class Cells:
             for axis, level in zip(selection.axes, selection.cell, strict=False)
         )
         self.cells = list(_summarise_cells(result, selection, self.shares))
+        self._population_notes = describe_populations(result, [selection.shown])
 
     @property
     def height(self) -> int:
@@ -114,8 +116,8 @@ class Cells:
 
     @property
     def note(self) -> str:
-        """What the marks ``*`` and ``†`` mean, if a cell has them."""
-        notes = []
+        """Whom the means cover, and what the marks ``*`` and ``†`` mean, if a cell has them."""
+        notes = list(self._population_notes)
         if any(cell.unanswered for cell in self.cells):
             notes.append("* Some commands got no answer. They are not part of the latency.")
         if any(cell.open for cell in self.cells):

@@ -182,8 +182,13 @@ def _SweepChart(
 ) -> None:
     """Show the curve or the map, the result that it shows, and the command for the same runs."""
     # The chart is cached, because the page is drawn again at every step of its run.
-    option, endings = solara.use_memo(
-        lambda: (sweep.option(shown_result), sweep.endings(shown_result)), [sweep, shown_result, finished]
+    option, endings, population_notes = solara.use_memo(
+        lambda: (
+            sweep.option(shown_result),
+            sweep.endings(shown_result),
+            sweep.describe_population(shown_result),
+        ),
+        [sweep, shown_result, finished],
     )
     with solara.Row(gap="12px", style="align-items: center"):
         Choice("result", shown_result, results, set_shown_result)
@@ -191,8 +196,8 @@ def _SweepChart(
         solara.Text("All runs are finished." if finished == sweep.total else progress)
     title = sweep.title(shown_result)
     solara.HTML(tag="h3", unsafe_innerHTML=escape(title))
-    if endings:
-        solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
+    for note in filter(None, [endings, *population_notes]):
+        solara.HTML(tag="p", unsafe_innerHTML=escape(note))
     is_heat_map = len(sweep.levels) > 1
     height = 300  # pixels
     if is_heat_map:

@@ -27,6 +27,8 @@ from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_se
 from ...experiments.frames.bounds import declare_shares
 from ...experiments.frames.gain_changes import add_gain_changes, find_baselines
 from ...experiments.frames.honest_means import append_honest_means
+from ...experiments.frames.populations import Populations
+from ...experiments.frames.proven_zeros import LEDGER_MODEL, note_ledger_code
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
@@ -42,6 +44,7 @@ from ..questions.tally import has_gaps, marks_of, tally_of
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
+from ..statistics.population_notes import describe_population
 from ..statistics.result_titles import find_result_title
 from ..statistics.summary import summarise
 from .address import Address
@@ -167,6 +170,8 @@ class SmallSweep:
         ):
             self._plan = Plan.of(playback.kind, factors, replicates, address.seed, ())
             self._plan_warnings = [*list_plan_cautions(self._plan), *list_scenario_notes(self._plan)]
+            is_ledger = get_model_address(playback.kind) == LEDGER_MODEL
+            self._ledger_code = self._plan.read_values().code if is_ledger else None
 
         self._model_name = address.model
         self._seed = address.seed
@@ -236,7 +241,9 @@ class SmallSweep:
             results = list_final_results(self._plan.model, runs, self.levels)
         else:
             results = self._list_early_results(runs)
-        return prefer_traitor_effects(results, runs, self.levels)
+        # in an unfinished replicate, a run can still lack its baseline, which must not replace the chart for a moment
+        complete_count = len(runs) - len(runs) % len(self._plan.design)
+        return prefer_traitor_effects(results, runs.head(complete_count or len(runs)))
 
     def _list_early_results(self, runs: pd.DataFrame) -> list[str]:
         """Return the model's results while some runs are missing."""
@@ -309,6 +316,8 @@ class SmallSweep:
             row = {**record.run, "max_steps": model.scenario.max_steps}
             if "final_error" in model.headlines and hasattr(model.scenario, "tolerance"):
                 row["tolerance"] = model.scenario.tolerance
+            if self._ledger_code is not None:  # the mechanism decides whether `false_share` has an interval
+                row["mechanism"] = written(vars(model.scenario)["mechanism"])
             self._hidden.append(record.hidden)
             self._rows.append((cell, row))
             self._cautions[run] = record.cautions
@@ -351,6 +360,16 @@ class SmallSweep:
             return ""
         endings = marks_of(runs, read_outcome(runs, shown))
         return describe_tally_of_cells(tally_of(endings))
+
+    def describe_population(self, shown: str) -> list[str]:
+        """Return the sentences on whom the means of a result cover; usually none."""
+        runs, _ = self._tabulate_runs()
+        if shown not in runs:
+            return []
+        replicates, points = np.divmod(np.arange(len(runs)), len(self._plan.design))
+        numbers = points * self._plan.replicates + replicates
+        populations = Populations(numbers, pd.DataFrame(self._hidden[: len(runs)]), self._plan.replicates)
+        return describe_population(runs.assign(run=numbers), populations, shown)
 
     def option(self, judged: str) -> dict[str, Any]:
         """Return a chart with the share or the mean of one of the `results`. A click on a mark reports its cell.
@@ -461,6 +480,8 @@ class SmallSweep:
             runs = convert_truth_columns(pd.DataFrame([results for _, results in finished]))
             runs = runs.astype(self._dtypes)
             declare_shares(runs, self._columns)
+            if self._ledger_code is not None:
+                note_ledger_code(runs, self._ledger_code)
             self._cached_table = self._append_traitor_effects(runs, cells), rows_by_cell
         return self._cached_table
 

@@ -73,11 +73,11 @@ def _list_unsuitable_leads(kind: type[AgreementModel], runs: pd.DataFrame) -> li
     return unsuitable
 
 
-def prefer_traitor_effects(results: list[str], runs: pd.DataFrame, factors: Collection[str]) -> list[str]:
+def prefer_traitor_effects(results: list[str], runs: pd.DataFrame) -> list[str]:
     """Return the results with the changes and honest means of a summary. The replaced gains move to the end."""
     # The change of a gain is its difference from the runs without traitors. The honest mean of a reporter of agents
     # is its mean over the honest agents only.
-    with_changes = replace_gains_by_changes(results, runs, factors)
+    with_changes = replace_gains_by_changes(results, runs)
     preferred = add_honest_means(with_changes, runs)
     return list(dict.fromkeys([*preferred, *results]))
 

@@ -98,7 +98,8 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     Each line shows the means of one mechanism, and its band shows their 95 % intervals. Entries that are neither true
     nor false are missing. Averaging always has an estimate, so its false share includes servers that never learned the
     price. The traitors are random servers, unless the title of a panel says otherwise. If hubs lie, they are the
-    servers with the most neighbours. Merkle proofs rule out false prices, so that line has no band.
+    servers with the most neighbours. The false share has no band where accord's own mechanisms rule out false prices:
+    with Merkle proofs, and with votes but no traitors.
 
     Parameters
     ----------
@@ -109,10 +110,6 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     column = _SHARES[runs["shown"].iloc[0]] if is_page else "true_share"
     runs = runs if is_page else _with_lines(runs)
     points = summarise(runs, ["line", "look", "traitors"], means=[column], ranges={column: (0.0, 1.0)})
-    if column == "false_share":
-        proven_lines = runs.loc[runs["mechanism"] == "merkle", "line"]
-        is_certain = points["line"].isin(proven_lines) & (points[column] == 0)
-        points.loc[is_certain, f"{column}_high"] = 0.0
 
     for name, line in points.groupby("line", sort=False):
         colour, marker, dashes = [*_LOOKS.values(), *_OTHER_LOOKS][line["look"].iloc[0]]

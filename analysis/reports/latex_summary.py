@@ -12,10 +12,12 @@ import pandas as pd
 
 from ...core.errors import InputError, quote_value
 from ...experiments.frames.interval_choice import use_interval
+from ...experiments.frames.proven_zeros import mark_proven_zeros
 from ...experiments.result import Result
 from ..labels import heading, number
 from ..runs.cautions import list_paper_cautions
 from ..runs.headlines import find_headlines
+from ..runs.missing_runs import describe_missing_runs
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
 from ..runs.setting_columns import find_model_class
@@ -30,6 +32,7 @@ from ..statistics.of_result import (
     summarise_result,
 )
 from ..statistics.pairs import list_varied_factors
+from ..statistics.population_notes import describe_populations
 from .latex.content import Table
 from .latex.definitions import define_result
 from .latex.floats import typeset_floats
@@ -127,16 +130,31 @@ def format_latex_table(
         content, is_padded="padding" in table.attrs, is_change=is_change, has_versus="versus" in table.attrs
     )
     if is_change or not describe_single_replicate(result):  # otherwise, the first sentence gives the reason
-        notes += explain_missing_intervals(labelled if across else select_excerpt(labelled))
+        titles = dict(zip(dict.fromkeys(names), results, strict=True))
+        notes += _explain_bare_means(result, labelled if across else select_excerpt(labelled), titles)
     notes += [
         *_explain_bounds(content, is_change=is_change),
         *content.notes,
         *describe_misleading_means(result.runs, names),
+        *describe_populations(result, names),
+        describe_missing_runs(result),
         *state_circumstances(result),
     ]
     content = content._replace(notes=notes, cautions=remove_advice(list_paper_cautions(result, names)))
     default_label = "tab:differences" if table.attrs.get("against") else "tab:means"
     return typeset_floats(content, label or default_label, wide=wide)
+
+
+def _explain_bare_means(result: Result, summary: pd.DataFrame, titles: Mapping[str, str]) -> list[str]:
+    """Return why some means have no interval. Equal values are not the reason for a share that is padded elsewhere."""
+    for name, title in titles.items():
+        is_proven = mark_proven_zeros(result.runs, name)
+        if is_proven is None or not is_proven.any():
+            continue
+        if "padding" in summary.attrs and summary[f"{title}_low"].hasnans:
+            others = explain_missing_intervals(summary.drop(columns=title))
+            return [*others, "The false share has no interval where the settings rule out a false price."]
+    return explain_missing_intervals(summary)
 
 
 def _drop_counts_of_empty_differences(summary: pd.DataFrame, results: Sequence[str]) -> pd.DataFrame:

@@ -13,6 +13,7 @@ from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ..runs.frames import select_finished_runs
 from ..runs.headlines import Headlines, find_headlines, find_model_headlines
+from ..runs.missing_runs import describe_missing_runs
 from ..runs.replicates import describe_equal_replicates, describe_single_replicate
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_means
@@ -20,6 +21,7 @@ from ..statistics import by_factor
 from ..statistics.directions import choose_baseline, pair_with_runs_without_traitors
 from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.pairs import Pairs
+from ..statistics.population_notes import describe_populations
 from .answer import describe_comparison
 from .baseline_advice import describe_compared_factors
 from .comparison import Comparison
@@ -152,6 +154,8 @@ def _list_notes(result: Result, headlines: Headlines) -> list[str]:
     """Return what a reader must know about the runs, for example that each setting has only one."""
     notes = [headlines.note, describe_single_replicate(result), describe_equal_replicates(result)]
     notes += describe_misleading_means(result.runs, headlines.names)
+    notes += describe_populations(result, headlines.names[:_MAX_OUTCOMES])
+    notes.append(describe_missing_runs(result))
     if len(headlines.names) > _MAX_OUTCOMES:
         notes.append(f"The report shows {_MAX_OUTCOMES} of the {len(headlines.names)} results.")
     return [note for note in notes if note]

@@ -24,6 +24,7 @@ from ..measures import measures
 from ..runs.cautions import list_paper_cautions
 from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
 from ..statistics import by_factor
+from ..statistics.population_notes import describe_populations
 from ..sweep_plots import main_effects
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
@@ -171,6 +172,7 @@ def _write_measure(
 
     if any(f"{column}_low" in digest.columns for column in digest.columns):
         caption = padding.extend_caption(caption)
+    caption = " ".join([caption, *describe_populations(result, [*measure.needs, *digest.columns])])
     cautions = remove_advice(list_paper_cautions(result, [*measure.needs, *table.columns]))
     csv_table = name_text_columns(result, table)
     saved = save_table(

@@ -12,6 +12,7 @@ from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
 from ..runs.headlines import find_frame_headlines, find_headlines
+from ..runs.missing_runs import describe_missing_runs
 from ..runs.replicates import describe_single_replicate
 from ..runs.traitor_effects import (
     explain_changes,
@@ -23,6 +24,7 @@ from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.of_result import summarise_result
+from ..statistics.population_notes import describe_populations
 from .first_screen import describe_symbols
 from .summary_labels import label_summary
 
@@ -50,6 +52,8 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         *describe_symbols(table, equal_decimals=True),
         explain_changes(result.runs, names),
         *describe_misleading_means(result.runs, names),
+        *describe_populations(result, names),
+        describe_missing_runs(result),
         headlines.note,
     ]
     return texts, " ".join(filter(None, notes))

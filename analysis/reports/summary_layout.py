@@ -6,8 +6,8 @@ Results that the user asked for keep their intervals, and continue in further bl
 means little without an interval, and the changes of the roles beside a gain of a side. Levels are never shortened.
 """
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 import pandas as pd
 
@@ -31,7 +31,7 @@ class SummaryLayout:
 
     Like the first result, the `essential` ones never give way. Nor do the `details`, but they take no room from the
     others, and can continue in a further block. The `unprinted` results are only in the DataFrame. `definition` is
-    a sentence that explains some of the results.
+    a sentence that explains some of the results. `remarks` has the sentences that each result needs if it is printed.
     """
 
     factors: Sequence[str]
@@ -42,6 +42,7 @@ class SummaryLayout:
     details: Sequence[str] = ()
     unprinted: Sequence[str] = ()
     definition: str = ""
+    remarks: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
     def build_blocks(self, rows: pd.DataFrame, width: float) -> tuple[list[Block], list[str]]:
         """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""
@@ -74,7 +75,19 @@ class SummaryLayout:
             if name in counts
         ]
         means = _describe_means(rows, shown)
-        return blocks, [means, self.definition, *limits, *symbols, _name_hidden_results(rows, hidden)]
+        remarks = self.list_remarks(shown)
+        return blocks, [
+            means,
+            self.definition,
+            *remarks,
+            *limits,
+            *symbols,
+            _name_hidden_results(rows, hidden),
+        ]
+
+    def list_remarks(self, columns: Iterable[str]) -> list[str]:
+        """Return the remarks on some columns, each once."""
+        return list(dict.fromkeys(remark for name in columns for remark in self.remarks.get(name, ())))
 
     def _drop_details(self, cells: Block) -> Block:
         return {name: texts for name, texts in cells.items() if name not in self.details}

@@ -22,6 +22,7 @@ from ..runs.renamed_columns import find_meant_column
 from ..runs.reporters import add_reporter_means
 from ..runs.traitor_effects import advise_on_missing_change, find_pooled_gain
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
+from ..statistics.population_notes import describe_populations
 from .baselines import plan_with_baselines
 from .changes import Variant
 from .original import Original
@@ -226,7 +227,14 @@ def _judge_variant(
     has_same_values = np.array_equal(before.ends[changed], new.ends, equal_nan=True)
     is_identical = has_same_values and finding.verdict == Verdict.HOLDS
     cautions = list_new_cautions(original, variant, result)
-    return Trial(variant, finding, remarks, cautions, identical_runs=len(result.runs) if is_identical else 0)
+    return Trial(
+        variant,
+        finding,
+        remarks,
+        cautions,
+        identical_runs=len(result.runs) if is_identical else 0,
+        population_notes=describe_populations(result, [column]),
+    )
 
 
 def _order_settings(original: Original, column: str, positions: Sequence[int]) -> list[int]:

@@ -29,7 +29,6 @@ from .quantities import quantities
 from .reporter_names import is_user_column
 from .traitor_effects import (
     add_honest_means,
-    has_stopped_baselines_early,
     list_effect_columns,
     replace_gains_by_changes,
 )
@@ -82,8 +81,7 @@ def find_model_headlines(result: Result) -> Headlines:
 def _show_traitor_effects(
     result: Result, names: Sequence[str], against: Mapping[str, Any] | None
 ) -> tuple[str, ...]:
-    if not has_stopped_baselines_early(result):
-        names = replace_gains_by_changes(names, result.runs, result.factors, against)
+    names = replace_gains_by_changes(names, result.runs, against)
     return tuple(add_honest_means(names, result.runs))
 
 

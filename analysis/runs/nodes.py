@@ -24,6 +24,7 @@ from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.model_types import has_network
 from ...models.catalogue.dispatch import Dispatch
 from ...models.catalogue.negotiation import Negotiation
+from ...models.deals.party_gains import drop_rounding_errors
 from ...models.mesa_model.society_run import SocietyRun
 from ...models.mesa_model.society_scenario import SocietyScenario
 from ...models.networks.built import build
@@ -206,4 +207,6 @@ def _compute_changes(nodes: pd.DataFrame, result: Result) -> "pd.Series[float]":
     baselines = result._find_whole().only(set(baseline_of_run.values()))
     keys = pd.DataFrame({"run": nodes["run"].map(baseline_of_run), "party": nodes["party"]}).dropna()
     before = _join_last_values(keys.astype("int64"), baselines)["gain"]
-    return nodes["gain"].astype(float) - before.astype(float)
+    after = nodes["gain"].astype(float)
+    changes = after - before.astype(float).reindex(nodes.index)
+    return pd.Series(drop_rounding_errors(changes.to_numpy(), after.abs().to_numpy()), index=nodes.index)

@@ -77,7 +77,9 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
         ]
         if not _has_levels_already(frame, field, levels, points):  # pandas is slow at writing columns
             levels_by_field[field] = levels
-    return _write_levels(completed, levels_by_field, points)
+    completed = _write_levels(completed, levels_by_field, points)
+    completed.attrs = dict(frame.attrs)  # pandas drops them when it joins columns
+    return completed
 
 
 def _fill_failed_runs(column: "pd.Series[Any]", points: DesignPoints) -> "pd.Series[Any]":
@@ -146,7 +148,11 @@ def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.Da
         return frame
     settings = [name for name in columns if name in model_class.Scenario.model_fields]
     missing = [name for name in settings if name not in frame.columns]
-    return frame.join(described(frame)[missing]) if missing else frame
+    if not missing:
+        return frame
+    completed = frame.join(described(frame)[missing])
+    completed.attrs = dict(frame.attrs)
+    return completed
 
 
 def join_run_settings(result: Result, frame: str, runs: pd.DataFrame | None = None) -> pd.DataFrame:

@@ -25,18 +25,15 @@ from ...experiments.frames.gain_changes import (
 )
 from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
 from ...experiments.frames.outcomes import marks
-from ...experiments.result import Result
 from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import has_traitors
 from ...models.shares import SHARE
-from .frames import number_groups
 
 __all__ = [
     "add_honest_means",
     "advise_on_missing_change",
     "explain_changes",
     "find_pooled_gain",
-    "has_stopped_baselines_early",
     "list_effect_columns",
     "list_main_changes",
     "list_needed_role_changes",
@@ -99,36 +96,18 @@ def advise_on_missing_change(runs: pd.DataFrame, name: str) -> str:
     return "add `traitors=0` to the sweep"
 
 
-def has_stopped_baselines_early(result: Result) -> bool:
-    """Return whether `until` gave some setting more replicates than its runs without traitors.
-
-    The changes then rest on the first few replicates only, whereas the gains have the precision that was asked for.
-    """
-    if "until" not in result.manifest or not list_changes(result.runs):
-        return False
-    runs = result._find_whole().runs  # a selection need not contain its baselines
-    traitor_factors = list_traitor_factors(result.factors)
-    shared_factors = [factor for factor in result.factors if factor not in traitor_factors]
-    keys = number_groups(runs, [*shared_factors, "seed", "replicate"])
-
-    may_be_baseline = runs["traitor_nodes"].fillna("") == ""  # a failed run does not name its traitors
-    runs_without_baseline = runs.loc[~keys.isin(keys[may_be_baseline]), "run"]
-    return bool(runs_without_baseline.isin(result.runs["run"]).any())
-
-
 def replace_gains_by_changes(
     names: Sequence[str],
     runs: pd.DataFrame,
-    factors: Collection[str],
     against: Mapping[str, Any] | None = None,
 ) -> list[str]:
     """Return some results with the changes in place of the gains, and with those of the honest classes or roles.
 
-    The gains stay if there are no traitors, or if a whole setting lacks the changes. They also stay in a comparison
+    The gains stay if there are no traitors, or if some run lacks the changes. They also stay in a comparison
     `against` anything but the runs without traitors, since the changes would hide what another factor does by itself.
     """
     has_gains = any(find_change(runs, name) for name in names)
-    if not has_gains or not _has_changes_at_all_settings(runs, factors):
+    if not has_gains or not _has_changes_in_all_runs(runs):
         return list(names)
     if against and not _names_runs_without_traitors(against):
         return list(names)
@@ -154,17 +133,15 @@ def _insert_group_changes(
     return list(dict.fromkeys([names[0], *earlier, *changes, *groups, *names]))
 
 
-def _has_changes_at_all_settings(runs: pd.DataFrame, factors: Collection[str]) -> bool:
-    """Return whether the runs have traitors, and each setting with a gain also has its change in some run."""
+def _has_changes_in_all_runs(runs: pd.DataFrame) -> bool:
+    """Return whether the runs have traitors, and each run with a gain also has its change."""
     if not has_traitors(runs):
         return False
-    settings = number_groups(runs, list(factors))
     for gain in _GAINS:
         change = find_change(runs, gain)
         if change is None:  # the user has taken its name
             return False
-        has_values = runs[[gain, change]].notna().groupby(settings).any()
-        if (has_values[gain] & ~has_values[change]).any():
+        if (runs[gain].notna() & runs[change].isna()).any():
             return False
     return True
 

@@ -48,6 +48,7 @@ from ...experiments.frames.outcomes import (
     with_failed_negotiations,
 )
 from ...experiments.frames.padding import SHARE, Padding
+from ...experiments.frames.proven_zeros import mark_proven_zeros
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...models.verdict import Kind
@@ -61,6 +62,7 @@ __all__ = [
     "MAX_CONVERGED_ERROR",
     "Outcome",
     "SpecialCase",
+    "find_proven_case",
     "has_converged",
     "is_cut",
     "judge_properties",
@@ -208,6 +210,15 @@ def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = 
     raise UnknownNameError("result", name, _list_result_names(runs))
 
 
+def find_proven_case(runs: pd.DataFrame, name: str) -> SpecialCase | None:
+    """Return the special case of the runs whose settings prove that a share is 0; None if no setting could.
+
+    Without padding, their equal values have no interval.
+    """
+    is_proven = mark_proven_zeros(runs, name)
+    return None if is_proven is None else SpecialCase(is_proven, is_share=False, bounds=(0, 1), padding=None)
+
+
 def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
     """Return whether a result is nearly 0 in all runs of a built-in model that stops within a tolerance.
 
@@ -282,6 +293,8 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     if declaration is not None and declaration.can_be_bit:
         is_binary = mark_binary_opinions(runs, values)
         return outcome.add_special_case(SpecialCase(is_binary, is_share=True, bounds=(0, 1), padding=None))
+    if proven_case := find_proven_case(runs, name):
+        return outcome.add_special_case(proven_case)
     is_bounded = mark_bounded_runs(runs, name)
     if is_bounded is None:
         return outcome

@@ -23,6 +23,7 @@ from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
 from ..runs.frames import as_floats, number_groups, require_rows_and_columns
 from ..runs.headlines import Headlines, find_frame_headlines, list_summary_columns
+from ..runs.missing_runs import describe_missing_runs
 from ..runs.replicates import describe_single_replicate
 from ..runs.reporters import add_reporter_advice, add_reporter_means
 from ..runs.setting_columns import find_model_class
@@ -124,7 +125,7 @@ def _build_summary(
             summary = _compare_with_two_baselines(result, outcomes, against, versus)
 
     table = summary.table
-    notes = [shown.note, *summary.notes]
+    notes = [describe_missing_runs(result), shown.note, *summary.notes]
     notes += describe_misleading_means(runs, shown.names)
     notes += [describe_single_replicate(result), padding.note]
     if padding.note:

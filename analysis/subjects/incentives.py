@@ -52,7 +52,10 @@ def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
     Finished pairs (`is_paired`) have the `temptation` and the `liar_role` of the additional liar, and the gains of all
     parties in both runs (`total` and `total_before`). Welfare needs a positive `total_before`.
     """
-    pairs, (gains, lies, roles) = _pair_runs(runs), accounts(parties)
+    if "model_seed" in runs:  # a society's agents without a node have rows only if they have reporters
+        parties = parties[parties["party"] < parties["run"].map(runs.set_index("run")["nodes"])]
+    pairs = _pair_runs(runs)
+    gains, lies, roles = accounts(parties)
     done = pairs[pairs["is_paired"]]
     after, before = (gains.reindex(done[name]).to_numpy() for name in ("run", "control"))
     lying, lied = (lies.reindex(done[name], fill_value=False).to_numpy() for name in ("run", "control"))

@@ -21,6 +21,7 @@ from ..runs.reporters import add_reporter_advice, add_reporter_means, find_hones
 from ..runs.traitor_effects import order_reporter_means
 from ..statistics.endings import read_outcome
 from ..statistics.pairs import Pairs, pair_with_baseline
+from ..statistics.population_notes import describe_populations
 from ..statistics.result_titles import find_result_title
 from .estimates import STEP, Estimates, by_setting, over_time
 from .factor_labels import run_labels, setting_name
@@ -97,6 +98,7 @@ def plan_picture(
         by_attack = _estimate_means(result, name, [*places, *roles.attacks], pairs, is_over_time=is_over_time)
         estimates[name] = keep_worst_means(by_attack, shown.runs, roles.attacks, end)
         worst_ends[name] = end
+    note = " ".join([note, *describe_populations(result, names)]).strip()
     return Picture(shown, roles, estimates, worst_ends, baseline, note)
 
 

@@ -29,6 +29,7 @@ from ..statistics.endings import (
     MAX_CONVERGED_ERROR,
     Outcome,
     SpecialCase,
+    find_proven_case,
     has_converged,
     is_cut,
     read_outcome,
@@ -165,14 +166,14 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     column = _find_step_declaration(result, name)
     is_share = _reports_truth_values(result, steps, name)
     bounds = (0, 1) if is_share else find_bounds(steps, name, column)
-    bounded_case = _find_bounded_case(runs, steps, name) if is_declared_share(name, column) else None
+    case = None
+    if is_declared_share(name, column):
+        case = find_proven_case(runs, name) or _find_bounded_case(runs, steps, name)
     outcomes = {}
     for index in range(len(curve_steps)):
         outcome = Outcome(values.iloc[:, index], is_share, bounds=bounds)
-        if (
-            bounded_case is not None
-        ):  # the interval of a fraction allows for rare runs with the values 0 and 1
-            outcome = outcome.pad_as_fraction().add_special_case(bounded_case)
+        if case is not None:  # the interval of a fraction allows for rare runs with the values 0 and 1
+            outcome = outcome.pad_as_fraction().add_special_case(case)
         outcomes[str(index)] = outcome if pairs is None else pairs.subtract_partners(outcome)
 
     if pairs is not None:  # only the treated runs remain, each minus its partner in the baseline

@@ -8,6 +8,7 @@ from ..folders.manifest import has_means
 from ..user_code.loading import find_known_model
 from .derived import add_derived_columns, list_derived_quantities
 from .outcomes import fill_idle_runs
+from .proven_zeros import LEDGER_MODEL, note_ledger_code
 from .quantities import UNRESERVED
 from .rivals import fill_played_rivals
 
@@ -30,6 +31,8 @@ def complete_runs_frame(runs: "pd.DataFrame", manifest: Mapping[str, Any], layou
 
     if needs_legacy_witnesses_column(layout) and "affected" in runs and "witnesses" not in runs:
         runs["witnesses"] = runs["affected"]
+    if layout.model == LEDGER_MODEL:
+        note_ledger_code(runs, manifest["identity"]["code"])
     return runs
 
 

@@ -19,6 +19,7 @@ from ...models.deals.party_gains import (
     CHANGES,
     StoredGains,
     decode_gains,
+    drop_rounding_errors,
     find_distinct_groups,
     read_checksum,
     sum_gains_by_group,
@@ -241,9 +242,17 @@ def _compute_changes(stored: StoredGains, baseline: StoredGains) -> Mapping[str,
     """Return the changes of a run with traitors, by column."""
     before = sum_gains_by_group(baseline.numbers, baseline.members, stored.traitors)
     sizes = sum_gains_by_group(np.ones(len(baseline.numbers)), baseline.members, stored.traitors)
-    differences = stored.numbers.reshape(before.shape) - before
+    after = stored.numbers.reshape(before.shape)
 
-    changes = dict(zip(CHANGES, (differences.sum(axis=1) / sizes.sum(axis=1)).tolist(), strict=True))
+    # payments among the honest parties, or among the traitors, cancel only up to rounding errors
+    magnitudes = np.abs(after) + sum_gains_by_group(
+        np.abs(baseline.numbers), baseline.members, stored.traitors
+    )
+    differences = drop_rounding_errors(after - before, magnitudes)
+    changed_magnitudes = np.where(differences == 0, 0.0, magnitudes)
+    totals = drop_rounding_errors(differences.sum(axis=1), changed_magnitudes.sum(axis=1))
+
+    changes = dict(zip(CHANGES, (totals / sizes.sum(axis=1)).tolist(), strict=True))
     for change, means in zip(CHANGES, (differences / sizes).tolist(), strict=True):
         for index, group in enumerate(stored.groups):
             changes[f"{change}_{group}"] = means[index]

@@ -147,7 +147,9 @@ COMBINED: dict[str, Quantity] = {
         compute_final_error,
         is_share=False,
         is_distance=True,
-        meaning="root mean square distance of the final honest opinions from their initial mean",
+        meaning="root mean square distance of the final honest opinions from their initial mean; it is positive even "
+        "if the traitors never lie, because this mean omits their opinions, so compare it with the honest control, "
+        '`control={"conduct": "honest"}`',
     ),
     "tolerated": combine_properties("Agreed and stayed valid", "agreement", "validity"),
     "solved": Quantity(

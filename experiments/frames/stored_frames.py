@@ -37,6 +37,7 @@ from .completing import complete_runs_frame, needs_legacy_witnesses_column
 from .gain_changes import add_gain_changes, describe_changes, find_baselines, has_gain_changes
 from .honest_means import append_honest_means, list_stored_names
 from .mesa_tables import unpack_tables
+from .populations import Populations
 from .truth_values import convert_truth_columns
 from .unanswered import has_llm_negotiation_columns
 
@@ -51,6 +52,7 @@ class StoredFrames(OpenFolder):
 
     _baselines: NDArray[np.int64] = np.zeros((0, 2), dtype=np.int64)
     """The number of each run that has a baseline, and the number of this baseline. Reading the runs sets it."""
+    _populations: Populations | None = None
 
     def __init__(self, folder: Path | str) -> None:
         super().__init__(folder)
@@ -89,6 +91,7 @@ class StoredFrames(OpenFolder):
             runs, hidden = self._read_stored_frame("runs")
             runs = complete_runs_frame(runs, self.manifest, self._layout)
             runs = append_honest_means(self._append_gain_changes(runs, hidden), hidden)
+            self._note_populations(runs, hidden)
             report_stray_shard_files(self.folder)
             report_lost_runs(self.folder, self.manifest, len(runs))
             if not self.is_temporary:  # summaries need these too, and a later sweep can renumber the runs
@@ -128,6 +131,15 @@ class StoredFrames(OpenFolder):
         whole = self._find_whole()
         has_run = np.isin(whole._baselines[:, 0], numbers)
         return dict(whole._baselines[has_run].tolist())
+
+    def _note_populations(self, runs: "pd.DataFrame", hidden: "pd.DataFrame") -> None:
+        if "honest_gain" in runs and "traitor_nodes" in runs:
+            self._populations = Populations(runs["run"].to_numpy(), hidden, self._layout.replicates)
+
+    def _find_populations(self) -> Populations | None:
+        """Return the populations of all runs of the folder; None if the model has no gains."""
+        _ = self.runs  # reading the runs notes them
+        return self._find_whole()._populations
 
     def _find_whole(self) -> Self:
         """Return the result with all runs of the folder."""

@@ -9,7 +9,7 @@ import pyarrow as pa
 from ...core.errors import shorten_text
 from ...models.deals.party_gains import GAINS_COLUMN, decode_gains
 from ...models.mesa_model.class_gains import is_class_column
-from ...models.records import HONEST_MEAN_PREFIX
+from ...models.records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN
 from ..designs.levels import make_repr_stable
 from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
@@ -18,6 +18,8 @@ __all__ = ["are_close_floats", "find_difference"]
 
 _MESA_TIMES = "time", "mesa_time"
 """The names of the column with a model's time. Runs on Mesa 3.3 lack it, but have the same results."""
+_MAX_REMAINDER = 1e-6
+"""The greatest rounding error in a total of gains that cancel. Version 0.11.0 stored this error in place of 0."""
 
 
 class _CellPair(NamedTuple):
@@ -41,13 +43,14 @@ def find_difference(
 
     Recorded runs may lack a decimal in the columns `added`. With `may_lack_classes`, they may also lack the columns on
     the classes of a society. They may always lack the stored gains and the honest means, as those of 0.10.0 do.
+    The number of observers is not a result, so it is not compared.
     """
     for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
         if len(old) != len(new):
             return -1, f"the runs had {len(old)} rows of {frame}, and now have {len(new)}"
         if len(old) == 0:
             continue
-        for name, run, before, now in _pair_cells_of_unequal_columns(old, new, ignored):
+        for name, run, before, now in _pair_cells_of_unequal_columns(old, new, {*ignored, OBSERVERS_COLUMN}):
             is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
             lacks_time = frame != "runs" and name in _MESA_TIMES and (before is None or now is None)
             lacks_class = may_lack_classes and before is None and is_class_column(name)
@@ -92,7 +95,10 @@ def _are_close_gains(before: str, now: str) -> bool:
     """Return whether two texts of stored gains have the same parties, and the same gains up to rounding."""
     earlier = decode_gains(before)
     later = decode_gains(now)
-    return earlier.checksum == later.checksum and _is_close(earlier.numbers.tolist(), later.numbers.tolist())
+    if earlier.checksum != later.checksum or len(earlier.numbers) != len(later.numbers):
+        return False
+    is_remainder = (later.numbers == 0) & (abs(earlier.numbers) < _MAX_REMAINDER)
+    return _is_close(earlier.numbers[~is_remainder].tolist(), later.numbers[~is_remainder].tolist())
 
 
 def _is_missing(value: Any) -> bool:

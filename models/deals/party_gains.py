@@ -31,12 +31,15 @@ __all__ = [
     "Parties",
     "StoredGains",
     "compute_checksum",
+    "count_group_members",
     "decode_gains",
     "describe_parties",
+    "drop_rounding_errors",
     "encode_gains",
     "encode_gains_without_traitors",
     "find_distinct_groups",
     "read_checksum",
+    "read_header",
     "sum_gains_by_group",
 ]
 
@@ -70,6 +73,7 @@ GROUP_CHANGES = {
 """The changes of one role, as lists of columns show them."""
 
 _DOUBLE = np.dtype("<f8")
+_RELATIVE_ROUNDING = 1e-12  # allows for the errors of thousands of additions
 
 Values = NDArray[np.float64]
 Nodes = NDArray[np.intp]
@@ -142,6 +146,15 @@ def sum_gains_by_group(gains: Values, members: Sequence[int], traitors: Sequence
     return np.asarray(totals, dtype=np.float64).reshape(2, group_count)
 
 
+def drop_rounding_errors(sums: Values, magnitudes: Values) -> Values:
+    """Return some sums with 0 in place of those that are negligible beside the `magnitudes` of their terms.
+
+    >>> drop_rounding_errors(np.array([0.1 + 0.2 - 0.3, 1e-20]), np.array([0.6, 3e-20])).tolist()
+    [0.0, 1e-20]
+    """
+    return np.where(np.abs(sums) < _RELATIVE_ROUNDING * magnitudes, 0.0, sums)
+
+
 def encode_gains(parties: Parties, gains: Values, traitors: Nodes) -> str:
     """Return the text of a run, given the gain of each node."""
     if not len(traitors):
@@ -149,6 +162,8 @@ def encode_gains(parties: Parties, gains: Values, traitors: Nodes) -> str:
 
     names, members = _number_groups(parties.groups)
     totals = sum_gains_by_group(gains, members, traitors.tolist())
+    magnitudes = sum_gains_by_group(np.abs(gains), members, traitors.tolist())
+    totals = drop_rounding_errors(totals, magnitudes)  # a reader of the totals cannot know these magnitudes
     header = _encode_header(parties.checksum, names, traitors.tolist(), members=[], count=totals.size)
     return header + _encode_rows(totals.reshape(1, -1))[0]
 
@@ -171,13 +186,39 @@ def decode_gains(text: str) -> StoredGains:
     """
     header, _, numbers = text.rpartition(" ")
     checksum, groups, traitors, stretches, count = json.loads(header)
-    members = [index for index, length in stretches for _ in range(length)]
-    return StoredGains(checksum, groups, traitors, members, _decode_row(numbers, count))
+    return StoredGains(checksum, groups, traitors, _list_members(stretches), _decode_row(numbers, count))
+
+
+def read_header(text: str) -> str:
+    """Return the part of a run's text that describes its parties and traitors."""
+    return text.rpartition(" ")[0]
+
+
+def count_group_members(headers: Iterable[str], group: str) -> dict[str, list[int]]:
+    """Return for each header the numbers of honest parties and of traitors in a group.
+
+    Only runs without traitors store the group of each node. A header is left out if no such run has its parties.
+    """
+    fields_by_header = {header: json.loads(header) for header in headers}
+    members_by_checksum = {
+        checksum: _list_members(stretches)
+        for checksum, _, traitors, stretches, _ in fields_by_header.values()
+        if not traitors
+    }
+
+    counts = {}
+    for header, (checksum, groups, traitors, _, _) in fields_by_header.items():
+        if group not in groups:
+            counts[header] = [0, 0]
+        elif members := members_by_checksum.get(checksum):
+            sizes = sum_gains_by_group(np.ones(len(members)), members, traitors)
+            counts[header] = sizes[:, groups.index(group)].astype(int).tolist()
+    return counts
 
 
 def read_checksum(text: str) -> str:
     """Return the checksum of the parties in a run's text."""
-    checksum: str = json.loads(text.rpartition(" ")[0])[0]
+    checksum: str = json.loads(read_header(text))[0]
     return checksum
 
 
@@ -187,7 +228,7 @@ def find_distinct_groups(texts: Iterable[str]) -> tuple[Nodes, list[list[str]]]:
     This is much faster than `decode_gains` if many runs have the same parties and traitors.
     """
     place_of_header: dict[str, int] = {}
-    places = [place_of_header.setdefault(text.rpartition(" ")[0], len(place_of_header)) for text in texts]
+    places = [place_of_header.setdefault(read_header(text), len(place_of_header)) for text in texts]
     return np.array(places, dtype=np.intp), [json.loads(header)[1] for header in place_of_header]
 
 
@@ -196,6 +237,11 @@ def _number_groups(groups: Sequence[str]) -> tuple[list[str], list[int]]:
     names = sorted(set(groups))
     index_of_name = {name: index for index, name in enumerate(names)}
     return names, [index_of_name[name] for name in groups]
+
+
+def _list_members(stretches: Iterable[Sequence[int]]) -> list[int]:
+    """Return the index of each node's group, given the stretches of a header."""
+    return [index for index, length in stretches for _ in range(length)]
 
 
 def _encode_header(

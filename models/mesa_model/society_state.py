@@ -78,6 +78,7 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
         _kinds_of_accord: list[type[mesa.Agent]]  # the class that `kind` gives each node, even a traitor's
         _class_names_of_accord: list[str]  # the names of these classes
         _has_several_classes: bool
+        _last_id: int  # the greatest `unique_id` so far; those of observers follow the nodes
         _classes: list[type[Traitor]]  # the user's classes of traitors
         _luck: np.random.Generator  # for the conducts
         _acts_of_accord: Acts

@@ -270,3 +270,20 @@ def test_a_sweep_ends_on_the_lead_of_its_plot() -> None:
     list(sweep.compute())
     result = accord.sweep("averaging", network=["ring(n=4)", "ring(n=7)"], seed=0)
     assert sweep.results[0] == find_headlines(result).names[0] == "steps"
+
+
+def test_a_curve_has_no_interval_where_no_price_can_be_false() -> None:
+    address = Address("price-ledger", {"network": "complete(n=7)", "pairs": "1", "traitors": "1"}, seed=1)
+    sweep = SmallSweep(Playback(models["price-ledger"], address), {"mechanism": "merkle,quorum"}, 2)
+    list(sweep.compute())
+    assert list(sweep._compute_intervals("false_share")) == [1]
+
+
+def test_a_mean_by_role_states_its_weights() -> None:
+    address = Address("market", {"conduct": "breach", "periods": "1"}, seed=1)
+    sweep = SmallSweep(Playback(models["market"], address), {"traitors": "0,4"}, 4)
+    assert not sweep.describe_population("honest_change_buyer")
+    list(sweep.compute())
+    (sentence,) = sweep.describe_population("honest_change_buyer")
+    assert "gives each run equal weight" in sentence
+    assert not sweep.describe_population("honest_change")

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from accord import InputError, attack, compare, sweep
+from accord.analysis.runs.headlines import find_headlines
 from accord.experiments import Result, VersionWarning
 from accord.experiments.maintenance.worst_placements import may_compare_placements
 from pandas.testing import assert_frame_equal
@@ -74,6 +75,9 @@ def test_a_folder_grows_without_a_caution_and_only_its_new_runs_have_changes(nam
     for replicates in (2, 3):  # the second sweep finds both old and new runs
         grown = run_sweep(name, replicates, name)
         assert {caution.kind for caution in grown.cautions} <= {"few-replicates"}
+
+    assert "honest_change" in find_headlines(fresh).names
+    assert "honest_change" not in find_headlines(grown).names  # it would leave out the old replicate
 
     expected = fresh.runs.drop(columns=["seconds", "model"])
     added = expected.loc[:, "honest_change":].columns

@@ -1,0 +1,61 @@
+"""Populations: the parties behind the means of a run, as far as the hidden columns show them.
+
+No frame says how many buyers lied in a run, or whether a society had *observers*, which are agents without a node. The
+notes on means need both facts.
+"""
+
+from sys import intern
+from typing import TYPE_CHECKING
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...models.deals.party_gains import GAINS_COLUMN, count_group_members, read_header
+from ...models.records import OBSERVERS_COLUMN
+from .outcomes import is_ok
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["Populations"]
+
+
+class Populations:
+    """The populations of all runs of a sweep, given the runs' numbers and their hidden columns in the same order.
+
+    The methods take a frame with any selection of these runs.
+    """
+
+    def __init__(self, numbers: NDArray[np.int64], hidden: "pd.DataFrame", replicates: int) -> None:
+        import pandas as pd
+
+        self._replicates = replicates
+        has_observers = hidden.filter([OBSERVERS_COLUMN]).notna().any(axis=1)
+        self._runs_with_observers = numbers[has_observers.to_numpy()]
+
+        texts = hidden.reindex(columns=[GAINS_COLUMN])[GAINS_COLUMN].set_axis(numbers).dropna()
+        headers = [intern(read_header(text)) for text in texts.tolist()]  # many runs share one header
+        self._header_by_run = pd.Series(headers, index=texts.index, dtype=object)
+
+    def has_observers(self, runs: "pd.DataFrame") -> bool:
+        """Return whether some run has had an agent without a node. Version 0.11.0 did not yet record this."""
+        return bool(runs["run"].isin(self._runs_with_observers).any())
+
+    def can_size_vary(self, runs: "pd.DataFrame", group: str, *, of_traitors: bool) -> bool:
+        """Return whether the replicates of some setting can differ in the number of a group's honest members.
+
+        A group is a role or a class. With `of_traitors`, its traitors are counted instead. If the numbers are unknown,
+        they can differ whenever the parties or the traitors do.
+        """
+        finished = runs.loc[is_ok(runs), ["run", "traitor_nodes"]]
+        settings = finished["run"] // self._replicates  # the replicates of a setting have consecutive numbers
+        headers = finished["run"].map(self._header_by_run)
+
+        counts = count_group_members(set(self._header_by_run), group)
+        side = 1 if of_traitors else 0
+        sizes = headers.map({header: pair[side] for header, pair in counts.items()})
+
+        varies = finished.assign(header=headers, size=sizes).groupby(settings).nunique() > 1
+        is_unknown = sizes.isna().groupby(settings).any()
+        may_vary = is_unknown & (varies["header"] | varies["traitor_nodes"])
+        return bool((varies["size"] | may_vary).any())
