@@ -26,6 +26,7 @@ from ...agents.conducts.honest import Honest
 from ...core.calls import count_as_one_call
 from ...core.errors import InputError
 from ...core.notebook_errors import shorten_tracebacks
+from ...core.standard_attacks import WEAK_SPOTS
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
 from ...experiments.frames.gain_changes import list_changes
@@ -34,6 +35,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
 from ...models.deals.party_gains import CHANGES
+from ...models.scenario import Scenario
 from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
@@ -102,7 +104,7 @@ def attack(
     Raises
     ------
     InputError
-        If an argument is invalid, or if the response is the same for all strategies. All finished runs are kept.
+        If an argument is invalid, or if no strategy within the budget changes the response. All finished runs are kept.
 
     Examples
     --------
@@ -156,8 +158,9 @@ def attack(
                 stages.optimiser.learn(sign * attempt.mean for attempt in batch)
                 is_first_batch = not from_search
                 if is_first_batch:
-                    _check_influence(ranking, [*from_catalogue, *batch])
+                    _check_question(ranking, [*from_catalogue, *batch])
                 from_search += batch
+            _check_influence(ranking, [*from_catalogue, *from_search], model_class.Scenario)
             # The names of the last sweeps contain the budget, because a larger budget can have other winners.
             label = f"{budget}-{checks}"
             checked = _select_and_check(
@@ -348,18 +351,15 @@ def _are_same_attempts(attempts: Sequence[_Attempt], others: Sequence[_Attempt])
     return all(attempt is other for attempt, other in zip(attempts, others, strict=True))
 
 
-def _check_influence(response: Response, attempts: Sequence[_Attempt]) -> None:
-    """Raise InputError if there is only one strategy, or if none changes the response.
-
-    Zeros are accepted, because the damage may be rare or impossible.
-    """
+def _check_question(response: Response, attempts: Sequence[_Attempt]) -> None:
+    """Raise InputError if there is only one strategy, or if the response is empty."""
     strategies = {str(attempt.strategy) for attempt in attempts}
     if len(strategies) == 1:
         raise InputError(
             f"the traitors have only one strategy, {strategies.pop()}; let them choose more, for example without "
             "a setting for the placement"
         )
-    # a row for each strategy, and a column for each replicate
+
     values = np.array([attempt.values for attempt in attempts])
     has_value = ~np.isnan(values)
     # Undecided runs are no reason to stop, because later strategies may decide the response.
@@ -369,22 +369,32 @@ def _check_influence(response: Response, attempts: Sequence[_Attempt]) -> None:
             f"response={response.name} is empty in all {values.size} runs; choose another response"
         )
 
+
+def _check_influence(
+    response: Response, attempts: Sequence[_Attempt], scenario_class: type[Scenario]
+) -> None:
+    """Raise InputError if no strategy has changed the response.
+
+    Zeros are accepted, because the damage may be rare or impossible.
+    """
+    # a row for each strategy, and a column for each replicate
+    values = np.array([attempt.values for attempt in attempts])
     # Within a replicate, all strategies have the same random numbers, so only their influence can change the value.
     has_influence = any(len(np.unique(replicate[~np.isnan(replicate)])) > 1 for replicate in values.T)
-    known_values = values[has_value]
-    if not has_influence and not response.is_share and known_values.any():
-        hit_step_limit = any(
-            attempt.tally["unfinished"] and attempt.tally["too_short"] for attempt in attempts
-        )
-        advice = (
-            "these runs hit the step limit, so use a greater max_steps"
-            if hit_step_limit
-            else "choose another response or other settings"
-        )
-        raise InputError(
-            f"response={response.name} does not depend on the traitors: all {len(attempts)} strategies lead to "
-            f"{response.name}={known_values[0]:g}; {advice}"
-        )
+    known_values = np.unique(values[~np.isnan(values)])
+    if has_influence or response.is_share or not known_values.any():
+        return
+
+    outcome = f"{response.name}={known_values[0]:g}" if len(known_values) == 1 else "the same values"
+    if any(attempt.tally["unfinished"] and attempt.tally["too_short"] for attempt in attempts):
+        advice = "these runs hit the step limit, so use a greater max_steps"
+    elif scenario_class._get_standard_levels("placement"):
+        advice = f'a search can miss the few nodes that matter, so try a sweep with placement="{WEAK_SPOTS}"'
+    else:
+        advice = "use a greater budget, another response or other settings"
+    raise InputError(
+        f"response={response.name} did not change: all {len(attempts)} strategies led to {outcome}; {advice}"
+    )
 
 
 def _sort_by_harm(attempts: Sequence[_Attempt], sign: float, prefers_inconclusive: bool) -> list[_Attempt]:

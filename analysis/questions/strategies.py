@@ -25,9 +25,7 @@ from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies import topologies
 from ...models.placements import placements
-from ...models.placements._aimed import AimedPlacement
 from ...models.placements.given import Given
-from ...models.placements.local import Local
 from ...models.scenario import Scenario
 from ...models.shares import SHARE, has_traitor_share
 from ..reports.catalogue_entries import list_accepting_models
@@ -39,6 +37,9 @@ __all__ = ["Strategies", "Strategy"]
 Strategy = dict[str, Any]
 """The level of each factor that the traitors choose, such as their conduct and their placement."""
 
+# Another entry or another order would change the searches in existing folders. Four of these fit every network, whereas
+# `attribute` needs one that marks its traitors.
+_PLACEMENTS = ("random", "attribute", "first", "highest-degree", "last")
 _WITNESSES = "witnesses"  # the placement in which the traitors are the model's witnesses
 # The name of the candidate "slander + breach". With default parameters, it repeats "breach + slander".
 _SLANDERERS_FIRST = "slanderers first"
@@ -286,7 +287,7 @@ def _find_candidates(
 
 
 def _list_placements(topology: Any, traitors: int) -> list[str]:
-    """Return the placements that need no parameters and choose a single set of nodes, beginning with "random".
+    """Return the placements among which a search chooses, beginning with "random".
 
     They are tried on an example of the topology, or on a complete network if the model has none.
     """
@@ -295,14 +296,10 @@ def _list_placements(topology: Any, traitors: int) -> list[str]:
         topology = topologies.choose(f"complete(n={traitors + 1})")
     network = build(topology, rng, changing=True)
     usable = []
-    for name in sorted(placements, key=lambda name: name != "random"):
-        # These kinds are left out, because further placements would change the searches in existing folders.
-        if issubclass(placements[name], AimedPlacement | Local):
-            continue
+    for name in _PLACEMENTS:
         try:
-            node_sets = placements[name]().candidates(network, traitors, rng)
-            if len(node_sets) == 1:
-                usable.append(name)
-        except InputError:  # the placement needs parameters or an attribute of the network
+            placements[name]().candidates(network, traitors, rng)
+        except InputError:  # the network lacks the attribute
             continue
+        usable.append(name)
     return usable

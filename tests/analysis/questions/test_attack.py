@@ -10,6 +10,7 @@ from accord.agents import SettingWarning
 from accord.analysis.questions import attack as module
 from accord.analysis.questions import stages
 from accord.analysis.questions.attack import Attack, attack
+from accord.analysis.questions.strategies import _list_placements
 from accord.core.errors import InputError
 from accord.experiments import verify
 from accord.models import Averaging
@@ -100,13 +101,30 @@ def test_small_values_can_be_the_aim_and_violated_guarantees_are_reported(
     [
         ("final_mean", {"budget": 0}, "budget=0 must be an integer of at least 1"),
         ("final_mean", {"checks": 1}, "checks=1 must be an integer of at least 2"),
-        ("nodes", {}, "nodes does not depend on the traitors: all 18 strategies lead to nodes=4"),
+        ("nodes", {"budget": 12}, "nodes did not change: all 20 strategies led to nodes=4; .*weak-spots"),
     ],
 )
 def test_invalid_questions(response: str, options: dict[str, int], message: str) -> None:
     point = {"network": "complete(n=4)", "traitors": 1, "max_steps": 2}
     with pytest.raises(InputError, match=message):
         attack("averaging", point, response, **{**FEW, **options})
+
+
+def test_a_single_strategy_is_refused_after_the_first_batch(tmp_path: Path) -> None:
+    point = {
+        "network": "complete(n=4)",
+        "traitors": 1,
+        "max_steps": 2,
+        "conduct": "silent",
+        "placement": "first",
+    }
+    with pytest.raises(InputError, match="only one strategy"):
+        attack("averaging", point, "final_mean", budget=30, replicates=1, out=tmp_path)
+    assert {path.stem for path in (tmp_path / "search").iterdir()} == {"0001-0010"}
+
+
+def test_the_placements_of_stored_searches_keep_their_order() -> None:
+    assert _list_placements(None, traitors=2) == ["random", "first", "highest-degree", "last"]
 
 
 def test_a_model_without_traitors() -> None:
