@@ -7,7 +7,7 @@ agreement.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 import numpy as np
@@ -54,9 +54,11 @@ __all__ = [
     "is_condition",
     "list_derived_responses",
     "list_names",
+    "mark_confirmed_runs",
     "mark_refuted_runs",
     "needed_record",
     "outcomes_of",
+    "replace_names",
     "statistic_outcome",
     "statistic_values",
     "step_outcomes_of",
@@ -367,6 +369,20 @@ def list_names(condition: str) -> list[str]:
     return [quoted or bare for quoted, bare in _NAME.findall(condition) if quoted or bare]
 
 
+def replace_names(condition: str, new_names: Mapping[str, str]) -> str:
+    """Return a condition in which some columns have other names.
+
+    >>> replace_names("error < `error` + final_error and mood != 'error'", {"error": "miss"})
+    "miss < `miss` + final_error and mood != 'error'"
+    """
+
+    def replace_name(match: re.Match[str]) -> str:
+        name = match["quoted"] or match["bare"]
+        return match[0].replace(name, new_names[name]) if name in new_names else match[0]
+
+    return _NAME.sub(replace_name, condition)
+
+
 def successes(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
     """Return whether each run had the response: true, false, or missing if the run did not decide it.
 
@@ -433,6 +449,18 @@ def mark_refuted_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
     if _is_plain_name(runs, response):
         return pd.Series(False, index=runs.index)
     return marks(~_evaluate_condition(runs, response, keeps_gaps=True))
+
+
+def mark_confirmed_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
+    """Mark the runs in which a response is true, whatever its missing values may be.
+
+    >>> runs = pd.DataFrame({"synced": [False, True], "time": np.nan})
+    >>> mark_confirmed_runs(runs, "synced or not time > 3").tolist()
+    [False, True]
+    """
+    if _is_plain_name(runs, response):
+        return marks(read_outcome(runs, response).values.eq(1))
+    return marks(_evaluate_condition(runs, response, keeps_gaps=True))
 
 
 def _is_plain_name(runs: pd.DataFrame, response: str) -> bool:

@@ -5,14 +5,15 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
-from ...core.errors import InputError, quote_value
+from ...core.errors import InputError
 from ...experiments.frames.failures import lacks_placement
-from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped
+from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped, marks
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ..questions.response import list_names, mark_refuted_runs, success_of, with_steps
+from ..questions.response import list_names, mark_confirmed_runs, mark_refuted_runs, success_of, with_steps
 from ..runs.reporters import add_reporter_means
 from ..runs.withstanding import judge_withstanding
+from .criteria import resolve_criterion
 
 __all__ = [
     "CRITERION",
@@ -59,10 +60,9 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
 
     Raises InputError unless the criterion is a condition on the runs, or names a result that is true or false.
     """
-    if not isinstance(criterion, str):
-        raise InputError(f'the criterion {quote_value(criterion)} must be a text, such as "abs(bias) <= 10"')
-
-    names = list(dict.fromkeys([criterion, *list_names(criterion)]))
+    criterion = resolve_criterion(result, criterion)
+    words = [] if criterion in result.runs.columns else list_names(criterion)
+    names = list(dict.fromkeys([criterion, *words]))
     runs = with_steps(add_reporter_means(result, names), criterion)
     try:
         success = success_of(runs, criterion)
@@ -70,26 +70,41 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
         raise InputError(str(error).replace("the response ", "the criterion ", 1)) from None
 
     is_open = success.gaps.get("inconclusive", pd.Series(False, index=runs.index))
+    is_dead = _mark_dead_clusters(runs, names)
+    has_succeeded = success.values.eq(1)
+    if is_dead.any():  # a missing latency would satisfy "not latency > 12"
+        has_succeeded &= ~is_dead | mark_confirmed_runs(runs, criterion)
+
     causes = [
         (CRITERION, success.values.eq(0)),
         (ERROR, ~is_ok(runs)),
         (LIMIT, is_open & is_stopped(runs) & ~has_lost_quorum(runs)),
         (UNFINISHED, is_open),
+        (CRITERION, is_dead & ~has_succeeded),
     ]
-    verdicts = _tabulate_failures(runs, causes).assign(tolerated=success.values.eq(1), safe=True)
+    verdicts = _tabulate_failures(runs, causes).assign(tolerated=has_succeeded, safe=True)
 
-    is_untested = is_ok(runs) & ~is_open & success.values.isna()
+    is_untested = is_ok(runs) & ~is_dead & ~is_open & success.values.isna()
     verdicts.loc[is_untested, "untried"] = "they did not test the criterion"
     if not is_ok(runs).any():  # the frame of a society then lacks the columns of the criterion
         return verdicts
 
     # A comparison with NaN is simply false, so the columns of a condition must be checked themselves.
     # A yes/no result that a limit left open can also be NaN, but remains a failure.
-    may_have_succeeded = is_ok(runs) & ~mark_refuted_runs(runs, criterion)
+    may_have_succeeded = is_ok(runs) & ~is_dead & ~mark_refuted_runs(runs, criterion)
     for name in runs.columns.intersection(names):
         may_lack_value = is_untested if name == criterion else may_have_succeeded
         verdicts.loc[may_lack_value & runs[name].isna(), "untried"] = f"`{name}` {NO_VALUE}"
     return verdicts
+
+
+def _mark_dead_clusters(runs: pd.DataFrame, names: Sequence[str]) -> "pd.Series[bool]":
+    """Mark the runs of a store that lack one of the named values, because no answer came and none can come."""
+    if not {"quorum_lost", "ended", "latency"} <= set(runs.columns):
+        return pd.Series(False, index=runs.index)
+    is_blocked = has_lost_quorum(runs) | marks(runs["ended"] == "blocked")
+    lacks_value = runs.filter(names).isna().any(axis=1)
+    return is_blocked & runs["latency"].isna() & lacks_value
 
 
 def _tabulate_failures(

@@ -19,6 +19,7 @@ from ..runs.cautions import list_paper_cautions, select_placed_runs
 from ..runs.frames import select_finished_runs
 from ..runs.withstanding import list_success_columns
 from ..statistics.by_factor import MAX_LISTED_LEVELS
+from .criteria import list_criterion_cautions
 from .glossary import define_attacks_and_placements
 from .notes import Trials, write_notes
 from .rows import Row
@@ -73,7 +74,10 @@ def write_paper_note(
             *_state_network_sizes(trials),
             *remove_advice(assumptions),
         ],
-        cautions=remove_advice(list_paper_cautions(select_placed_runs(result), list(result.runs.columns))),
+        cautions=[
+            *remove_advice(list_paper_cautions(select_placed_runs(result), list(result.runs.columns))),
+            *list_criterion_cautions(result, criterion, for_paper=True),
+        ],
     )
 
 

@@ -20,6 +20,9 @@ class Town(accord.Society):
         reporters = {
             "harm": lambda _: harm,
             "calm": lambda _: harm < 2,
+            "error": lambda _: harm / 2,
+            "seed": lambda _: harm < 3,
+            "no error": lambda _: harm < 1,
             "early": lambda _: 0.5 if count < 3 else None,
         }
         self.datacollector = mesa.DataCollector(reporters)
@@ -47,7 +50,17 @@ def town():
     return sweep(traitors=range(5), placement=accord.named({"Front": "first", "Back": "last"}))
 
 
-@pytest.mark.parametrize(("criterion", "front", "back"), [("abs(-harm) <= 3", 3, 1), ("calm", 1, 0)])
+@pytest.mark.parametrize(
+    ("criterion", "front", "back"),
+    [
+        ("abs(-harm) <= 3", 3, 1),
+        ("calm", 1, 0),
+        ("error <= 1.5", 3, 1),
+        ("error@1 <= 1.5", 3, 1),
+        ("seed", 2, 1),
+        ("no error", 0, 0),
+    ],
+)
 def test_each_placement_of_a_society_has_its_row(town, criterion, front, back):
     table = town.tolerance(criterion)
     assert list(table.to_pandas()) == ["placement", "tolerated", "fails_at", "failure", "attack", "run"]
@@ -64,6 +77,46 @@ def test_a_paper_states_the_criterion_and_the_named_placements(town):
     latex = town.tolerance("harm < 4")[["placement", "tolerated"]].latex()
     assert r"A run succeeds if \texttt{harm \textless{} 4}." in latex
     assert r"Back (\texttt{last}) = the last nodes" in latex
+
+
+@pytest.mark.parametrize("criterion", ["honest_change >= 0", "calm and honest_gain > -1"])
+def test_a_criterion_on_unused_gains_gets_a_caution(town, criterion):
+    table = town.tolerance(criterion)
+    assert "gains of agents, but all are 0; add to agent.gain." in read_text(table)
+    assert "gains of agents, but all are 0." in " ".join(table.latex().split())
+
+
+class TaxedTown(Town):
+    def step(self):
+        self.at[2].gain -= 3
+        super().step()
+
+
+def test_other_criteria_and_gains_that_do_not_change_get_no_caution(town):
+    assert "all are 0" not in read_text(town.tolerance("calm"))
+    assert "all are 0" not in read_text(sweep(TaxedTown, traitors=[0, 1]).tolerance("honest_change >= 0"))
+
+
+@pytest.fixture(scope="module")
+def cluster():
+    """Two silent servers of three leave no quorum."""
+    settings = {"network": "complete(n=3)", "conduct": "silent", "placement": "last", "commands": 2}
+    return sweep("servers", **settings, traitors=range(3), max_steps=100)
+
+
+@pytest.mark.parametrize(
+    ("criterion", "tolerated", "fails_at"),
+    [
+        ("latency_median <= 90", 1, 2),
+        ("latency <= 90", 1, 2),
+        ("not latency_max > 90", 1, 2),
+        ("latency_median <= 90 or quorum_lost", 2, None),
+    ],
+)
+def test_a_dead_cluster_fails_a_bound_on_its_latency(cluster, criterion, tolerated, fails_at):
+    table = cluster.tolerance(criterion)
+    assert read_rows(table, "tolerated", "fails_at") == [[tolerated, fails_at]]
+    assert "Not tried" not in read_text(table)
 
 
 def test_a_failed_run_is_a_failure():

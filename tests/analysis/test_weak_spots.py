@@ -7,6 +7,7 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
+from accord.agents.mechanisms import quorum
 from accord.analysis.tolerance.rows import _choose_example
 from accord.models import PriceLedger
 from accord.models.catalogue import models
@@ -188,3 +189,38 @@ def test_no_caution_advises_a_weaker_placement():
         advice = " ".join(sweep("generals", **factors, traitors=2, placement=placement).cautions)
         assert "did not test validity" in advice
         assert ("placement=" in advice) == (placement == "random")
+
+
+class Quorum(quorum.Quorum):
+    """A user's mechanism with the label of the built-in one."""
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_warned"),
+    [
+        ({}, True),
+        ({"placement": "spare-witnesses(of=cut)", "mechanism": "quorum(size=3)"}, True),
+        ({"traitors": [3]}, False),
+        ({"traitors": [3, 12]}, False),  # twelve traitors cut a server off
+        ({"network": "complete(n=32)"}, False),
+        ({"mechanism": "merkle"}, False),
+        ({"mechanism": Quorum}, False),
+        ({"mechanism": Quorum(size=3)}, False),
+        ({"placement": "random"}, False),
+    ],
+)
+def test_a_tolerated_number_beyond_the_search_for_stalls_can_be_too_high(changes, is_warned):
+    usual = {"network": "circulant(n=32, offsets=[1, 2, 3, 4, 5, 6])", "witnesses": 20, "pairs": 1}
+    attacks = {"traitors": [3, 4, 5], "conduct": "silent", "placement": "cut"}
+    table = sweep(replicates=1, **usual | attacks | changes).tolerance()
+    assert ("too many sets" in read_text(table)) == is_warned
+    assert ("a tolerance of 4 or more can be too high" in " ".join(table.latex().split())) == is_warned
+
+
+def test_the_numbers_of_local_can_be_too_high():
+    placements = ["weak-spots", "local(most=2)"]
+    result = sweep(replicates=1, conduct="silent", pairs=1, traitors=[1], placement=placements)
+    warning = "does not seek the worst places within its bound, so its numbers can be too high"
+    assert warning in read_text(result.select(placement="local(most=2)").tolerance())
+    assert warning in read_text(result.tolerance("true_share > 0.9"))
+    assert warning not in read_text(result.tolerance())  # this row includes the weak spots
