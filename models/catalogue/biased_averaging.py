@@ -33,6 +33,7 @@ from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
 from ..opinions.columns import sd, sd_column
 from ..opinions.reductions import disagreement
+from ..opinions.rounding import advise_on_rounding
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
@@ -285,14 +286,12 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         return disagreement(self._state[0]), float(self._state[0].mean())
 
     def judge(self) -> list[Judgement]:
-        tolerance, opinions = self.scenario.tolerance, self._state[0]
+        opinions = self._state[0]
         spread, shift = float(np.ptp(opinions)), self._steps[-1][1] - float(self._initial.mean())
         vacuous = not self.bias.any()
         extremes = int(np.argmin(opinions)), int(np.argmax(opinions))
-        agreed = self._judged(
-            spread <= tolerance, f"the opinions differ by {spread:.3g}", extremes, vacuous=vacuous
-        )
-        valid = self._judged(abs(shift) <= tolerance, f"the mean moved by {shift:.3g}", (), vacuous=vacuous)
+        agreed = self._judged(spread, f"the opinions differ by {spread:.3g}", extremes, vacuous=vacuous)
+        valid = self._judged(abs(shift), f"the mean moved by {shift:.3g}", (), vacuous=vacuous)
         ended = Judgement(Status.INCONCLUSIVE, reason=f"not finished after {self.clock} steps")
         if self._end == "settled":
             ended = Judgement(Status.HELD, self.clock, vacuous=bool((opinions == self._initial).all()))
@@ -300,9 +299,17 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
             ended = Judgement(Status.VIOLATED, self.clock, reason="the opinions diverged")
         return [agreed, valid, ended]
 
-    def _judged(self, held: bool, reason: str, witnesses: tuple[int, ...], *, vacuous: bool) -> Judgement:
-        if held:
+    def _judged(
+        self, difference: float, reason: str, witnesses: tuple[int, ...], *, vacuous: bool
+    ) -> Judgement:
+        if difference <= self.scenario.tolerance:
             return Judgement(Status.HELD, self.clock, vacuous=vacuous)
+
+        size = float(np.abs([self._initial, self._state[0]]).max())
+        advice = advise_on_rounding(difference, size=size, steps=self.clock)
+        reason += advice
+        if advice and self._end == "settled":
+            return Judgement(Status.INCONCLUSIVE, reason=reason)
         if self._end in ("running", "limit"):
             return Judgement(Status.INCONCLUSIVE, reason=f"not finished after {self.clock} steps; {reason}")
         return Judgement(Status.VIOLATED, self.clock, witnesses, reason)

@@ -268,7 +268,11 @@ class Vectors(AgreementModel[VectorsScenario]):
         # This calls the imported function `judge`, which returns a judgement on each property for one coordinate.
         by_axis = [judge(self._batch.build_account_for_judge(axis)) for axis in self._axes]
         by_property = zip(*by_axis, strict=True)
-        return [_combine_judgements(judgements) for judgements in by_property]
+        agreement, *others = map(_combine_judgements, by_property)
+        if agreement.status is Status.INCONCLUSIVE:  # an advised tolerance must suffice for all coordinates
+            widest_axis = max(self._axes, key=self._batch.measure_honest_opinion_range)
+            agreement, *_ = by_axis[widest_axis]
+        return [agreement, *others]
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return self._batch.opinions.padding.cautions

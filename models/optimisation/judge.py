@@ -6,6 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.optimize import nnls
 
+from ..opinions.rounding import advise_on_rounding
 from ..verdict import Judgement, Kind, Property, Status
 
 __all__ = ["PROPERTIES", "Account", "judge"]
@@ -94,7 +95,6 @@ def judge(account: Account) -> list[Judgement]:
         _judge_final_size(
             account,
             float(spread[widest]),
-            account.tolerance,
             (int(account.nodes[np.argmin(ends)]), int(account.nodes[np.argmax(ends)])),
             "the estimates differ by",
             vacuous=not account.lied and bool((np.ptp(account.first, axis=0) <= account.tolerance).all()),
@@ -102,14 +102,13 @@ def judge(account: Account) -> list[Judgement]:
         _judge_final_size(
             account,
             _imbalance(account.gradients),
-            account.curvature * account.tolerance,
             (),
             "every weighted mean of the honest losses has a gradient of at least",
+            scale=account.curvature,
         ),
         _judge_final_size(
             account,
             float(error[worst]),
-            account.tolerance,
             (int(account.nodes[worst]),),
             "an estimate differs from the optimum by",
             vacuous=not account.lied
@@ -122,16 +121,23 @@ def judge(account: Account) -> list[Judgement]:
 def _judge_final_size(
     account: Account,
     size: float,
-    most: float,
     witnesses: tuple[int, ...],
     text: str,
     *,
+    scale: float = 1.0,
     vacuous: bool = False,
 ) -> Judgement:
-    """Return the judgement on a number that must be small at the end of the run."""
-    if size <= most:
+    """Return the judgement on a number that must be within `scale` times the tolerance at the end of the run."""
+    if size <= scale * account.tolerance:
         return Judgement(Status.HELD, account.steps, vacuous=vacuous)
-    reason = f"{text} {size:.3g}"
+
+    distance = size / scale if scale else np.inf
+    # algorithms with a memory keep the rounding errors of their first steps
+    largest_estimate = float(np.abs([account.first, account.last]).max())
+    advice = advise_on_rounding(distance, size=largest_estimate, steps=account.steps)
+    reason = f"{text} {size:.3g}{advice}"
+    if advice and account.end == "settled":
+        return Judgement(Status.INCONCLUSIVE, reason=reason, vacuous=vacuous)
     if account.end in ("limit", "running"):
         return Judgement(
             Status.INCONCLUSIVE, reason=f"not finished after {account.steps} steps; {reason}", vacuous=vacuous
