@@ -47,9 +47,9 @@ def space_of(players: Players, choices: Sequence[Choice], lies: Mapping[str, Any
     if len(choices) < 2 or not has_conducts:
         return None
 
-    space = players.stages.space
     one_traitor = {"traitors": 1, "placement": "random"}
-    return Strategies.of(space.model, {**space.settings, "conduct": searched_conducts, **lies, **one_traitor})
+    factors = {**players.stages.fixed_factors, "conduct": searched_conducts, **lies, **one_traitor}
+    return Strategies.of(players.stages.space.model, factors)
 
 
 @dataclass(frozen=True)
