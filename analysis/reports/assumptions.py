@@ -12,36 +12,38 @@ from typing import Any, Literal, NamedTuple
 import pandas as pd
 
 from ...core.errors import InputError
+from ...core.typed_text import format_as_typed
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
+from ...models.networks.topologies import Topology
 from ...models.networks.topologies.given import Given
 from ...models.parties.numbering import has_numbered_hubs
 from ...models.placements.highest_degree import HighestDegree
+from ...models.placements.local import Local
 from ...models.placements.random import Random
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
+from ..runs.fault_thresholds import describe_fault_threshold
 from ..runs.frames import number_groups
 from ..runs.setting_columns import find_model_class, list_settings
-from ..runs.stored_fields import UNKNOWN, read_field
-from ..runs.stored_scenarios import read_valid_scenario
+from ..runs.stored_scenarios import read_partial_scenario
 from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
 from .escaping import format_code
+from .part_texts import are_of_one_kind, find_typed_networks, format_shared_parameters
 
 __all__ = ["describe_assumptions", "does_f_follow_traitors", "state_assumptions_for_paper"]
 
 _Form = Literal["full", "brief", "paper"]
 
-_USER_CLASS_PARAMETERS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
-"""The parameters whose value can be a user's class."""
-
 _MAX_POINTS = 1_000
 _MAX_VALUE_LENGTH = 50
+_MAX_TYPED_LENGTH = 200  # of a part whose parameters a paper states in full
 
 
 class _Points(NamedTuple):
-    """The combinations of levels that a sweep ran. All three fields are indexed by the number of the point."""
+    """The combinations of levels that a sweep ran. The first three fields are indexed by the number of the point."""
 
     levels: pd.DataFrame
     """A column for each varied factor, in which the levels are numbered 0, 1, 2 and so on."""
@@ -49,6 +51,8 @@ class _Points(NamedTuple):
     """All parameters of the model. Invalid points are missing, and a large sweep has only a sample."""
     unknown: Mapping[Hashable, list[str]]
     """The parameters that name a user's class that is not loaded. The scenario has defaults in their place."""
+    first_run: Mapping[Any, Any]
+    """The cells of the first run, which also have the names of such classes."""
 
 
 def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
@@ -69,12 +73,18 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
     return sentences
 
 
-def state_assumptions_for_paper(runs: pd.DataFrame) -> list[str]:
+def state_assumptions_for_paper(runs: pd.DataFrame, manifest: Mapping[str, Any]) -> list[str]:
     """Return the sentence on the unvaried choices, without plain neutral values and code that repeats a phrase."""
     model = find_model_class(runs)
     if model is None or runs.empty:
         return []
-    choices = _list_assumed_choices(model, _rebuild_points(model, runs), "paper")
+
+    typed_runs = runs
+    if typed := find_typed_networks(manifest):
+        typed_runs = runs.assign(network=runs["network"].map(lambda label: typed.get(label, label)))
+    choices = _list_assumed_choices(model, _rebuild_points(model, typed_runs), "paper")
+    if clause := describe_fault_threshold(model, runs):
+        choices.append(clause)
     return [f"Assumptions: {', '.join(choices)}."] if choices else []
 
 
@@ -110,24 +120,10 @@ def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:
     # the results folder has copies of the files that a scenario reads
     row_of_point = first_runs.filter([*factors, "results_folder"]).to_dict("index")
     for point, row in row_of_point.items():
-        scenario, unknown[point] = _rebuild_scenario(model, row)
+        scenario, unknown[point] = read_partial_scenario(model, row)
         if scenario is not None:
             scenarios[point] = scenario
-    return _Points(varied_levels, scenarios, unknown)
-
-
-def _rebuild_scenario(model: type[AgreementModel], row: dict[Any, Any]) -> tuple[Scenario | None, list[str]]:
-    """Return the scenario of a run, and the unknown parameters that had to be replaced by their defaults."""
-    scenario = read_valid_scenario(model, row)
-    if scenario is not None:
-        return scenario, []
-
-    fields = model.Scenario.model_fields
-    candidates = [name for name in _USER_CLASS_PARAMETERS if name in row]
-    unknown = [name for name in candidates if read_field(fields[name], name, row) is UNKNOWN]
-    # if "rule" is unknown, its parameters such as "rule.f" are removed too
-    known = {name: level for name, level in row.items() if name.partition(".")[0] not in unknown}
-    return read_valid_scenario(model, known), unknown
+    return _Points(varied_levels, scenarios, unknown, next(iter(row_of_point.values()), {}))
 
 
 def _list_assumed_choices(model: type[AgreementModel], points: _Points, form: _Form) -> list[str]:
@@ -140,10 +136,13 @@ def _list_assumed_choices(model: type[AgreementModel], points: _Points, form: _F
     names = [name for name in declared.list_choices() if name in model.Scenario.model_fields]
     choices: list[str] = []
     for name in names:
-        if name in left_out:
-            choices += _describe_thresholds(declared, name, points)
-        else:
+        has_only_varied_parameters = name in varied and name not in points.levels.columns
+        if name not in left_out:
             choices += _describe_choice(declared, name, points, form)
+        elif thresholds := _describe_thresholds(declared, name, points):
+            choices += thresholds
+        elif form == "paper" and has_only_varied_parameters:
+            choices += _name_swept_part(name, points)
 
     # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
     if "placement" in left_out:
@@ -180,10 +179,28 @@ def _describe_thresholds(declared: Assumptions[Any], name: str, points: _Points)
     """Return a text such as "`quorum(size=2)`" for each compared defence whose threshold the sweep does not vary."""
     texts_by_defence: dict[type, set[str]] = {}
     for point, scenario in points.scenarios.items():
-        text = declared.format_threshold(name, scenario)
+        text = _format_threshold(declared, name, scenario)
         if text and name not in points.unknown[point]:
             texts_by_defence.setdefault(type(getattr(scenario, name)), set()).add(text)
     return [format_code(texts.pop()) for texts in texts_by_defence.values() if len(texts) == 1]
+
+
+def _format_threshold(declared: Assumptions[Any], name: str, scenario: Scenario) -> str:
+    """Return a defence or the placement `local` with its decisive parameter; empty for other values."""
+    value = getattr(scenario, name)
+    return f"local(most={value.most})" if type(value) is Local else declared.format_threshold(name, scenario)
+
+
+def _name_swept_part(name: str, points: _Points) -> list[str]:
+    """Return a text such as "`mechanism=quorum`" for a sweep over `mechanism.size`."""
+    if any(name in unknown for unknown in points.unknown.values()):
+        class_name, _, _ = str(points.first_run[name]).partition("(")
+        return [_format_setting(name, class_name)]
+
+    parts = [getattr(scenario, name) for scenario in points.scenarios.values()]
+    if not are_of_one_kind(parts):
+        return []
+    return [_format_setting(name, format_shared_parameters(parts), _MAX_TYPED_LENGTH)]
 
 
 def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, form: _Form) -> list[str]:
@@ -194,10 +211,11 @@ def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, for
         if declared.can_affect_runs(name, scenario, points.unknown[point])
     ]
     values = [
-        declared.format_threshold(name, scenario) or declared.read_value(name, scenario)
+        _format_threshold(declared, name, scenario) or declared.read_value(name, scenario)
         for scenario in affected
     ]
-    settings = {_format_setting(name, value) for value in values}
+    format_setting = _format_paper_setting if form == "paper" else _format_setting
+    settings = {format_setting(name, value) for value in values}
     if len(settings) != 1 or not declared.is_worth_stating(name, affected):
         return []
 
@@ -214,7 +232,14 @@ def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, for
     return [f"{text} ({background})" if background else text]
 
 
-def _format_setting(name: str, value: object) -> str:
+def _format_paper_setting(name: str, value: object) -> str:
+    """Return a parameter with its value. A network keeps the typed parameters that equal their defaults."""
+    if isinstance(value, Topology) and not isinstance(value, Given):
+        return _format_setting(name, format_as_typed(value), _MAX_TYPED_LENGTH)
+    return _format_setting(name, value)
+
+
+def _format_setting(name: str, value: object, max_length: int = _MAX_VALUE_LENGTH) -> str:
     """Return a parameter with its value. Some networks and placements get details that their names do not show."""
     if isinstance(value, Given):  # a graph that the user passed as an object
         nodes, links = plural(value.linked.n, "node"), plural(value.linked.m, "link")
@@ -223,10 +248,10 @@ def _format_setting(name: str, value: object) -> str:
         value = f"highest-degree(ties={value.ties})"
 
     text = without_folders(str(list(value) if isinstance(value, tuple) else value))
-    if len(text) > _MAX_VALUE_LENGTH:
+    if len(text) > max_length:
         if name == "witnesses" and isinstance(value, tuple):
             return f"{len(value):,} witnesses"
-        text = f"{text[:_MAX_VALUE_LENGTH]}..."
+        text = f"{text[:max_length]}..."
     setting = format_code(f"{name}={text}")
     if isinstance(value, Worst) and type(value.of) is Random:  # `of` draws the candidate placements
         draws = plural(value.draws, "random draw")

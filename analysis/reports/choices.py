@@ -1,6 +1,8 @@
 """The line with the conduct and the assumptions of a sweep, and its copy for readers who lack the user's class."""
 
+from collections.abc import Mapping
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -8,6 +10,7 @@ import pyarrow as pa
 
 from ...core.errors import escape_control_characters
 from ...experiments.folders.layout import Layout
+from ...experiments.folders.manifest import read_manifest_and_layout
 from ...experiments.result import Result
 from ..runs.setting_columns import find_model_class
 from .assumptions import describe_assumptions, state_assumptions_for_paper
@@ -38,13 +41,13 @@ def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
 def find_paper_choices(result: Result) -> list[str]:
     """Return the line of a sweep without what a paper does not need: neutral values, and remarks on defaults."""
     if find_model_class(result.runs) is not None:
-        return _describe_paper_choices(result.runs)
+        return _describe_paper_choices(result.runs, result.manifest)
     is_stored = "paper" in result.manifest.get("choices", {})  # earlier versions lack this form
     return _read_stored_form(result, "paper" if is_stored else "brief")
 
 
-def _describe_paper_choices(runs: pd.DataFrame) -> list[str]:
-    sentences = [*describe_conducts(runs, marks_defaults=False), *state_assumptions_for_paper(runs)]
+def _describe_paper_choices(runs: pd.DataFrame, manifest: Mapping[str, Any]) -> list[str]:
+    sentences = [*describe_conducts(runs, marks_defaults=False), *state_assumptions_for_paper(runs, manifest)]
     return [" ".join(sentences)] if sentences else []
 
 
@@ -56,7 +59,12 @@ def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
     full = describe_choices(runs)
     if not full:
         return {}
-    return {"full": full, "brief": describe_choices(runs, brief=True), "paper": _describe_paper_choices(runs)}
+    manifest, _ = read_manifest_and_layout(folder)
+    return {
+        "full": full,
+        "brief": describe_choices(runs, brief=True),
+        "paper": _describe_paper_choices(runs, manifest),
+    }
 
 
 def read_stored_choices(result: Result, *, brief: bool) -> list[str]:

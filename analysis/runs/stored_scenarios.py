@@ -21,17 +21,22 @@ from ...experiments.designs.typed_values import has_lost_types
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from .setting_columns import Row, find_design_points, find_model_class, list_settings
-from .stored_fields import find_stored_files
+from .stored_fields import UNKNOWN, find_stored_files, read_field
 from .stored_levels import build_from_cells
 
 __all__ = [
     "have_one_network_size",
     "list_price_ranges",
     "list_setting_cautions",
+    "read_partial_scenario",
     "read_scenario",
     "read_valid_scenario",
     "sample_scenarios",
+    "sample_settings",
 ]
+
+_USER_CLASS_PARAMETERS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
+"""The parameters whose value can be a user's class."""
 
 _MAX_SAMPLE_SIZE = 1_000  # largest number of scenarios that are searched for cautions and for price ranges
 
@@ -88,13 +93,31 @@ def read_valid_scenario(kind: type[AgreementModel], row: Row) -> Scenario | None
         return None
 
 
-def sample_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[Scenario]:
-    """Yield the valid scenarios of the runs; of a large sweep, only a sample."""
+def read_partial_scenario(model: type[AgreementModel], row: Row) -> tuple[Scenario | None, list[str]]:
+    """Return the scenario of a run, and the unknown parameters that had to be replaced by their defaults."""
+    scenario = read_valid_scenario(model, row)
+    if scenario is not None:
+        return scenario, []
+
+    fields = model.Scenario.model_fields
+    candidates = [name for name in _USER_CLASS_PARAMETERS if name in row]
+    unknown = [name for name in candidates if read_field(fields[name], name, row) is UNKNOWN]
+    # if "rule" is unknown, its parameters such as "rule.f" are removed too
+    known = {name: level for name, level in row.items() if name.partition(".")[0] not in unknown}
+    return read_valid_scenario(model, known), unknown
+
+
+def sample_settings(kind: type[AgreementModel], runs: pd.DataFrame) -> list[Row]:
+    """Return a row for each setting of the runs; of a large sweep, only a sample."""
     distinct_rows = find_design_points(runs, list_settings(kind, runs.columns)).rows
     shuffled = np.random.default_rng(0).permutation(len(distinct_rows))
-    sampled_positions = sorted(shuffled[:_MAX_SAMPLE_SIZE])
-    for position in sampled_positions:
-        scenario = read_valid_scenario(kind, distinct_rows[position])
+    return [distinct_rows[position] for position in sorted(shuffled[:_MAX_SAMPLE_SIZE])]
+
+
+def sample_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[Scenario]:
+    """Yield the valid scenarios of the runs; of a large sweep, only a sample."""
+    for row in sample_settings(kind, runs):
+        scenario = read_valid_scenario(kind, row)
         if scenario is not None:
             yield scenario
 

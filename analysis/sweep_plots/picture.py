@@ -13,6 +13,7 @@ from ...experiments.frames.trade_names import add_trade_names
 from ...experiments.result import Result
 from ..figures import figures
 from ..runs.cautions import list_caption_cautions
+from ..runs.fault_thresholds import write_threshold_note
 from ..runs.frames import number_groups
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
@@ -89,6 +90,8 @@ def draw(
         has_one_panel=ax is not None,
         wraps_columns=bool(options.get("col_wrap")),
     )
+    notes = (picture.note, write_threshold_note(result, result.runs))
+    picture = picture._replace(note=" ".join(filter(None, notes)))
     cautions = list_caption_cautions(result, picture.estimates) if shows_cautions else []
     with style():
         drawn = draw_picture(picture, cautions, ax=ax, width=width, options=options)

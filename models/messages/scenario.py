@@ -249,6 +249,11 @@ class MessageScenario(PartyScenario):
         """Return the number of parties that send messages, for a network with `nodes` nodes."""
         return nodes
 
+    @property
+    def does_f_follow_traitors(self) -> bool:
+        """Whether the protocol is configured for the number of traitors that the run has."""
+        return self.f is None
+
     def tolerated(self, nodes: int) -> int:
         """Return the number of traitors that the protocol is configured to tolerate among `nodes` parties."""
         return effective_traitors(self) if self.f is None else self.f

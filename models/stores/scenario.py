@@ -146,12 +146,17 @@ class StoreScenario(MessageScenario):
         trip = 2 * self.channel.delay if isinstance(self.channel, Constant) else 0
         return {"commands": self.warmup + self.commands * trip + (self.commands - 1) * self.pause}
 
+    @property
+    def does_f_follow_traitors(self) -> bool:
+        """Whether the protocol is configured for the number of faulty servers that the run has."""
+        # an owner of a disk waits for n - f servers, so a greater f would weaken its writes
+        return self.f == "traitors" or (self.f is None and self.protocol.problem is Problem.DISK)
+
     def tolerated(self, nodes: int) -> int:
         """Return the number of faulty servers that the protocol is configured to tolerate among `nodes` servers."""
-        # an owner of a disk waits for n - f servers, so a greater f would weaken its writes
-        if self.f is None and self.protocol.problem is not Problem.DISK:
-            return most_tolerated(self, nodes)
-        return self.f if isinstance(self.f, int) else effective_traitors(self)
+        if self.does_f_follow_traitors:
+            return effective_traitors(self)
+        return self.f if isinstance(self.f, int) else most_tolerated(self, nodes)
 
     @property
     def asked(self) -> int:

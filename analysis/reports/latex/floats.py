@@ -6,6 +6,7 @@ from itertools import zip_longest
 from .characters import escape_latex, typeset_numbers
 from .content import Column, Table, split_cell
 from .layout import COLUMN_GAP, ROW_GAP, TITLE_WIDTH, Part, divide_table
+from .proper_names import name_classes
 from .widths import EM, allow_breaks, measure_text
 
 __all__ = ["typeset_floats"]
@@ -42,7 +43,7 @@ def typeset_floats(table: Table, label: str, *, wide: bool = False) -> str:
 
 
 def _typeset_prose(text: str) -> str:
-    return escape_latex(allow_breaks(text, _MAX_WORD_LENGTH))
+    return escape_latex(allow_breaks(name_classes(text), _MAX_WORD_LENGTH))
 
 
 def _typeset_note(table: Table) -> list[str]:

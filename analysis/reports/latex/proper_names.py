@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from ...labels import heading
 from .widths import allow_breaks
 
-__all__ = ["spell_levels", "write_level_in_note"]
+__all__ = ["name_classes", "spell_levels", "write_level_in_note"]
 
 # `heading` knows the names with a capital after the first letter, so these are only the others
 _CAPITALISED = {
@@ -29,6 +29,16 @@ _HEADINGS_OF_ACRONYMS = {
 }
 _MAX_WORD_LENGTH = 30  # so many wide letters fit a line of the note
 _NAME_OF_LEVEL = re.compile(r"(?:^|(?<=, ))[a-z][a-z-]*(?=$|\(|, )")
+_CLASS = re.compile(r"<class '([^']*\.)?([^.']+)'>")
+
+
+def name_classes(text: str) -> str:
+    """Return a text with plain names in place of Python's notation for classes.
+
+    >>> name_classes("kind = <class 'shops.Discounter'>")
+    'kind = Discounter'
+    """
+    return _CLASS.sub(r"\2", text)
 
 
 def _spell_level(level: str, title: str = "") -> str:
@@ -37,13 +47,15 @@ def _spell_level(level: str, title: str = "") -> str:
     >>> [_spell_level(level) for level in ("pbft", "raft, paxos", "w-msr(f=2)", "ring(n=5)", "zip")]
     ['PBFT', 'Raft, Paxos', 'W-MSR(f=2)', 'ring(n=5)', 'zip']
     """
-    return _NAME_OF_LEVEL.sub(lambda name: _find_proper_name(name[0], title), level)
+    return _NAME_OF_LEVEL.sub(lambda name: _find_proper_name(name[0], title), name_classes(level))
 
 
 def spell_levels(levels: Sequence[str], title: str) -> list[str]:
     """Return the cells of a column with their proper names, unless different levels would then look alike."""
     spelled = [_spell_level(level, title) for level in levels]
-    return spelled if len(set(spelled)) == len(set(levels)) else list(levels)
+    if len(set(spelled)) == len(set(levels)):
+        return spelled
+    return [_CLASS.sub(r"\1\2", level) for level in levels]  # classes keep their modules
 
 
 def write_level_in_note(level: str) -> str:

@@ -92,7 +92,8 @@ def test_rings_mark_the_points_outside_the_proven_bounds(generals, options, plac
 @pytest.mark.heavy
 def test_curves_have_rings_and_bars_have_a_count(generals):
     assert list_entries(generals.plot("messages", x="step")).count(RING) == 1
-    assert generals.plot("messages", kind="bar").figure.get_suptitle() == f"{RING}: 3 of 6 points."
+    note = generals.plot("messages", kind="bar").figure.get_suptitle().replace("\n", " ")
+    assert note == f"The fault threshold f follows the number of traitors. {RING}: 3 of 6 points."
 
 
 def test_covered_runs_and_a_users_column_have_no_rings(generals, drift):

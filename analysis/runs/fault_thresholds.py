@@ -1,0 +1,96 @@
+"""The remark that the fault threshold `f` follows the number of traitors.
+
+A rule such as `trimmed-mean` drops more opinions if there are more traitors. Without the remark, readers would blame
+the traitors for harm that the trimming does.
+"""
+
+from collections.abc import Collection
+
+import pandas as pd
+
+from ...agents.opinions.resilient import ResilientRule
+from ...core.parameters import get_public_name, has_own_code
+from ...experiments.result import Result
+from ...models.agreement import AgreementModel
+from ...models.messages.scenario import MessageScenario
+from ...models.scenario import Scenario
+from ...models.shares import SHARE
+from .setting_columns import find_model_class
+from .stored_scenarios import read_partial_scenario, sample_settings
+
+__all__ = ["describe_fault_threshold", "write_threshold_note"]
+
+_CLAUSE = "the fault threshold `f` follows the number of traitors"
+_QUALIFIED_CLAUSE = f"{_CLAUSE} unless it is set"
+
+# A protocol ignores `f` if all these parameters are given. The protocols that are not listed always use it.
+_PARAMETERS_IN_PLACE_OF_F = {
+    "minimum": (),
+    "paxos": (),
+    "raft": (),
+    "read-one": (),
+    "two-phase-commit": (),
+    "abd": ("quorum",),
+    "berman-garay-perry": ("support", "adopt", "keep", "phases"),
+    "bracha": ("echo", "amplify", "deliver"),
+    "dolev-strong": ("rounds",),
+    "flood-set": ("rounds",),
+    "oral-messages": ("m",),
+    "phase-king": ("phases", "keep"),
+    "ratification": ("quorum",),
+    "signed-messages": ("m",),
+}
+
+
+def describe_fault_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> str:
+    """Return a clause if the traitors give `f` several values in runs whose rule or protocol uses it."""
+    if not {"f", "rule"} & set(model.Scenario.model_fields):
+        return ""
+
+    thresholds = set()
+    for row in sample_settings(model, runs):
+        scenario, unknown = read_partial_scenario(model, row)
+        if scenario is not None and _uses_threshold(scenario, unknown):
+            thresholds.add(_read_adapted_threshold(model, scenario))
+    if len(thresholds - {None}) < 2:
+        return ""
+    return _QUALIFIED_CLAUSE if None in thresholds else _CLAUSE
+
+
+def write_threshold_note(result: Result, runs: pd.DataFrame) -> str:
+    """Return the clause as a sentence for a figure that shows some `runs` of a result; usually empty."""
+    model = find_model_class(runs)
+    clause = _read_stored_clause(result, runs) if model is None else describe_fault_threshold(model, runs)
+    return f"{clause.replace('`', '').capitalize()}." if clause else ""
+
+
+def _read_stored_clause(result: Result, runs: pd.DataFrame) -> str:
+    """Return the clause that a folder has stored for readers who lack the model's class."""
+    has_varied_traitors = (runs.filter(["traitors", SHARE]).nunique() > 1).any()
+    if not has_varied_traitors:
+        return ""
+    stored = str(result.manifest.get("choices", {}).get("paper", ""))
+    return next((clause for clause in (_QUALIFIED_CLAUSE, _CLAUSE) if clause in stored), "")
+
+
+def _uses_threshold(scenario: Scenario, unknown: Collection[str]) -> bool:
+    """Return whether the rule or protocol is known to use `f`. The user's code may well ignore it."""
+    if not isinstance(scenario, MessageScenario):
+        return "rule" not in unknown and isinstance(getattr(scenario, "rule", None), ResilientRule)
+
+    protocol = scenario.protocol
+    if "protocol" in unknown or has_own_code(protocol):
+        return False
+    parameters = _PARAMETERS_IN_PLACE_OF_F.get(get_public_name(type(protocol)))
+    return parameters is None or any(getattr(protocol, name) is None for name in parameters)
+
+
+def _read_adapted_threshold(model: type[AgreementModel], scenario: Scenario) -> int | None:
+    """Return the value that the traitors give `f`; None if the user or the number of parties decides it."""
+    if isinstance(scenario, MessageScenario):
+        return scenario.tolerated(scenario.count_parties()) if scenario.does_f_follow_traitors else None
+
+    has_other_default = "rule.f" in model.reported_assumptions.default_sources
+    if has_other_default or vars(scenario)["rule"].f is not None:
+        return None
+    return scenario.count_traitors_by_parameter().get("traitors")
