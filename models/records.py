@@ -15,6 +15,7 @@ from ..core.errors import InputError, UnknownNameError, quote_value
 __all__ = [
     "HONEST_MEAN_PREFIX",
     "OBSERVERS_COLUMN",
+    "PARTY_POSITION",
     "TRAITOR_NODES",
     "Column",
     "Detail",
@@ -86,6 +87,9 @@ class Column:
     can_be_bit: bool = field(default=False, compare=False, repr=False)  # results folders do not store it
 
 
+PARTY_POSITION = Column(
+    "int64", "1", "position of the party among the nodes, from 0; to merge with your own ids, use label"
+)
 TRAITOR_NODES = Column(
     "string",
     "1",

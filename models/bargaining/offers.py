@@ -16,7 +16,7 @@ OFFERS = {
     "round": Column(
         "int64", "rounds", "round of the offer, from 0; an answer has the round of the offer that it answers"
     ),
-    "party": Column("int64", "1", "node id of the party that moved; -1 for a mediator"),
+    "party": Column("int64", "1", "position of the moving party among the nodes, from 0; -1 for a mediator"),
     "label": Column(
         "str", "1", "name of the party, or its node id if it has no name; mediator for a mediator"
     ),

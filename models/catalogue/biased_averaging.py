@@ -38,7 +38,7 @@ from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes
-from ..records import Column
+from ..records import PARTY_POSITION, Column
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 
@@ -219,7 +219,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         "sd": sd_column("opinions"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "the party's node id"),
+        "party": PARTY_POSITION,
         "label": Column("str", "1", "the node's name"),
         "opinion": Column("float64", "opinion", "the party's opinion"),
         "bias": Column("float64", "opinion", "the party's bias"),

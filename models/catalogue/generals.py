@@ -46,7 +46,7 @@ from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.validity_cautions import list_validity_cautions
 from ..networks.built import count_nodes_and_edges
 from ..openings import Opening, openings
-from ..records import Column, Detail, Record, rows_to_step_columns
+from ..records import PARTY_POSITION, Column, Detail, Record, rows_to_step_columns
 from ..seeds import Seed, seed_global_numbers
 from ..verdict import Judgement, Property, Status
 
@@ -230,7 +230,7 @@ class Generals(MessageModel[GeneralsScenario]):
         "messages": Column("int64", "messages", "messages that parties sent to other parties so far"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "the party's node id"),
+        "party": PARTY_POSITION,
         "label": Column("str", "1", "the node's name"),
         "role": Column("str", "1", "general or traitor"),
         "input": Column("float64", "opinion", "the party's input"),

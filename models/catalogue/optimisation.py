@@ -44,7 +44,7 @@ from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes
-from ..records import TRAITOR_NODES, Column, rows_to_step_columns
+from ..records import PARTY_POSITION, TRAITOR_NODES, Column, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 
@@ -296,7 +296,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "the party's node id"),
+        "party": PARTY_POSITION,
         "label": Column("str", "1", "the node's name"),
         "role": Column("str", "1", "negotiator or traitor"),
         "estimate": Column("float64", "opinion", "the party's estimate of the constant term"),

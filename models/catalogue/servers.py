@@ -101,7 +101,7 @@ class Servers(StoreModel[ServersScenario]):
         },
         "leaders": {
             "time": Column("float64", "rounds", "time at which the server became leader"),
-            "server": Column("int64", "1", "the server's node id"),
+            "server": Column("int64", "1", "position of the server among the nodes, from 0"),
             "label": Column("str", "1", "the server's name"),
             "reign": Column(
                 "int64", "1", "number of its term (Raft), view (PBFT) or turn as leader (HotStuff), from 1"

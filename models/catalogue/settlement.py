@@ -190,7 +190,7 @@ class Settlement(DealingModel[SettlementScenario]):
             "party": Column(
                 "int64",
                 "1",
-                "id of the convicted trader or server; the ids of servers follow those of the traders",
+                "position of the convicted trader or server, from 0; the servers follow the traders",
             ),
             "label": Column("str", "1", "name of the trader, or number of the server"),
             "kind": Column(

@@ -34,7 +34,7 @@ from ..opinions.padding import Padding
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
 from ..placements._search import find_worst_placement
-from ..records import TRAITOR_NODES, Column
+from ..records import PARTY_POSITION, TRAITOR_NODES, Column
 from ..seeds import Purpose
 from ..verdict import Judgement, Property, Status
 from .averaging import AveragingScenario
@@ -146,7 +146,7 @@ class Vectors(AgreementModel[VectorsScenario]):
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "the party's node id"),
+        "party": PARTY_POSITION,
         "label": Column("str", "1", "the node's name"),
         "role": Column("str", "1", "negotiator or traitor"),
         "coordinate": Column("int64", "1", "number of the coordinate, from 0"),

@@ -35,7 +35,7 @@ from ..placements import Placement, placements
 from ..placements._role import RolePlacement
 from ..placements._search import choose_traitor_nodes
 from ..placements.named import Named as NamedPlacement
-from ..records import TRAITOR_NODES, Column, Record
+from ..records import PARTY_POSITION, TRAITOR_NODES, Column, Record
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 from .default_conduct import HARMED_RESULTS
@@ -240,7 +240,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
         ),
     }
     shared_party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "node id of the party"),
+        "party": PARTY_POSITION,
         "label": Column("str", "1", "name of the node"),
         "traitor": Column("bool", "1", "whether the party is a traitor"),
         "gain": Column("float64", "value", "gain of the party, computed from its true values"),

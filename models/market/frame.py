@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ..deals.frame import deal_outcomes
-from ..records import Column
+from ..records import PARTY_POSITION, Column
 from .judge import Account
 from .session import Session
 
@@ -39,12 +39,14 @@ DEAL_OUTCOMES: dict[str, Column] = {
 OFFER_OUTCOMES: dict[str, Column] = {
     "period": DEAL_OUTCOMES["period"],
     "deals_before": Column("int64", "deals", "number of the run's deals before this offer"),
-    "party": Column("int64", "1", "node id of the trader"),
+    "party": PARTY_POSITION,
     "label": Column("str", "1", "name of the trader"),
     "move": Column("str", "1", "bid or ask"),
     "price": Column("float64", "money", "price that the trader quoted or submitted; it includes the tax"),
     "listener": Column(
-        "int64", "1", "node id of the listener, if a traitor quotes to each one; otherwise -1"
+        "int64",
+        "1",
+        "position of the listener among the nodes, if a traitor quotes to each one; otherwise -1",
     ),
 }
 

@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ..records import TRAITOR_NODES, Column, format_party_names
+from ..records import PARTY_POSITION, TRAITOR_NODES, Column, format_party_names
 from .setup import Setting
 
 __all__ = [
@@ -121,7 +121,7 @@ def step_columns(history: Values) -> dict[str, NDArray[Any]]:
 
 
 PARTY_OUTCOMES: dict[str, Column] = {
-    "party": Column("int64", "1", "the party's node id"),
+    "party": PARTY_POSITION,
     "label": Column("str", "1", "the node's name"),
     "role": Column("str", "1", "negotiator or traitor"),
     "opinion": Column(

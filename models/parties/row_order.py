@@ -57,7 +57,8 @@ def describe_ignored_index(scenario: PartyScenario) -> list[str]:
         return []
 
     key = scenario._joined().key_column
-    if is_id(key) or key.lower() in NAMES:
+    has_names = any(column.lower() in NAMES for column in table.roster.columns)
+    if is_id(key) or has_names:
         return []
     keys = [str(entry) for entry in table.roster.columns[key]]
     if not is_reordering(spelled_like(row_labels.labels, keys), keys):

@@ -6,7 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ..dissemination.task import Task
-from ..records import TRAITOR_NODES, Column
+from ..records import PARTY_POSITION, TRAITOR_NODES, Column
 
 __all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "build_agent_columns"]
 
@@ -42,7 +42,7 @@ STEP_COLUMNS = {
     "disagreement": Column("float64", "value", "greatest difference between two honest entries for one deal"),
 }
 PARTY_COLUMNS = {
-    "party": Column("int64", "1", "node id of the agent"),
+    "party": PARTY_POSITION,
     "label": Column("str", "1", "name of the agent"),
     "role": Column("str", "1", "server, traitor, buyer or seller"),
     "witness": Column("bool", "1", "whether the agent is a witness"),

@@ -1,7 +1,7 @@
 """The columns that the frames of all stores have."""
 
 from ..messages.base import CONNECTIVITY
-from ..records import Column
+from ..records import PARTY_POSITION, Column
 
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
 
@@ -79,7 +79,7 @@ STEP_OUTCOMES = {
 }
 
 PARTY_OUTCOMES = {
-    "party": Column("int64", "1", "the party's node id"),
+    "party": PARTY_POSITION,
     "label": Column("str", "1", "the node's name"),
     "role": Column("str", "1", "server, client or traitor"),
     "entries": Column(

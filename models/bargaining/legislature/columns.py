@@ -1,7 +1,7 @@
 """The columns of a legislature's results."""
 
 from ...deals.frame import deal_outcomes
-from ...records import Column
+from ...records import PARTY_POSITION, Column
 
 __all__ = ["DEALS", "PARTIES", "RUNS", "STEPS"]
 
@@ -63,7 +63,7 @@ STEPS = {
     ),
 }
 PARTIES = {
-    "party": Column("int64", "1", "node id of the member"),
+    "party": PARTY_POSITION,
     "label": Column("str", "1", "name of the node"),
     "share": Column(
         "float64", "dollars", "share of the member in the latest proposal; 0 before the first proposal"
