@@ -9,6 +9,8 @@ References
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
+from ...models.networks.frame_axes import align_columns
+
 __all__ = ["gradient_descent_limit"]
 
 
@@ -21,9 +23,9 @@ def gradient_descent_limit(matrix: ArrayLike, targets: ArrayLike, step: float) -
     Parameters
     ----------
     matrix : (n, n)
-        The weights W.
+        The weights W. The columns of a DataFrame are matched to its rows by label.
     targets : (n,)
-        The numbers b.
+        The numbers b, in the order of the rows.
     step
         The step size a.
 
@@ -32,7 +34,7 @@ def gradient_descent_limit(matrix: ArrayLike, targets: ArrayLike, step: float) -
     >>> gradient_descent_limit([[0.5, 0.5], [0.5, 0.5]], [0, 1], step=0.25)
     array([0.4, 0.6])
     """
-    weights = np.asarray(matrix, dtype=float)
+    weights = np.asarray(align_columns(matrix), dtype=float)
     shifted = (1 + step) * np.eye(len(weights)) - weights
     limit: NDArray[np.float64] = np.linalg.solve(shifted, step * np.asarray(targets, dtype=float))
     return limit

@@ -17,6 +17,7 @@ import numpy as np
 from scipy.sparse import csr_array, eye_array
 
 from ...core.errors import InputError
+from .frame_axes import align_columns
 from .spectrum import DENSE_LIMIT, extreme_eigenvalues
 
 __all__ = ["spectral_rate", "steps_to"]
@@ -30,7 +31,8 @@ def spectral_rate(W: Any) -> float:  # noqa: N803
     Parameters
     ----------
     W : (n, n)
-        Weight matrix, dense or sparse. Its rows sum to one.
+        Weight matrix, dense or sparse. Its rows sum to one. The columns of a DataFrame are matched to its rows by
+        label.
 
     Returns
     -------
@@ -55,7 +57,7 @@ def spectral_rate(W: Any) -> float:  # noqa: N803
     >>> round(spectral_rate([[0.75, 0.25], [0.25, 0.75]]), 12)
     0.5
     """
-    W = csr_array(W)  # noqa: N806
+    W = csr_array(align_columns(W))  # noqa: N806
     n = W.shape[0]
     if abs(W.sum(axis=1) - 1).max() > 1e-9:
         raise InputError("the rows of a weight matrix must sum to one; divide each row by its sum")

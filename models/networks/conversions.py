@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array, issparse, triu
 
 from ...core.errors import InputError
+from .frame_axes import align_columns
 from .phrases import arcs_as_edges, count, reason_against
 from .room import require_room
 
@@ -71,7 +72,7 @@ def from_networkx(
 
 def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:
     """Return the nodes and edges of an adjacency matrix, dense or sparse."""
-    entries: Any = matrix if issparse(matrix) else np.asarray(matrix)
+    entries: Any = matrix if issparse(matrix) else np.asarray(align_columns(matrix, prefers_labels=False))
     if entries.ndim != 2 or entries.shape[0] != entries.shape[1]:
         raise InputError(
             f"{name}: an adjacency matrix must be square, but this array has the shape {entries.shape}; for two "

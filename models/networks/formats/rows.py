@@ -11,6 +11,7 @@ from ...spreadsheets.decimals import is_amount
 from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet
 from .header import could_be_link, usual_names
+from .matrix_gaps import fill_diagonal
 
 __all__ = ["is_link", "rows_of"]
 
@@ -39,7 +40,7 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
     if has_edge_data:
         tidy = whole
     else:
-        whole = _pad_header(whole)
+        whole = _pad_header(fill_diagonal(whole))
         tidy = _restore_last_links(whole.tidied(count_column_names), whole)
     if not tidy.rows:
         raise InputError(f"{file}: the file has no edges; add at least one")

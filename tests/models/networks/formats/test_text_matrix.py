@@ -65,6 +65,7 @@ def test_two_nodes_can_have_the_same_name(tmp_path: Path) -> None:
         ("0 1 0|1 0 0|0 0 1|1 1 0", "4 and 3"),  # the first row has no names
         ("1 1 0 1|1 0 0 1|0 1 1 0", "3 and 4"),
         ("3 0 0 12 0 1|0 5 0 1 0 0|0 0 7 1 2 0", "3 and 6"),
+        ("0,1,2,3|0,0,0,1|1,0,0,0|1,1,1,0", "3 and 4"),
         ("V1,V2,V3,V4|0,1,0,1|1,0,0,1", "2 and 4"),
     ],
 )

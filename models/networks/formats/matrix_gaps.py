@@ -1,0 +1,216 @@
+"""Gaps in a matrix: empty cells, dashes, and codes such as NA.
+
+Nobody is asked about a link to themselves, so many matrices have gaps on the diagonal. A matrix without names then
+begins with a gap, just like a matrix with names above and on the left. If these names are numbers, the two can look
+the same. This table has either three nodes without names, or the two nodes 4 and 7::
+
+     ,4,7
+    4, ,2
+    7,2,
+"""
+
+import csv
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from io import StringIO
+from itertools import chain
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from ...spreadsheets.decimals import is_amount, is_missing
+from ...spreadsheets.separators import split
+from ...spreadsheets.sheet import Sheet
+from .edges import as_numbers
+from .matrix_names import numbers_places
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = [
+    "GAPS_AS_ZEROS",
+    "READ_AS_WEIGHTS",
+    "are_gaps_or_zeros",
+    "clear_diagonal",
+    "describe_first_row",
+    "fill_diagonal",
+    "is_gap",
+    "is_word",
+    "starts_with_entries",
+]
+
+GAPS_AS_ZEROS: Final = "gaps on the diagonal read as 0"
+"""The note on a matrix with NA or dashes on its diagonal."""
+
+READ_AS_WEIGHTS: Final = "first row read as weights; if it has names, write 'name' in its first cell"
+"""The note on a matrix without names whose first row has a gap."""
+
+_DASHES: Final = "-\N{EN DASH}\N{EM DASH}\N{MINUS SIGN}"
+
+_Rows = Sequence[Sequence[str]]
+
+
+def is_gap(cell: str) -> bool:
+    """Return whether a cell is empty, or has only dashes or a code for a missing number."""
+    return is_missing(cell) or not cell.strip().strip(_DASHES)
+
+
+def is_word(cell: str) -> bool:
+    """Return whether a cell is neither a gap nor a number."""
+    return not is_gap(cell) and not is_amount(cell)
+
+
+def are_gaps_or_zeros(cells: Iterable[str]) -> bool:
+    """Return whether each cell is a gap or 0, as on the diagonal of most matrices."""
+    return not as_numbers([cell for cell in cells if not is_gap(cell)]).any()
+
+
+def fill_diagonal(sheet: Sheet) -> Sheet:
+    """Return a matrix without a header with 0 in place of its diagonal of gaps. Other tables stay as they are.
+
+    This precedes the search for titles, totals and empty rows, because the rows of such a matrix can resemble them.
+    """
+    rows = sheet.rows
+    if sheet.separator is None or len(rows) < 3 or len({*map(len, rows)}) > 1:
+        return sheet
+    if not any(map(is_gap, rows[0][:2])):  # most tables end here, before their rows are counted
+        return sheet
+    names_width = len(rows[0]) - sheet.height
+    if names_width not in (0, 1) or not _is_headless_matrix(rows, names_width):
+        return sheet
+
+    lines = sheet.text.split("\n")
+    filled_lines = [index for index, line in enumerate(lines) if line.strip()]
+    for column, index in enumerate(filled_lines, names_width):
+        cells = split(lines[index], sheet.separator)
+        if len(cells) != len(rows[0]) or not is_gap(cells[column]):
+            return sheet
+        is_margin = index in (filled_lines[0], filled_lines[-1]) and not any(cells)
+        if is_margin and not any(row[column] for row in rows):  # empty cells around a smaller table
+            return sheet
+        cells[column] = "0"
+        text = StringIO()
+        csv.writer(text, delimiter=sheet.separator, lineterminator="").writerow(cell or "0" for cell in cells)
+        lines[index] = text.getvalue()
+
+    notes = [] if names_width else [READ_AS_WEIGHTS]
+    if rows[0][names_width]:
+        notes.append(GAPS_AS_ZEROS)
+    return replace(sheet, text="\n".join(lines), notes=(*sheet.notes, *notes))
+
+
+def _is_headless_matrix(rows: _Rows, names_width: int) -> bool:
+    """Return whether a table that is square apart from its first `names_width` columns begins with entries."""
+    if not names_width:
+        return starts_with_entries(rows)
+    has_names = len(rows) > 3 and _could_be_names([row[0] for row in rows])
+    uses_last_column = any(row[-1] for row in rows)
+    n_words = sum(is_word(cell) for row in rows for cell in row[1:])
+    return has_names and uses_last_column and n_words <= 1  # one word is a mistake, which is reported later
+
+
+def clear_diagonal(frame: "pd.DataFrame") -> "pd.DataFrame":
+    """Return a DataFrame as numbers if its only strings are gaps on its diagonal, which become NaN."""
+    import pandas as pd
+
+    if frame.shape[0] != frame.shape[1] or all(dtype.kind in "biuf" for dtype in frame.dtypes):
+        return frame
+    rows, columns = [*map(str, frame.index)], [*map(str, frame.columns)]
+    if sorted(rows) != sorted(columns):
+        return frame
+    diagonal = np.arange(len(rows)), [columns.index(label) for label in rows]
+    cells = frame.to_numpy(dtype=object, copy=True)
+    if not all(isinstance(cell, str) and cell and is_gap(cell) for cell in cells[diagonal]):
+        return frame
+    cells[diagonal] = np.nan
+    try:
+        return pd.DataFrame(cells.astype(np.float64), frame.index, frame.columns)
+    except (TypeError, ValueError):  # the frame is then read like a file, which names the wrong cell
+        return frame
+
+
+def starts_with_entries(rows: _Rows) -> bool:
+    """Return whether the first row and column of a square table are entries of its matrix, rather than names.
+
+    `rows` are the first rows of the table.
+    """
+    if all(map(is_amount, rows[0])):
+        return True
+    if len({*map(len, rows)}) > 1:
+        return False
+    corner, above, left, diagonal = _split_square(rows)
+    if is_word(corner):  # a mark such as x can fill the diagonal
+        return set(diagonal) == {corner} and all(map(is_amount, above))
+    if any(sum(map(is_word, side)) >= len(side) / 2 for side in (above, left)):
+        return False
+
+    is_hollow = are_gaps_or_zeros([corner, *diagonal])
+    if not _could_be_names(above) or not _could_be_names(left):
+        # The table may still be a short edge list, or have an id twice.
+        if _has_only_shares(chain(*rows)):
+            return True
+        repeats_id = above[: len(left)] == left and corner not in diagonal and {"", "0"}.isdisjoint(above)
+        return is_hollow and not repeats_id and not _exceeds_entries(rows)
+    if is_hollow and corner in diagonal:
+        return not _resemble_ids(rows)
+    have_same_names = set(left) <= set(above)
+    return not have_same_names and _has_only_shares(chain(*rows))
+
+
+def describe_first_row(rows: _Rows, *, has_names: bool) -> tuple[str, ...]:
+    """Return a note on how the first row of a square table was read, if its gaps leave room for doubt."""
+    if len({*map(len, rows)}) > 1 or all(map(is_amount, rows[0])):
+        return ()
+    if not has_names:
+        return (READ_AS_WEIGHTS,)
+    corner, above, left, diagonal = _split_square(rows)
+    if all(map(is_gap, [corner, *diagonal])) and all(map(is_amount, [*above, *left])):
+        return ("first row read as names; if it has weights, write 0 in its first cell",)
+    return ()
+
+
+def _split_square(rows: _Rows) -> tuple[str, list[str], list[str], list[str]]:
+    """Return the first cell, and the rest of the first row, of the first column and of the diagonal."""
+    corner, *above = rows[0]
+    left = [row[0] for row in rows[1:]]
+    diagonal = [row[index] for index, row in enumerate(rows)]
+    return corner, above, left, diagonal[1:]
+
+
+def _could_be_names(cells: Sequence[str]) -> bool:
+    return all(cells) and len(set(cells)) == len(cells)
+
+
+def _has_only_shares(cells: Iterable[str]) -> bool:
+    """Return whether no number exceeds 1, as in a trust matrix or a matrix of 0 and 1."""
+    return not (as_numbers([*set(cells)]) > 1).any()
+
+
+def _exceeds_entries(rows: _Rows) -> bool:
+    """Return whether the first row has various numbers above 1, although no entry of the matrix below it exceeds 1."""
+    numbers = as_numbers([*set(rows[0][1:])])
+    entries = (cell for row in rows[1:] for cell in row[1:])
+    return len(numbers) > 2 and bool((numbers > 1).all()) and _has_only_shares(entries)
+
+
+def _resemble_ids(rows: _Rows) -> bool:
+    """Return whether the distinct numbers in the first row and column are more likely to be ids than weights."""
+    corner, above, left, _ = _split_square(rows)
+    have_same_names = set(left) <= set(above)
+    if not all(map(is_amount, [*above, *left])):
+        return have_same_names
+    if _has_only_shares(above):
+        return not corner and above == left == ["0", "1"]
+    if _exceeds_entries(rows):
+        return True
+    if corner:  # the first cell has the same NA or dash as the diagonal
+        return len(above) > 2 and have_same_names and numbers_places(above)
+
+    numbers_above, numbers_left = as_numbers(above), as_numbers(left)
+    are_integers = not (numbers_above % 1).any() and not (numbers_left % 1).any()
+    if len(above) < 3:  # the order of two numbers is no evidence
+        return are_integers and above == left
+    are_sorted = bool((np.diff(numbers_above) > 0).all() and (np.diff(numbers_left) > 0).all())
+    if not are_integers:  # section numbers such as 1.2 can be ids
+        return have_same_names and are_sorted
+    return have_same_names or are_sorted or numbers_places(above) or numbers_places(left)

@@ -1,0 +1,96 @@
+"""The labels of a matrix in a DataFrame, which decide which column belongs to which row.
+
+pandas numbers an axis from 0 if it gets no labels. An unnamed axis 0, 1, ... can therefore hold either ids or mere
+positions, and accord warns if this makes a difference. `pandas.crosstab` and `pivot` name both axes, so their labels
+are always ids.
+"""
+
+from typing import TYPE_CHECKING, Any
+
+from ...core.errors import InputError, SettingWarning
+from ...core.user_line import warn_at_user_line
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = [
+    "align_columns",
+    "check_cross_table",
+    "could_be_positions",
+    "list_ids",
+    "warn_of_partial_ids",
+    "warn_of_unclear_order",
+]
+
+
+def list_ids(axis: "pd.Index[Any]") -> list[str]:
+    """Return the labels of an axis as strings. pandas turns the id 1 into 1.0 if a column has gaps; this is undone."""
+    return [str(label).removesuffix(".0") for label in axis]
+
+
+def could_be_positions(axis: "pd.Index[Any]") -> bool:
+    """Return whether an axis has no name and counts from 0."""
+    return axis.name is None and list_ids(axis) == [*map(str, range(len(axis)))]
+
+
+def align_columns(matrix: Any, *, prefers_labels: bool = True) -> Any:
+    """Return a DataFrame with its columns in the order of its rows, if both have the same labels.
+
+    Any other matrix is returned as it is. `prefers_labels` decides if one axis could hold mere positions.
+    Raises InputError for a square cross table whose axes share only some ids.
+    """
+    if not hasattr(matrix, "iloc") or matrix.ndim != 2:
+        return matrix
+    check_cross_table(matrix)
+    rows, columns = list_ids(matrix.index), list_ids(matrix.columns)
+    if rows == columns or sorted(rows) != sorted(columns) or len(set(rows)) < len(rows):
+        return matrix
+
+    positions = {label: position for position, label in enumerate(columns)}
+    aligned = matrix.iloc[:, [positions[label] for label in rows]]
+    if not any(map(could_be_positions, matrix.axes)):
+        return aligned
+
+    # If a file has ids only in its header, read_csv leaves them as strings, and numbers the rows itself.
+    has_only_header = could_be_positions(matrix.index) and set(matrix.index) != set(matrix.columns)
+    has_empty_diagonal = aligned.isna().to_numpy().diagonal().all()
+    is_by_label = prefers_labels and (has_empty_diagonal or not has_only_header or not _is_numeric(matrix))
+    warn_of_unclear_order("by label" if is_by_label else "by position")
+    return aligned if is_by_label else matrix
+
+
+def _is_numeric(frame: "pd.DataFrame") -> bool:
+    return all(dtype.kind in "biuf" for dtype in frame.dtypes)
+
+
+def warn_of_unclear_order(reading: str) -> None:
+    """Warn that the axes have the same numbers in different orders. `reading` is "by label" or "by position"."""
+    warn_at_user_line(
+        f"the rows and columns of the matrix have the same numbers in different orders, and are matched {reading}; "
+        "use frame.rename_axis(index='id', columns='id') if both are ids, or give both axes the same labels in the "
+        "same order if each row belongs to the column at its position",
+        SettingWarning,
+    )
+
+
+def warn_of_partial_ids(source: str) -> None:
+    """Warn that a table could be a cross table, which lacks the parties who name nobody or whom nobody names."""
+    warn_at_user_line(
+        f"{source}: the rows and columns seem to have different ids, so the table is not read by label; if it is a "
+        "matrix, give both sides the same ids, with zeros in any added rows and columns",
+        SettingWarning,
+    )
+
+
+def check_cross_table(frame: "pd.DataFrame") -> None:
+    """Raise InputError if a square table of numbers has two named axes that share some integer ids, but not all."""
+    if frame.shape[0] != frame.shape[1] or frame.index.name is None or frame.columns.name is None:
+        return
+    rows, columns = set(list_ids(frame.index)), set(list_ids(frame.columns))
+    are_integers = all(map(str.isdecimal, rows | columns))
+    if are_integers and _is_numeric(frame) and rows != columns and not rows.isdisjoint(columns):
+        unmatched = ", ".join(sorted(rows ^ columns, key=int))
+        raise InputError(
+            f"a matrix needs the same names above and on the left, but these are on one side only: {unmatched:.80}; "
+            "give both axes the same ids, as in frame.reindex(index=ids, columns=ids, fill_value=0)"
+        )

@@ -1,0 +1,84 @@
+import numpy as np
+import pandas as pd
+import pytest
+from accord import InputError
+from accord.models.networks import network
+from accord.models.networks.schemes.trust import Trust
+
+ARCS = [[0, 1, 0, 0, 1], [0, 0, 1, 1, 1], [1, 1, 0, 1, 0], [0, 0, 1, 0, 1], [1, 0, 0, 1, 0]]
+TRUST = [[0, 0.3, 0.7], [0.4, 0, 0.6], [0.9, 0.1, 0]]
+
+
+def write_matrix(folder, matrix, gap, form):
+    cells = np.array(matrix, dtype=object)
+    np.fill_diagonal(cells, gap)
+    frame = pd.DataFrame(cells).infer_objects()
+    if form == "frame":
+        return frame
+    path = str(folder / f"matrix.{form}")
+    if form == "xlsx":
+        frame.to_excel(path, header=False, index=False)
+    else:
+        frame.to_csv(path, header=False, index=False)
+    return path
+
+
+@pytest.mark.parametrize("form", ["csv", "xlsx", "frame"])
+@pytest.mark.parametrize("gap", [np.nan, "NA", "-", "\N{EM DASH}"])
+def test_a_diagonal_of_gaps_is_zero(tmp_path, gap, form):
+    assert network(write_matrix(tmp_path, ARCS, gap, form)).adjacency.toarray().tolist() == ARCS
+    given = write_matrix(tmp_path, TRUST, gap, form)
+    trust = (Trust(values=given) if form == "frame" else Trust(path=given)).given
+    assert (trust.entries.toarray().tolist(), trust.labels) == (TRUST, None)
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        (",b,c,a|a,2,0,NA|b,NA,3,2|c,3,NA,0", "a-b:2 b-c:3"),
+        (",V1,V2,V3|1,NA,2,0|2,2,NA,3|3,0,3,NA", "V1-V2:2 V2-V3:3"),
+        ("a,-,2,,|b,2,-,3,4|c,,3,-,|d,,4,,-", "a-b:2 b-c:3 b-d:4"),
+        ("0,2,0,0|2,NA,3,0|0,3,0,1|0,0,1,0", "0-1:2 1-2:3 2-3"),
+        ("0,2,,|2,0,3,|,3,0,1|,,1,0", "0-1:2 1-2:3 2-3"),
+        ("-,2,,|2,-,3,4|,3,-,|,4,,-", "0-1:2 1-2:3 1-3:4"),  # the first row resembles a title
+        (",,,|2,,,|0,3,,|0,0,1,", "0-1:2 1-2:3 2-3"),
+        (",2,0,0|,,3,0|,,,1|,,,", "0-1:2 1-2:3 2-3"),
+        (",4,7,9,|4,,2,0,|7,2,,3,|9,0,3,,|,,,,", "4-7:2 7-9:3"),  # an empty margin is no node
+    ],
+)
+def test_gaps_in_other_layouts(links, rows, expected):
+    assert links(rows)[0] == expected
+
+
+@pytest.mark.parametrize("diagonal", ["0", "", "NA"])
+@pytest.mark.parametrize(
+    ("rows", "cell"),
+    [
+        ("D,1,0,1|1,D,1,NA|0,1,D,1|1,0,1,D", "line 2: the entry in column 4"),
+        ("D,NA,1,1|1,D,1,1|1,1,D,1|1,1,1,D", "line 1: the entry in column 2"),
+        ("a,D,?,1,1|b,1,D,1,0|c,0,1,D,1|d,1,0,1,D", "line 1: the entry in column 3"),
+        ("D,2,?,5|2,D,1,0|0,1,D,1|5,0,1,D", "line 1: the entry in column 3"),
+        ("a,b,c,d|D,1,0,1|1,D,1,0|-,1,D,1|1,0,1,D", "line 4: the entry of a"),
+        ("a,D,1,0,1|b,1,D,1,0|c,0,1,D,yes|d,1,0,1,D", "line 3: the entry in column 5"),
+        ("x,1,0,1|1,x,1,0|0,1,x,1|1,0,1,x", "line 1: the entry in column 1"),
+    ],
+)
+def test_other_text_is_refused_with_its_cell(links, diagonal, rows, cell):
+    with pytest.raises(InputError, match=f"{cell} is not a number"):
+        links(rows.replace("D", diagonal))
+
+
+@pytest.mark.parametrize(
+    ("corner", "expected", "note"),
+    [("", "4-7:2", True), ("name", "4-7:2", False), ("0", "0-1:4 0-2:7 1-2:2", False)],
+)
+def test_the_first_cell_decides_between_names_and_weights(links, corner, expected, note):
+    found, notes = links(f"{corner},4,7|4,,2|7,2,")
+    assert found == expected
+    assert ("first row read as names" in notes) == note
+
+
+def test_fractions_in_the_first_row_are_weights(links):
+    found, notes = links(",2.5,1.5|2.5,,4|1.5,4,")
+    assert found == "0-1:2.5 0-2:1.5 1-2:4"
+    assert "first row read as weights" in notes
