@@ -9,10 +9,12 @@ from typing import Any, Final
 from ...core.errors import UnknownNameError
 from ...core.permissions import permitted
 from ..files import use_encoding
-from ..networks.built import Same
+from ..networks.built import Same, build
+from ..networks.formats.matrix_gaps import READ_AS_WEIGHTS
 from ..networks.names import spelled_like
 from ..networks.roster import Roster
 from ..networks.topologies import Topology
+from ..seeds import UNUSED
 from ..spreadsheets.sheet import Sheet
 from .tables import NAMES
 
@@ -104,6 +106,9 @@ def _is_matrix_file(source: Same, n: int) -> bool:
     topology = source.part
     path = topology.path
     if any(suffix.lower() in _NUMBERED_FORMATS for suffix in PurePath(path).suffixes):
+        return True
+    # a matrix with gaps lacks the full rows that are counted below
+    if READ_AS_WEIGHTS in build(topology, UNUSED).notes:
         return True
     with use_encoding(getattr(topology, "encoding", None)):
         sheet = Sheet.of(permitted(path), getattr(topology, "sheet", None))

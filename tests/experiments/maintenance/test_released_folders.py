@@ -344,7 +344,7 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     for name in after_0100:  # see the other files test_old_*.py
         assert "0.10.0" in versions[name]
         newer.add(name)
-    after_0110 = ["cut-quorum-sets", "ids-from-zero", "rounded-agreement", "observer-gains"]
+    after_0110 = ["cut-quorum-sets", "ids-from-zero", "rounded-agreement", "observer-gains", "matrix-gaps"]
     for name in after_0110:  # see the other files test_old_*.py
         assert "0.11.0" in versions[name]
         newer.add(name)

@@ -22,6 +22,13 @@ def test_any_column_can_have_the_ids(column: str) -> None:
     assert opinions([(7, 8), (8, 9)], {**table, column: [9, 7, 8]}) == [("7", 1), ("8", 5), ("9", 9)]
 
 
+def test_a_matrix_with_an_empty_diagonal_has_no_ids(tmp_path: Path) -> None:
+    file = tmp_path / "ties.csv"
+    file.write_text(",1,0,0\n1,,1,1\n0,1,,0\n0,1,0,\n")
+    table = {"id": [4, 1, 2, 3], "rank": [0, 1, 2, 3], "x": [40, 10, 20, 30]}
+    assert opinions(str(file), table) == [("1", 10), ("2", 20), ("3", 30), ("4", 40)]
+
+
 def test_an_answer_is_no_id() -> None:
     assert opinions([(0, 1), (1, 2)], {"name": [*"abc"], "x": [2, 0, 1]}) == [("a", 2), ("b", 0), ("c", 1)]
     with pytest.raises(InputError, match="no row for 1, 2, 3"):
