@@ -34,7 +34,11 @@ def test_each_point_is_the_worst_row_of_the_summary(attacked, name, choose):
     worst = table.loc[table.groupby(SHOWN, sort=False)[name].agg(choose)]
     estimates = plan(attacked, name).estimates[name]
     assert estimates.levels.to_numpy().tolist() == worst[SHOWN].to_numpy().tolist()
-    expected = worst[[name, f"{name}_low", f"{name}_high"]].to_numpy()
+    expected = worst[[name, f"{name}_low", f"{name}_high"]].to_numpy(copy=True)
+    if name == "false_share":  # a proven zero has no interval, so its bar has the length 0
+        is_proven = worst["mechanism"] == "merkle"
+        assert pd.isna(expected[is_proven, 1:]).all()
+        expected[is_proven] = 0
     assert estimates.numbers[["mean", "low", "high"]].to_numpy() == pytest.approx(expected)
     assert len(worst.drop_duplicates(["conduct", "placement"])) > 1
 
