@@ -373,6 +373,7 @@ class Figure:
         """Return sentences that say which of the `finished` runs a page shows, and how many failed or were cut."""
         from pandas import DataFrame
 
+        from ...experiments.frames.populations import describe_observers
         from ..runs.fault_thresholds import write_threshold_note
         from ..runs.separation import describe_shown_levels
         from ..statistics.ending_notes import describe_endings
@@ -390,7 +391,13 @@ class Figure:
 
         with _show_names_of(result):
             shown_levels = describe_shown_levels(finished, shown, self.combines, reduced_settings)
-        sentences = (shown_levels, write_threshold_note(result, shown), describe_endings(DataFrame([counts])))
+        shown_columns = [*self.needs, self.overview.shown] if self.overview else self.needs
+        sentences = (
+            shown_levels,
+            write_threshold_note(result, shown),
+            *describe_observers(result, shown_columns),
+            describe_endings(DataFrame([counts])),
+        )
         return " ".join(filter(None, sentences))
 
     def _compute_coordinates(self, frame: "DataFrame") -> "DataFrame":

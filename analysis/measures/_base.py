@@ -15,6 +15,8 @@ if TYPE_CHECKING:
 
 __all__ = ["Measure", "measure"]
 
+_NOTES = "_notes"  # a key in the `attrs` of a table
+
 
 class Measure:
     """A function that computes a table from a sweep, with the columns that it reads and its texts for the report.
@@ -110,6 +112,7 @@ class Measure:
             If the model of the result does not declare a feature or theory that the measure needs, or if a frame lacks
             a column or has no rows to which the measure applies.
         """
+        from ...experiments.frames.populations import describe_observers
         from ..runs.frames import require_model_declarations
         from ..runs.level_names import name_text_columns
         from ..runs.rebuilding import warn_of_changed_parts
@@ -127,6 +130,8 @@ class Measure:
             selected_result = result.only(runs["run"])
             second_frame = getattr(selected_result, self.beside)
         table = self._compute_table(runs, second_frame)
+        if notes := describe_observers(result, [*self.needs, *table.columns]):
+            table.attrs[_NOTES] = notes
         return name_text_columns(result, table) if named else table
 
     @count_as_one_call
@@ -188,7 +193,8 @@ class Measure:
         from ..statistics.ending_notes import describe_endings
 
         if self._answer is None:
-            return f"{self.title}\n{format_plain_table(self.digest(table))}"
+            notes = table.attrs.get(_NOTES, ())
+            return "\n".join([self.title, format_plain_table(self.digest(table)), *notes])
         if "runs" not in table.columns:
             return self._answer(table)
         has_finished_runs = table["runs"].any()

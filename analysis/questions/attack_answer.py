@@ -10,6 +10,7 @@ import pandas as pd
 from ...core.cautions import Caution
 from ...core.printing import escape_unprintable_text
 from ...core.text_form import written
+from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result
 from ..labels import number, share
 from ..reports.escaping import format_code
@@ -121,7 +122,8 @@ def answer(found: Attack) -> list[str]:
         conclusion += (
             f" {name} is {_value(found, 0)} under the worst strategy, and {_value(found, 2)} without lies."
         )
-    return [conclusion, *cautions]
+    notes = describe_observers(found.check, [found.response.name])
+    return [" ".join([conclusion, *notes]), *cautions]
 
 
 def _conclusion(found: Attack, *, is_decided: bool) -> str:

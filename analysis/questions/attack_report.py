@@ -10,6 +10,7 @@ from matplotlib.ticker import PercentFormatter
 
 from ...core.shell import format_shell_command
 from ...core.side_effects import SideEffectError, forbid_side_effects
+from ...experiments.frames.populations import describe_observers
 from ...experiments.sharing.run_file import write_run
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature
@@ -21,7 +22,8 @@ from ..reports.line_kinds import Heading
 from ..reports.tables import shorten_paths, write_csv
 from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
-from ..styles.style import BLACK, BLUE, GREY, VERMILION, axes, style
+from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
+from ..styles.style import BLACK, BLUE, COLUMN, GREY, VERMILION, axes, style
 from .attack_answer import Attack, answer, describe_event, restate_by_ranking, theory
 from .report_parts import reproduction_lines, save_report_figure
 
@@ -101,8 +103,10 @@ def _repeat_with_schedule(found: Attack) -> AgreementModel | None:
 
 def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     """Draw the value of each strategy, the worst value so far, and the values with new random numbers."""
-    ax = axes() if ax is None else ax
     found = restate_by_ranking(found)
+    notes = describe_observers(found.check, [found.response.name])
+    if ax is None:
+        ax = axes(aspect=0.75 + FOOTNOTE_HEIGHT * len(notes) / COLUMN)
     table = found.strategies
     formulas = formulas_in(ax)
     so_far = table["value"].cummin() if found.smallest else table["value"].cummax()
@@ -129,6 +133,8 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     ax.set_xlabel(f"Strategy ({empty:,} without a result)" if empty else "Strategy")
     bound = ", lower bound" if "value_unfinished" in table.columns else ""
     ax.set_ylabel(axis_label(heading(found.response.name) + bound, found.response.unit))
-    ax.legend(loc="upper center", bbox_to_anchor=(0.45, -0.18), ncols=2)  # inside, it would hide strategies
+    # inside, the legend would hide strategies
+    legend = ax.legend(loc="upper center", bbox_to_anchor=(0.45, -0.18), ncols=2)
+    add_footnote(ax, notes, below=legend)
     keep_as_text(ax, but=formulas)
     return ax

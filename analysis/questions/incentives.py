@@ -20,6 +20,7 @@ from ...core.parameters import get_name_for_errors
 from ...core.printing import escape_unprintable_text
 from ...experiments.designs.levels import expand_levels, level_to_label
 from ...experiments.designs.plan import check_integer
+from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...experiments.user_code.model_types import has_network
@@ -99,7 +100,8 @@ class Incentives:
             if first[f"{name}_high"] < 0:
                 text += f" At a random node, the role `{role}` loses: {gain_text(first, name)}."
         choice = f"joining the gang with `{best['conduct']}`" if self.is_gang else f"`{best['conduct']}`"
-        return f"{text} {outlook(self.equilibria, self.replies, choice)}"
+        notes = describe_observers(self.sweep, ["traitor_gain"])
+        return " ".join([text, outlook(self.equilibria, self.replies, choice), *notes])
 
 
 @count_as_one_call

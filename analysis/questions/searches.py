@@ -26,6 +26,7 @@ from ...models.shares import SHARE, has_traitor_share
 from .crossing import Crossing
 from .repeated_sweeps import round_seed
 from .response import counts_deadlocks, list_names, needed_record, success_of, with_steps
+from .response_names import describe_covered_agents, resolve_response
 from .tally import count_undecided, marks_of, tally_of
 
 __all__ = ["Search", "are_numbers", "run_searches", "searches_of"]
@@ -39,7 +40,8 @@ class Search:
     """The search for one combination of the other factors.
 
     `points` has the numbers of the design's points, in ascending order of the factor's `levels`. `tally` counts
-    the runs that did not end normally. `failed` is the number of runs that failed or lack a value.
+    the runs that did not end normally. `failed` is the number of runs that failed or lack a value. `notes` has
+    the sentences on whom the response covers.
     """
 
     points: NDArray[np.intp]
@@ -47,6 +49,7 @@ class Search:
     crossing: Crossing
     failed: int = 0
     tally: Counter[str] = field(default_factory=Counter)
+    notes: set[str] = field(default_factory=set)
 
 
 def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> list[Search]:
@@ -151,7 +154,7 @@ def run_searches(
                 "their number is a factor; add it to the factors, as in traitors=2"
             )
         result = result.only(range(len(active) * replicates))  # drops the added runs without traitors
-        _add_outcomes(result, response, active, level_indices, replicates)
+        _add_outcomes(result, resolve_response(result, response), active, level_indices, replicates)
         if counts_deadlocks(result.runs, response):
             suffix = "-deadlocks"
         run_count += len(active) * replicates
@@ -181,10 +184,12 @@ def _add_outcomes(
             "choose another response or other settings"
         )
 
+    notes = describe_covered_agents(result, response)
     for index, (search, level) in enumerate(zip(searches, level_indices, strict=True)):
         rows = slice(index * replicates, (index + 1) * replicates)
         tally = tally_of(flags.iloc[rows])
         search.tally += tally
+        search.notes.update(notes)
         search.failed += tally["failed"] + tally["missing"]
         for value in outcome.values.iloc[rows]:
             if np.isnan(value):

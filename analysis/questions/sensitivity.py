@@ -53,6 +53,7 @@ from .response import (
     success_of,
     with_steps,
 )
+from .response_names import resolve_response
 from .sensitivity_report import Sensitivity
 from .single_draw import warn_of_single_draw
 from .tally import count_undecided, describe_tally, marks_of, tally_of
@@ -274,7 +275,7 @@ def _check_column(model: type[AgreementModel], design: Design, response: str) ->
     properties = [promise.name for promise in model.properties]
     usable = [name for name, column in declared.items() if column.dtype != "str" or name in properties]
     usable += list_derived_responses(model)
-    if depends_on_domain(response, declared) or (response not in declared and issubclass(model, MesaModel)):
+    if depends_on_domain(response, declared) or (response not in usable and issubclass(model, MesaModel)):
         # The declarations do not have such a column, so a first run must show whether it exists.
         runs = add_needed_trade_names(_simulate_first_run(model, design, response).runs, [response])
         usable = [name for name in runs.columns if pd.api.types.is_numeric_dtype(runs[name])]
@@ -295,6 +296,7 @@ def _simulate_first_run(model: type[AgreementModel], design: Design, response: s
 
 
 def _read_outcome(result: Result, response: str) -> Outcome:
+    response = resolve_response(result, response)
     if is_condition(response) and response not in result.runs.columns:
         return success_of(with_steps(result, response), response)
     return statistic_outcome(result, response)

@@ -25,10 +25,12 @@ from ..reports.references import list_cited_works
 from ..runs.cautions import format_caution
 from ..statistics.cells import format_plain_table
 from ..styles.lettering import formulas_in, keep_as_text
+from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
 from ..styles.style import COLUMN, axes, colour_of, marker_of, style
 from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
 from .report_parts import range_lines, reproduction_lines, save_report_figure, table_lines
+from .response_names import describe_covered_agents
 from .tally import count_undecided, describe_tally
 
 __all__ = ["Sensitivity"]
@@ -101,7 +103,7 @@ class Sensitivity:
             table=self.table.drop(columns="runs"),
             title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
             cautions=[caution for caution in cautions if caution],
-            notes=[self.noise_in_words],
+            notes=[self.noise_in_words, *self._notes],
             circumstances=describe_circumstances(self.result.without_absolute_paths()),
         )
         # "steps < 100" becomes "steps-below-100": all but letters, digits, "_", "-" and "." turn into dashes.
@@ -122,7 +124,11 @@ class Sensitivity:
     @property
     def answer(self) -> str:
         """The answer in words. It says how many runs did not end normally."""
-        return f"{self._qualify_ranking()} {describe_tally(self.tally)}".rstrip()
+        return " ".join([self._qualify_ranking(), *self._notes, describe_tally(self.tally)]).rstrip()
+
+    @property
+    def _notes(self) -> list[str]:
+        return describe_covered_agents(self.result, self.response)
 
     def _list_sweep_cautions(self) -> list[str]:
         """Return the cautions of the sweep, apart from those that the tally repeats."""
@@ -203,14 +209,14 @@ class Sensitivity:
             ax.set_ylim(len(rows) - 0.5, -0.25)
             ax.set_xlabel(f"{self._method.quantity} of {heading(self.response).lower()}{self._axis_suffix}")
             ax.legend(loc="lower center", bbox_to_anchor=(0.5, 1), ncols=2)
+            add_footnote(ax, self._notes, below=ax.xaxis.label)
             keep_as_text(ax, but=formulas)
         return ax
 
     def __str__(self) -> str:
         """Return the table as text, with the interval after each index, and any cautions below it."""
-        return "\n".join(
-            [format_plain_table(self.table.drop(columns="runs")), *map(format_caution, self.cautions)]
-        )
+        table = format_plain_table(self.table.drop(columns="runs"))
+        return "\n".join([table, *self._notes, *map(format_caution, self.cautions)])
 
     def write(self) -> None:
         """Write the report, the table and the figure to the folder of the runs."""
@@ -258,7 +264,7 @@ class Sensitivity:
     @property
     def _height(self) -> float:
         """The height of the figure, in inches."""
-        return 0.8 + 0.35 * len(self.table)
+        return 0.8 + 0.35 * len(self.table) + FOOTNOTE_HEIGHT * len(self._notes)
 
 
 def _join_parameter_names(rows: Sequence[Mapping[Hashable, Any]]) -> str:

@@ -26,6 +26,7 @@ from ...experiments.maintenance.earlier_plans import keep_earlier_checksums_of_s
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ...models.declarations import Feature
+from ..runs.fault_thresholds import describe_fault_threshold, format_threshold_note
 from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import expected_share
 from .repeated_sweeps import claim, notes_once, overwritable, resumable
@@ -163,12 +164,27 @@ def threshold(
         total_tally,
         setting_cautions=tuple(list_plan_cautions(plan)),
         has_clients=Feature.STORE in (plan.model.has or ()),
+        _notes=_list_notes(plan, searches),
     )
     if folder is not None:
         write_report(answer, folder, by)
 
     _check_answer(answer, folder)
     return answer
+
+
+def _list_notes(plan: Plan, searches: Sequence[Search]) -> tuple[str, ...]:
+    """Return the sentences on whom the response covers, and on a fault threshold that follows the traitors."""
+    tried_settings = []
+    for search in searches:
+        for index in np.flatnonzero(search.crossing.runs + search.crossing.skipped):
+            point = plan.design.point(int(search.points[index]))
+            tried_settings.append({name: level_to_label(level) for name, level in point.items()})
+
+    notes = sorted({note for search in searches for note in search.notes})
+    if clause := describe_fault_threshold(plan.model, pd.DataFrame(tried_settings)):
+        notes.append(format_threshold_note(clause))
+    return tuple(notes)
 
 
 def _check_answer(answer: Threshold, folder: Path | None) -> None:

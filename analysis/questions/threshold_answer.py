@@ -61,6 +61,7 @@ class Threshold:
     tally: Mapping[str, int] = field(default_factory=dict)
     setting_cautions: tuple[Caution, ...] = ()
     has_clients: bool = False
+    _notes: tuple[str, ...] = ()  # sentences for the report and the figure
 
     @property
     def runs(self) -> int:

@@ -12,6 +12,7 @@ from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
 from ..statistics.summary_tables import list_key_columns, name_row
 from ..styles.lettering import formulas_in, keep_as_text, keep_in_legend
+from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
 from ..styles.style import BLUE, COLUMN, GREY, PAGE, axes, colour_of, marker_of, style
 from .threshold_answer import Threshold
 
@@ -60,8 +61,10 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         by = numeric[0]
     if ax is None:
         is_list = not by and len(table) != 1
-        list_height = 0.7 + _ROW_HEIGHT * len(table)
-        ax = axes(PAGE, aspect=list_height / PAGE) if is_list else axes(COLUMN)
+        width = PAGE if is_list else COLUMN
+        height = 0.7 + _ROW_HEIGHT * len(table) if is_list else 0.75 * COLUMN
+        height += FOOTNOTE_HEIGHT * len(found._notes)
+        ax = axes(width, aspect=height / width)
     formulas = formulas_in(ax)  # the formulas that the caller's axes already have
     with style():
         if len(table) == 1:
@@ -104,7 +107,8 @@ def _draw_shares(answer: Threshold, ax: Axes) -> None:
     _use_integer_ticks(answer, ax)
     ax.set_xlabel(heading(answer.factor))
     ax.set_ylabel(f"{_name_response(answer.response)}\n(share of runs)")
-    ax.legend(**_LEGEND_BELOW)
+    legend = ax.legend(**_LEGEND_BELOW)
+    add_footnote(ax, answer._notes, below=legend)
 
 
 def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
@@ -136,7 +140,8 @@ def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
     ax.set_ylabel(heading(answer.factor))
     ax.set_title(title(answer), loc="left")
     keep_in_legend(ax)
-    ax.legend(**_LEGEND_BELOW)
+    legend = ax.legend(**_LEGEND_BELOW)
+    add_footnote(ax, answer._notes, below=legend)
 
 
 def _draw_list(answer: Threshold, ax: Axes) -> None:
@@ -167,6 +172,7 @@ def _draw_list(answer: Threshold, ax: Axes) -> None:
     ax.set_xlabel(heading(answer.factor))
     ax.set_title(title(answer), loc="left")
     ax.legend(**_LEGEND_ABOVE)
+    add_footnote(ax, answer._notes, below=ax.xaxis.label)
 
 
 def title(found: Threshold) -> str:

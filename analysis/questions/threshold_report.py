@@ -65,7 +65,7 @@ def first_screen(found: Threshold) -> FirstScreen:
         table=table.rename(columns={"threshold_low": "at_least", "threshold_high": "at_most"}),
         title=f"Thresholds with {100 * found.confidence:g} % intervals. Whole numbers lie just beyond the crossing.",
         cautions=[*filter(None, [*found.setting_cautions, found.caution])],
-        notes=["The intervals assume a single crossing."],
+        notes=["The intervals assume a single crossing.", *found._notes],
         circumstances=_circumstances(found),
     )
 

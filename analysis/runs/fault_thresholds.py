@@ -18,7 +18,7 @@ from ...models.shares import SHARE
 from .setting_columns import find_model_class
 from .stored_scenarios import read_partial_scenario, sample_settings
 
-__all__ = ["describe_fault_threshold", "write_threshold_note"]
+__all__ = ["describe_fault_threshold", "format_threshold_note", "write_threshold_note"]
 
 _CLAUSE = "the fault threshold `f` follows the number of traitors"
 _QUALIFIED_CLAUSE = f"{_CLAUSE} unless it is set"
@@ -61,6 +61,11 @@ def write_threshold_note(result: Result, runs: pd.DataFrame) -> str:
     """Return the clause as a sentence for a figure that shows some `runs` of a result; usually empty."""
     model = find_model_class(runs)
     clause = _read_stored_clause(result, runs) if model is None else describe_fault_threshold(model, runs)
+    return format_threshold_note(clause)
+
+
+def format_threshold_note(clause: str) -> str:
+    """Return the clause as a sentence without markup. An empty clause stays empty."""
     return f"{clause.replace('`', '').capitalize()}." if clause else ""
 
 

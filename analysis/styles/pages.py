@@ -5,6 +5,7 @@ from textwrap import fill
 from typing import Any, NamedTuple
 
 import numpy as np
+from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
@@ -17,8 +18,18 @@ from .fitting import NARROWEST, fit, panels_across, wrap_rows
 from .lettering import keep_as_text
 from .style import COLUMN, PAGE, Page, font_size, recolour, style
 
-__all__ = ["SMALL", "add_legend", "draw_page", "panels_of", "split", "wrap_text"]
+__all__ = [
+    "FOOTNOTE_HEIGHT",
+    "SMALL",
+    "add_footnote",
+    "add_legend",
+    "draw_page",
+    "panels_of",
+    "split",
+    "wrap_text",
+]
 
+FOOTNOTE_HEIGHT = 0.25  # inches for each sentence
 SMALL = 6.5
 """The font size of the text that names the runs that are shown."""
 _WRAP = 3  # largest number of panels side by side, if the panels differ in only one column of the frame
@@ -81,6 +92,22 @@ def split(frame: DataFrame, column: str | None) -> list[tuple[str, NDArray[np.bo
 def wrap_text(text: str, width: float) -> str:
     """Break a small text into lines for a drawing with the given width in inches."""
     return fill(text, int(20 * width / font_size(1)), break_long_words=False, break_on_hyphens=False)
+
+
+def add_footnote(ax: Axes, sentences: Sequence[str], *, below: Artist) -> None:
+    """Write any sentences in small type below a part of a panel, such as its legend."""
+    if not sentences:
+        return
+    ax.annotate(
+        wrap_text(" ".join(sentences), 0.7 * COLUMN),
+        (0.5, 0),
+        xycoords=below,
+        xytext=(0, -3),
+        textcoords="offset points",
+        ha="center",
+        va="top",
+        fontsize=font_size(SMALL),
+    )
 
 
 def draw_page(

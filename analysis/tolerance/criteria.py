@@ -1,13 +1,12 @@
 """Criteria: the columns that a user's condition of success means, and whether they can tell anything."""
 
 from ...core.errors import InputError, quote_value
-from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.outcomes import is_ok
+from ...experiments.frames.populations import list_gains
 from ...experiments.result import Result
-from ...models.mesa_model.class_gains import list_class_gains
-from ..questions.response import list_names, replace_names
+from ..questions.response import list_names
+from ..questions.response_names import resolve_response
 from ..runs.cautions import format_caution
-from ..runs.renamed_columns import find_meant_column
 
 __all__ = ["list_criterion_cautions", "resolve_criterion"]
 
@@ -19,16 +18,7 @@ def resolve_criterion(result: Result, criterion: str) -> str:
     """
     if not isinstance(criterion, str):
         raise InputError(f'the criterion {quote_value(criterion)} must be a text, such as "abs(bias) <= 10"')
-    if criterion in result.runs.columns:  # such a name can consist of several words
-        return find_meant_column(result, criterion)
-
-    names = dict.fromkeys(list_names(criterion))
-    return replace_names(criterion, {name: _resolve_name(result, name) for name in names})
-
-
-def _resolve_name(result: Result, name: str) -> str:
-    column, at_sign, step = name.partition("@")
-    return find_meant_column(result, column, by_step=bool(at_sign)) + at_sign + step
+    return resolve_response(result, criterion)
 
 
 def list_criterion_cautions(result: Result, criterion: str | None, *, for_paper: bool = False) -> list[str]:
@@ -37,7 +27,7 @@ def list_criterion_cautions(result: Result, criterion: str | None, *, for_paper:
     if criterion is None or "honest_gain" not in runs.columns or not is_ok(runs).any():
         return []
 
-    gains = runs.filter(["honest_gain", "traitor_gain", *list_class_gains(runs), *list_changes(runs)])
+    gains = runs.filter(list_gains(runs))
     if set(gains.columns).isdisjoint(list_names(criterion)) or gains.fillna(0).to_numpy().any():
         return []
     finding = "the criterion compares the gains of agents, but all are 0"

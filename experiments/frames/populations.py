@@ -4,6 +4,7 @@ No frame says how many buyers lied in a run, or whether a society had *observers
 notes on means need both facts.
 """
 
+from collections.abc import Collection
 from sys import intern
 from typing import TYPE_CHECKING
 
@@ -11,13 +12,23 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...models.deals.party_gains import GAINS_COLUMN, count_group_members, read_header
+from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import OBSERVERS_COLUMN
+from .gain_changes import list_changes
+from .honest_means import list_honest_means
 from .outcomes import is_ok
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["Populations"]
+    from ..result import Result
+
+__all__ = ["Populations", "describe_observers", "list_gains"]
+
+_GAINS_OMIT_OBSERVERS = "Gains and changes cover only the agents on nodes, and omit those without a node."
+_MEANS_INCLUDE_OBSERVERS = (
+    "The honest mean of a reporter includes reporting agents without a node until they leave."
+)
 
 
 class Populations:
@@ -37,9 +48,17 @@ class Populations:
         headers = [intern(read_header(text)) for text in texts.tolist()]  # many runs share one header
         self._header_by_run = pd.Series(headers, index=texts.index, dtype=object)
 
-    def has_observers(self, runs: "pd.DataFrame") -> bool:
-        """Return whether some run has had an agent without a node. Version 0.11.0 did not yet record this."""
-        return bool(runs["run"].isin(self._runs_with_observers).any())
+    def describe_observers(self, runs: "pd.DataFrame", names: Collection[str]) -> list[str]:
+        """Return sentences on whom some results cover, if a run has had observers. Version 0.11.0 recorded none."""
+        if not runs["run"].isin(self._runs_with_observers).any():
+            return []
+
+        sentences = []
+        if any(name in names for name in list_gains(runs)):
+            sentences.append(_GAINS_OMIT_OBSERVERS)
+        if any(name in names for name in list_honest_means(runs)):
+            sentences.append(_MEANS_INCLUDE_OBSERVERS)
+        return sentences
 
     def can_size_vary(self, runs: "pd.DataFrame", group: str, *, of_traitors: bool) -> bool:
         """Return whether the replicates of some setting can differ in the number of a group's honest members.
@@ -59,3 +78,14 @@ class Populations:
         is_unknown = sizes.isna().groupby(settings).any()
         may_vary = is_unknown & (varies["header"] | varies["traitor_nodes"])
         return bool((varies["size"] | may_vary).any())
+
+
+def describe_observers(result: "Result", names: Collection[str]) -> list[str]:
+    """Return the sentences that say whether some columns of a sweep cover its observers; usually none."""
+    populations = result._find_populations()
+    return [] if populations is None else populations.describe_observers(result.runs, names)
+
+
+def list_gains(runs: "pd.DataFrame") -> list[str]:
+    """Return the names of the mean gains and of their changes."""
+    return ["honest_gain", "traitor_gain", *list_changes(runs), *list_class_gains(runs)]

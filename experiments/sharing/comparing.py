@@ -24,6 +24,7 @@ from ..folders.separators import unify_path
 from ..frames.gain_changes import list_changes
 from ..frames.honest_means import list_honest_means
 from ..frames.interval_choice import record_padding, use_interval, watch_padding
+from ..frames.populations import describe_observers
 from ..maintenance.verifying import check_question
 from ..result import Result
 from ..user_code.loading import find_known_model
@@ -133,8 +134,11 @@ def compare(
     >>> compare(honest, honest).empty
     True
     """
+    notes: set[str] = set()
     with use_interval(interval), watch_padding() as padding:
-        table = _compare_results(first, second)
+        table = _compare_results(first, second, notes)
+    for note in sorted(notes):
+        getLogger(__name__).warning(note)
     if padding.note:
         getLogger(__name__).warning(padding.note)
     return table
@@ -145,13 +149,15 @@ def compare(
 # number in both results. `pairs` has row numbers: row `pairs[0][i]` of a matches row `pairs[1][i]` of b.
 
 
-def _compare_results(first: Result | Path | str, second: Result | Path | str) -> "pd.DataFrame":
-    """Return the table that `compare` describes."""
+def _compare_results(
+    first: Result | Path | str, second: Result | Path | str, notes: set[str]
+) -> "pd.DataFrame":
+    """Return the table that `compare` describes, and add the sentences on whom its means cover to `notes`."""
     import pandas as pd
 
     folders = [source.folder if isinstance(source, Result) else Path(source) for source in (first, second)]
     if any(map(is_question, folders)):  # a question is an attack, a fit or a threshold, and has many sweeps
-        return _compare_questions(folders)
+        return _compare_questions(folders, notes)
 
     results = [source if isinstance(source, Result) else Result.open(source) for source in (first, second)]
     _check_model(results)
@@ -168,6 +174,8 @@ def _compare_results(first: Result | Path | str, second: Result | Path | str) ->
         differing_constants["seed"] = [seed_a, seed_b]
     factors = dict.fromkeys(factor for result in results for factor in result.factors)
     differences = _tabulate_differences(runs, points, differing_constants, factors)
+    for result in results:
+        notes.update(describe_observers(result, set(differences["column"])))
 
     # Put the levels of each point before its differences. The factor "network.n" belongs to the parameter "network".
     shown_factors = [factor for factor in factors if factor.partition(".")[0] not in swapped_levels]
@@ -322,7 +330,7 @@ def _collect_model_columns(model: str, runs: Sequence["pd.DataFrame"]) -> set[st
     return columns
 
 
-def _compare_questions(folders: Sequence[Path]) -> "pd.DataFrame":
+def _compare_questions(folders: Sequence[Path], notes: set[str]) -> "pd.DataFrame":
     """Return the differences between two questions, and between their sweeps."""
     _check_question_folders(folders)
     sweeps_a, sweeps_b = (
@@ -341,7 +349,7 @@ def _compare_questions(folders: Sequence[Path]) -> "pd.DataFrame":
         b_has_runs = name_b in sweeps_b and len(sweeps_b[name_b].runs) > 0
         if a_has_runs and b_has_runs:
             subfolder = name_a if name_a == name_b else f"{name_a} | {name_b}"
-            table = _compare_results(sweeps_a[name_a], sweeps_b[name_b])
+            table = _compare_results(sweeps_a[name_a], sweeps_b[name_b], notes)
             tables.append(table.assign(**{SUBFOLDER: subfolder}))
         elif a_has_runs:
             rows.append(_describe_unmatched_sweep(name_a, sweeps_a[name_a], "run_a"))

@@ -8,13 +8,14 @@ import numpy as np
 import pandas as pd
 
 from ....core.printing import escape_unprintable_text
+from ....experiments.frames.populations import describe_observers
 from ....experiments.result import Result
 from ...labels import number
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
-__all__ = ["Equilibria", "describe_mixture", "gain_text"]
+__all__ = ["Equilibria", "describe_mixture", "describe_payoff_coverage", "gain_text"]
 
 
 @escape_unprintable_text
@@ -88,7 +89,15 @@ class Equilibria:
         """Draw the shares of the strategies in each equilibrium, beside its welfare and its regret."""
         from .figure import draw
 
-        return draw(self.equilibria, self.menu)
+        return draw(self.equilibria, self.menu, describe_payoff_coverage(self.sweeps))
+
+
+def describe_payoff_coverage(sweeps: Mapping[str, Result]) -> list[str]:
+    """Return a sentence if the payoffs and the welfare of some sweep omit agents without a node."""
+    for result in sweeps.values():
+        if sentences := describe_observers(result, ["honest_gain"]):
+            return sentences
+    return []
 
 
 def describe_mixture(rows: pd.DataFrame) -> str:

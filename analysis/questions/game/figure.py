@@ -1,17 +1,18 @@
 """The figure of a menu's equilibria: the shares of the strategies by role, the welfare and the regret."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from ...styles.style import BLACK, GREY, PAGE, colour_of, ink, style
+from ...styles.pages import SMALL
+from ...styles.style import BLACK, GREY, PAGE, colour_of, font_size, ink, style
 
 __all__ = ["draw"]
 
 
-def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]]) -> Figure:
+def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]], notes: Sequence[str] = ()) -> Figure:
     """Draw a row for each equilibrium, with a panel for each role that has a choice."""
     roles = [role for role, choices in menu.items() if len(choices) > 1]
     wholes = equilibria.groupby("equilibrium").first()
@@ -54,5 +55,7 @@ def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]]) -> Figure:
             regret.set(xlim=(-0.1, 1), xticks=[0])
         by_role[0].set_yticks(wholes.index, [f"{place}: {kind}" for place, kind in wholes["kind"].items()])
         by_role[0].set(ylim=(len(wholes) + 0.6, 0.4), ylabel="Equilibrium")
+        if notes:
+            figure.supxlabel(" ".join(notes), fontsize=font_size(SMALL))
         figure.legend([bars[name] for name in names], names, loc="outside upper center", ncols=3)
     return figure

@@ -22,7 +22,7 @@ from ....core.errors import InputError
 from ...labels import plural
 from ...subjects.games import Equilibrium, Game
 from ..stages import Stage
-from .equilibria import Equilibria, describe_mixture, gain_text
+from .equilibria import Equilibria, describe_mixture, describe_payoff_coverage, gain_text
 from .menus import Menu
 from .payoffs import Mixture, PayoffTable, deviations, mixture_of, upper_bound
 from .replies import Search, space_of
@@ -158,6 +158,7 @@ class Solving:
             yield f"The payoff table leaves out {plural(lost, 'replicate')} in which a gain is missing."
         if errors := self._search.players.errors:
             yield f"{plural(len(errors), 'run')} failed; the first error is: {errors[0]}"
+        yield from describe_payoff_coverage(self._search.players.sweeps)
 
 
 def _rows(mixture: Mixture) -> list[dict[str, Any]]:
