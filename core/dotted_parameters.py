@@ -154,6 +154,11 @@ def _merge_parameter_into_choice(
         )
 
     chosen = {str(key): setting for key, setting in chosen.items()}  # names of parties can be numbers
-    if parameter in chosen and is_given and chosen[parameter] != value:
+    if parameter in chosen and is_given and _list_entries(chosen[parameter]) != _list_entries(value):
         raise InputError(f"{part}.{parameter} is given twice; give it once")
     return {**chosen, parameter: value}
+
+
+def _list_entries(value: Any) -> Any:
+    """Return an array or a Series as a list, which can be compared as a whole. Other values do not change."""
+    return value.tolist() if hasattr(value, "tolist") else value

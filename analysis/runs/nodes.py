@@ -209,4 +209,5 @@ def _compute_changes(nodes: pd.DataFrame, result: Result) -> "pd.Series[float]":
     before = _join_last_values(keys.astype("int64"), baselines)["gain"]
     after = nodes["gain"].astype(float)
     changes = after - before.astype(float).reindex(nodes.index)
-    return pd.Series(drop_rounding_errors(changes.to_numpy(), after.abs().to_numpy()), index=nodes.index)
+    exact = drop_rounding_errors(np.asarray(changes, np.float64), np.asarray(after.abs(), np.float64))
+    return pd.Series(exact, index=nodes.index)

@@ -103,7 +103,7 @@ def _mark_dead_clusters(runs: pd.DataFrame, names: Sequence[str]) -> "pd.Series[
     if not {"quorum_lost", "ended", "latency"} <= set(runs.columns):
         return pd.Series(False, index=runs.index)
     is_blocked = has_lost_quorum(runs) | marks(runs["ended"] == "blocked")
-    lacks_value = runs.filter(names).isna().any(axis=1)
+    lacks_value = runs.filter(list(names)).isna().any(axis=1)
     return is_blocked & runs["latency"].isna() & lacks_value
 
 

@@ -27,7 +27,7 @@ __all__ = ["Populations", "describe_observers", "list_gains"]
 
 _GAINS_OMIT_OBSERVERS = "Gains and changes cover only the agents on nodes, and omit those without a node."
 _MEANS_INCLUDE_OBSERVERS = (
-    "The honest mean of a reporter includes reporting agents without a node until they leave."
+    "The honest mean of a reporter also covers agents without a node while they are in the model."
 )
 
 

@@ -138,9 +138,6 @@ class NegotiationScenario(DealingScenario):
     def _plain(self, value: Any, usual: Any) -> Any:
         return serialised(value, usual)
 
-    def _list_seated_names(self) -> Sequence[str]:
-        return self.domain.party_names if self.roles is None else ()
-
     def _cast(self) -> tuple[Network, Sequence[str]]:
         seating = Seating(self)
         return seating.network, seating.node_roles

@@ -98,7 +98,9 @@ class Seating:
         network = build_undirected_network(
             scenario.topology, self._choose_stream(scenario.network, Purpose.NETWORK)
         )
-        network = name_nodes_by_id(network, scenario.network, scenario._list_seated_names())
+        if network.attributes and scenario.roles is None and is_complete(network):
+            # the parties of one session must keep the attributes of the nodes with their ids
+            network = name_nodes_by_id(network, scenario.network, self._domain.party_names)
         return name_parties(network, self._domain, scenario.roles)
 
     @cached_property

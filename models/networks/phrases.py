@@ -1,6 +1,9 @@
 """Phrases that several notes and errors about networks share."""
 
-__all__ = ["ONE_WAY_LINKS", "arcs_as_edges", "count", "reason_against"]
+__all__ = ["MATRIX_WEIGHTS", "ONE_WAY_LINKS", "arcs_as_edges", "count", "reason_against"]
+
+MATRIX_WEIGHTS = "weights from the matrix"
+"""The note on a weighted matrix. It also shows that the numbers of the nodes may not be ids."""
 
 ONE_WAY_LINKS = "needs neighbours that hear each other"
 """The reason why a rule for pairs is refused on arcs. It also identifies old folders with such runs."""

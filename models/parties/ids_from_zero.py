@@ -13,6 +13,7 @@ from ...core.parameters import is_of_accord
 from ..networks.built import Same, build
 from ..networks.names import spelled_like
 from ..networks.network import Network
+from ..networks.phrases import MATRIX_WEIGHTS
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, find_innermost_topology
 from ..networks.topologies._function import FromFunction
@@ -82,4 +83,4 @@ def _was_read_as_matrix(file: Same) -> bool:
     """Return whether the network of a file came from a matrix with zeros or weights."""
     unchanged = file.part.but(connected="any", reverse=False, undirected=None)
     network: Network = build(unchanged, UNUSED)
-    return network.has_zero_entries or "weights from the matrix" in network.notes
+    return network.has_zero_entries or MATRIX_WEIGHTS in network.notes

@@ -29,9 +29,8 @@ from .scenario import PriceLedgerScenario
 __all__ = ["aim_at_stall", "can_try_all_sets", "looks_for_stalls"]
 
 _MAX_TRIED_NODES = 300
-_MAX_NODES_TIMES_SETS = (
-    1_000_000  # this allows two traitors among 126 nodes, three among 50, and four among 31
-)
+# This allows two traitors among 126 nodes, three among 50, and four among 31.
+_MAX_NODES_TIMES_SETS = 1_000_000
 _MAX_ORIGINS = 12  # a cut that hides half of the witnesses escapes so many random ones once in 4,096 searches
 
 

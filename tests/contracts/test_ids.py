@@ -156,6 +156,11 @@ def test_the_column_names_of_a_data_frame_are_not_read_as_values(give):
         give(one_row, nx.Graph(list_edges(IDS["from-1"])))
 
 
+def test_a_series_cannot_repeat_a_parameter():
+    with pytest.raises(InputError, match="given twice"):
+        models.Averaging(rule="deffuant(epsilon=0.3)", **{"rule.epsilon": pd.Series(SHARES)})
+
+
 def test_benefits_and_costs_in_different_orders_get_a_warning():
     benefits = pd.Series(SHARES, IDS["letters"])
     costs = pd.Series(COUNTS, IDS["letters"]).iloc[SHUFFLED]
@@ -298,6 +303,21 @@ def test_generated_and_complete_networks_keep_their_seats_without_a_warning(mode
 def test_parties_in_the_order_of_their_ids_need_no_warning(model):
     run = build_model(model, IDS["from-0"], LINKS, rows=range(6))
     assert list_linked_people(run, IDS["from-0"]) == set(map(frozenset, LINKS))
+
+
+def test_the_advice_on_random_sides_suits_named_traders():
+    with pytest.warns(SettingWarning, match="a file of edges with the names of the traders"):
+        build_model("Market", IDS["letters"], nx.path_graph(6))
+
+
+@with_all_ids
+def test_negotiators_keep_the_attributes_of_their_nodes(ids):
+    graph = nx.complete_graph(ids)
+    nx.set_node_attributes(graph, {node: node == ids[2] for node in ids}, "lies")
+    nx.write_graphml(graph, "table.graphml")
+    traitors = {"traitors": 1, "conduct": "breach", "placement": "attribute(name=lies)"}
+    model = models.Negotiation(network="table.graphml", **write_parties("Treaty", ids), **traitors, rng=1)
+    assert [model.network.labels[node] for node in model.traitors] == [str(ids[2])]
 
 
 # Folders ----------------------------------------------------------------------------------------------

@@ -24,7 +24,7 @@ from ...spreadsheets.choice import choose, in_condition
 from ...spreadsheets.decimals import currency_of, is_amount, reason_against_comma, with_points
 from ...spreadsheets.spelling import notes_on_spelling
 from ..network import Network
-from ..phrases import arcs_as_edges, count
+from ..phrases import MATRIX_WEIGHTS, arcs_as_edges, count
 from .columns import FRAME, Asked
 from .numbering import LazyNames
 
@@ -244,7 +244,7 @@ def of_matrix(
     if weight is None:
         network = replace(network, edge_weights=None)
     elif network.edge_weights is not None:
-        notes = (*notes, "weights from the matrix")
+        notes = (*notes, MATRIX_WEIGHTS)
     notes = (*notes, *notes_on_spelling(() if labels is None else labels))
     return replace(network, labels=_drop_labels_if_ids(labels), notes=(*notes, *network.notes))
 

@@ -42,7 +42,7 @@ __all__ = [
 GAPS_AS_ZEROS: Final = "gaps on the diagonal read as 0"
 """The note on a matrix with NA or dashes on its diagonal."""
 
-READ_AS_WEIGHTS: Final = "first row read as weights; if it has names, write 'name' in its first cell"
+READ_AS_WEIGHTS: Final = "first row read as weights; if this row has names, write 'name' in its first cell"
 """The note on a matrix without names whose first row has a gap."""
 
 _DASHES: Final = "-\N{EN DASH}\N{EM DASH}\N{MINUS SIGN}"
@@ -165,7 +165,7 @@ def describe_first_row(rows: _Rows, *, has_names: bool) -> tuple[str, ...]:
         return (READ_AS_WEIGHTS,)
     corner, above, left, diagonal = _split_square(rows)
     if all(map(is_gap, [corner, *diagonal])) and all(map(is_amount, [*above, *left])):
-        return ("first row read as names; if it has weights, write 0 in its first cell",)
+        return ("first row read as names; if this row has weights, write 0 in its first cell",)
     return ()
 
 

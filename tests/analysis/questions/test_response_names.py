@@ -12,7 +12,7 @@ from accord.experiments import compare
 from matplotlib.text import Text
 
 OMITTED = "omit those without a node"
-INCLUDED = "includes reporting agents without a node"
+INCLUDED = "also covers agents without a node"
 RANGES = {"rent": (1.0, 5.0), "guests": [1, 2], "max_steps": 1}
 SIZES = {"budget": 1, "replicates": 2, "checks": 2}
 

@@ -12,7 +12,7 @@ from matplotlib.text import Text
 
 WEIGHTS = "gives each run equal weight"
 OMITTED = "omit those without a node"
-INCLUDED = "includes reporting agents without a node"
+INCLUDED = "also covers agents without a node"
 BLUFFS = {
     "parties": pd.DataFrame({"name": [*"ABCDEFGH"], "role": ["buyer", "seller"] * 4}),
     "roles": "attribute(name=role)",
