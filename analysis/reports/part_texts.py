@@ -15,7 +15,8 @@ def find_typed_networks(manifest: Mapping[str, Any]) -> dict[str, str]:
     labels = manifest["plan"]["factors"].get("network", ())
     levels = restore_factors(manifest).get("network", ())
     pairs = zip(labels, levels, strict=True)
-    return {label: level for label, level in pairs if isinstance(level, str) and level != label}
+    texts = [(label, level) for label, level in pairs if isinstance(level, str)]
+    return {label: text for label, text in texts if text != label}
 
 
 def format_shared_parameters(parts: Sequence[Parameters]) -> str:
