@@ -37,10 +37,15 @@ def is_misread_cross_table(rows: Sequence[Sequence[str]], reading: Found | None)
     if any(side != sorted(set(side), key=int) for side in (above, left)):
         return False
     if reading is None:  # the table becomes an edge list, which rarely has 0 in most rows
-        rows_with_zeros = [row for row in rows[1:] if "" in row or 0 in as_numbers(row[1:])]
+        rows_with_zeros = [row for row in rows[1:] if _has_missing_link(row[1:])]
         return len(rows_with_zeros) > len(left) / 2
     _, names, _ = reading
     return corner in (names or ())
+
+
+def _has_missing_link(entries: Sequence[str]) -> bool:
+    """Return whether one of the entries is empty or 0."""
+    return "" in entries or 0 in as_numbers(entries)
 
 
 def warn_of_ignored_index(frame: pd.DataFrame, found: Found | None) -> None:
