@@ -66,11 +66,10 @@ SWITCHES = {
             {
                 "Alternating offers": "alternating-offers",
                 "Monotonic concession": "monotonic-concession",
-                "Single text": "single-text",
             },
         ),
         _offer_topologies("Small world", "Wheel", "Star", "Ring"),
-        _offer_traitors(0, 1, 2, 3, 6),
+        _offer_traitors(0, 1, 2, 3, 6, 9),
     ),
     "market": (
         Switch(

@@ -75,7 +75,8 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
     active = singles if scenario.traitors else ()
     if not can_deals_break(scenario):
         fix = "add traitors with conduct=breach, or accidents"
-        if not scenario.escrow:
+        is_baseline_of_thefts = any(conduct.defines("honours") for conduct in singles)
+        if not scenario.escrow and not is_baseline_of_thefts:
             yield Caution.idle("escrow", f"escrow has no effect if nobody breaks a deal; {fix}")
         is_known = scenario.remembers and is_of_accord(type(rule))  # a user's rule can refuse for any reason
         if is_known and not any(conduct.defines("accuses") for conduct in active):

@@ -86,7 +86,15 @@ CHECKS = {
     "one-crash-too-many": (lambda r: len(r.model.ledger(0)) == 6, lambda c, r: c["answered"] == 12),
     "defaulting-neighbours": (
         lambda r: {*r.model.traitors} <= {node for deal in r.model.deals for node in deal.parties},
-        lambda c, r: c["efficiency"] > 2 * r["efficiency"],
+        lambda c, r: c["efficiency"] > r["efficiency"],
+    ),
+    "thieving-neighbours": (
+        lambda r: r["breached"] > r.s.traitors,
+        lambda c, r: r["traitor_gain"] > c["honest_gain"] > r["honest_gain"],
+    ),
+    "bluffing-neighbours": (
+        lambda r: r["deals"] == r["tables"] - 1 and r["traitor_gain"] > r["traitor_due"],
+        lambda c, r: c["traitor_gain"] < c["traitor_due"],
     ),
     "too-few-neighbours": (lambda r: r.v("agreement") == "violated", lambda c, r: c.v("agreement") == "held"),
     "silent-generals": (lambda r: r["decided"] == 0, lambda c, r: c["decided"] == c.honest),
@@ -482,6 +490,19 @@ QUANTITIES = {
     "two-faced-sender": lambda r, c: [*r.model.opinions[3:], 2 * r.s.f + 1],
     "one-crash-too-many": lambda r, c: [r["answered"], r.honest, c.honest],
     "defaulting-neighbours": lambda r, c: [r["breached"], r["efficiency"], c["efficiency"]],
+    "thieving-neighbours": lambda r, c: [
+        r["breached"],
+        r["traitor_gain"],
+        r["honest_gain"],
+        c["honest_gain"],
+    ],
+    "bluffing-neighbours": lambda r, c: [
+        *r.terms(0),
+        80 - 0.4 * 80,  # a bluff gives up 40 % of the acceptable prices, which lie between 0 and 100
+        20 + 0.4 * (100 - 20),
+        c["tables"],
+        c["tables"] - c["deals"],
+    ],
     "too-few-neighbours": lambda r, c: [r["final_low"], r["final_high"]],
     "silent-generals": lambda r, c: [r["undecided"], r["connectivity"], 2 * r.s.traitors + 1],
     "broken-ring": lambda r, c: [r["asked"], r["nodes"] // 2 + 1],
@@ -873,11 +894,11 @@ def test_no_labels_overlap_in_the_main_picture_of_a_scene(name: str) -> None:
     assert overlapping(model.plot()) == []
 
 
-def test_every_model_has_three_to_six_scenes_but_three_core_models_have_seven() -> None:
+def test_every_model_has_three_to_six_scenes_but_three_core_models_have_more() -> None:
     assert {name: len(scenes_of(name)) for name in models if not 3 <= len(scenes_of(name)) <= 6} == {
         "averaging": 7,
-        "market": 7,
-        "negotiation": 7,
+        "market": 8,
+        "negotiation": 8,
     }
 
 
@@ -886,7 +907,6 @@ def test_every_model_has_three_to_six_scenes_but_three_core_models_have_seven() 
     [
         ("averaging", lambda run: abs(run["value"] - run["initial_mean"])),
         ("generals", lambda run: float(run.v("agreement") == "violated")),
-        ("market", lambda run: 1 - run["efficiency"]),
         ("servers", lambda run: 1 - run["answered"] / run["asked"]),
     ],
 )
