@@ -63,7 +63,7 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
         The table has one row for each combination of `valuation`, `institution`, `trader` and the other settings that
         vary. `efficiency`, `price`, `off_price`, `alpha` (Smith's alpha), `alpha_first`, `alpha_last`, `spread`,
         `profit_dispersion` (distance of profits from the equilibrium profits), `trades` (number of deals) and
-        `shouts_made` (number of prices that traders named) are means with intervals. `efficiency_theory` and
+        `shouts_made` (number of turns to name a price) are means with intervals. `efficiency_theory` and
         `price_theory` are the theoretical values. `tax_revenue`, `realised_loss` (of surplus) and `deadweight_loss`
         (the theoretical loss from a ceiling, a floor, a reserve price or a tax) are also means with intervals. So is
         `revenue`, the money that the sellers received in all periods. `revenue_theory` is its expected value in an

@@ -25,7 +25,7 @@ OUTCOMES: dict[str, Column] = {
         "float64",
         "1",
         "surplus as a share of the greatest surplus that is possible if every buyer can deal with every seller; "
-        "missing if no surplus is possible",
+        "gains that the price grid prevents count as lost; missing if no surplus is possible",
     ),
     "surplus": Column(
         "float64",
@@ -59,7 +59,12 @@ OUTCOMES: dict[str, Column] = {
         "value",
         "root mean squared difference between traders' gains and their equilibrium gains; mean over periods",
     ),
-    "shouts_made": Column("int64", "shouts", "number of prices that traders named"),
+    "shouts_made": Column(
+        "int64",
+        "shouts",
+        "number of turns that traders had to name a price; the continuous double auction also counts silent turns, "
+        "whereas a call auction counts the submitted orders",
+    ),
     "revenue": Column("float64", "money", "money that the sellers received in all periods, after tax"),
     "tax_revenue": Column("float64", "money", "tax on all units traded"),
     "deadweight_loss": Column(
