@@ -9,6 +9,7 @@ import accord
 import pytest
 from accord.__main__ import app
 from accord.analysis.reports.catalogue_entries import load_catalogue
+from accord.core.cautions import CautionKind
 from accord.experiments.designs.sampling import METHODS
 from accord.experiments.maintenance.corrections import CORRECTIONS
 from accord.models.declarations import Feature
@@ -54,6 +55,7 @@ SHARED = ("deals", "files", "networks", "openings", "parties", "placements", "sp
 TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
     ("install.md", "Extra", lambda: EXTRAS),
     ("biased-averaging.md", "`controller`", kind("controller")),
+    ("cautions.md", "Kind", lambda: map(str, CautionKind)),
     ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
     ("upgrading.md", "Correction", lambda: CORRECTIONS),
     ("../agents/README.md", "Folder", folders("agents")),
