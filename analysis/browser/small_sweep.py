@@ -3,9 +3,7 @@
 They are the same runs as those of the command ``accord sweep``, which the page shows.
 """
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from html import escape
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -39,40 +37,27 @@ from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
 from ...models.verdict import Status
-from ..labels import heading, number, plural, share, span
-from ..questions.tally import has_gaps, marks_of, tally_of
+from ..labels import heading
+from ..questions.tally import marks_of, tally_of
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
 from ..statistics.population_notes import describe_population
 from ..statistics.result_titles import find_result_title
-from ..statistics.summary import summarise
 from .address import Address
 from .allowance import without_answers
-from .cell_texts import (
-    AT_LEAST,
-    NO_VALUE,
-    cell_label,
-    describe_tally_of_cells,
-    format_mean,
-    is_fraction,
-    is_share,
-    run_texts,
-)
+from .cell_texts import describe_tally_of_cells, run_texts
 from .held_settings import list_held_settings, varies_parameter_of
 from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
-from .sweep_charts import draw_curve, draw_heat_map
+from .sweep_drawing import Cell, draw_sweep
 from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
 from .switch_values import name_networks
 
 __all__ = ["SmallSweep", "Watched", "results_of"]
 
 _MOST = 2_000  # largest number of runs in a page
-
-# A cell is one combination of the varied levels: the index of its column, and that of its row if two settings vary.
-_Cell = tuple[int, ...]
 
 
 class Watched(NamedTuple):
@@ -185,12 +170,12 @@ class SmallSweep:
 
         # `compute` adds each finished run to these attributes, while another thread can read them.
         self._finished_count = 0
-        self._runs_by_cell: dict[_Cell, list[Watched]] = {}
-        self._rows: list[tuple[_Cell, dict[str, Any]]] = []  # the cell and the results of each run
+        self._runs_by_cell: dict[Cell, list[Watched]] = {}
+        self._rows: list[tuple[Cell, dict[str, Any]]] = []  # the cell and the results of each run
         self._cautions: dict[int, tuple[str, ...]] = {}  # by run number, in the order of `_rows`
         # Hidden values are no columns themselves, but columns are derived from them. They are in the order of `_rows`.
         self._hidden: list[Mapping[str, Any]] = []
-        self._cached_table: tuple[pd.DataFrame, dict[_Cell, list[int]]] = pd.DataFrame(), {}
+        self._cached_table: tuple[pd.DataFrame, dict[Cell, list[int]]] = pd.DataFrame(), {}
 
     def fits(self, playback: Playback) -> bool:
         """Return whether a run is one of this sweep, or differs from its runs only in the varied settings."""
@@ -376,87 +361,8 @@ class SmallSweep:
 
         The chart is a curve with confidence intervals if one setting varies, and a heat map if two do.
         """
-        runs, _ = self._tabulate_runs()
-        items = self._items(judged) if len(runs) else []
-        are_shares = bool(len(runs)) and is_share(runs, judged)
-        if len(self.levels) > 1:
-            are_fractions = bool(len(runs)) and is_fraction(runs, judged)
-            return draw_heat_map(self._labels, items, are_shares=are_shares, are_fractions=are_fractions)
-
-        ((factor, levels),) = self._labels.items()
-        intervals = self._compute_intervals(judged) if len(runs) else {}
-        return draw_curve(factor, levels, items, intervals, are_shares=are_shares)
-
-    def _compute_intervals(self, shown: str) -> dict[int, tuple[float, float]]:
-        """Return the confidence interval of a result, as in summaries, for each level that has one."""
         runs, rows_by_cell = self._tabulate_runs()
-        # With one varied setting, a cell has only the index of its level.
-        level_of_run = pd.Series({row: cell[0] for cell, rows in rows_by_cell.items() for row in rows})
-        replicate_of_run = level_of_run.groupby(level_of_run).cumcount()
-        runs = runs.assign(_level=level_of_run, replicate=replicate_of_run)
-        table = summarise(runs, ["_level"], outcomes={"_result": read_outcome(runs, shown)})
-        ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
-        return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}
-
-    def _items(self, shown: str) -> list[dict[str, Any]]:
-        """Return the cells of the map, which also provide the points of a curve."""
-        runs, rows_by_cell = self._tabulate_runs()
-        outcome = read_outcome(runs, shown)
-        # For each run, `endings` says whether it failed, was cut, or lacks the result.
-        endings = marks_of(runs, outcome)
-        # An inconclusive run has a smallest and a largest possible value. In other runs, the two are equal.
-        lower, upper = outcome.compute_range()
-
-        items = []
-        for cell, rows in sorted(rows_by_cell.items()):
-            lower_values = lower.loc[rows].dropna()
-            run_count = len(lower_values)  # of the runs that have the result
-            mean_range = (0.0, 0.0)
-            if run_count:
-                mean_range = (float(lower_values.mean()), float(upper.loc[rows].mean()))
-            tally = tally_of(endings.loc[rows])
-            items.append(
-                self._draw_cell(cell, mean_range, run_count, tally, is_a_share=is_share(runs, shown))
-            )
-        return items
-
-    def _draw_cell(
-        self,
-        cell: _Cell,
-        mean_range: tuple[float, float],
-        run_count: int,
-        tally: Counter[str],
-        *,
-        is_a_share: bool,
-    ) -> dict[str, Any]:
-        """Return a cell as a data item of ECharts. `tally` has the number of its runs with each kind of ending."""
-        is_in_map = len(cell) > 1
-        if is_a_share:
-            value_text = span(*(share(end).replace(" ", "") for end in mean_range))
-        else:
-            value_text = span(*map(number, mean_range))
-        # A map prints a mean with fewer digits than its tooltip has.
-        label_text = span(*map(format_mean, mean_range)) if is_in_map and not is_a_share else value_text
-
-        prefix = AT_LEAST if tally["unfinished"] else ""
-        summary = f"{prefix}{value_text} of {plural(run_count, 'run')}" if run_count else "no result"
-        lines = [f"{self.where(cell)}: {summary}"]
-        tally_text = describe_tally_of_cells(tally, advice=False)
-        if tally_text:
-            lines.append(tally_text)
-
-        column, row = cell if is_in_map else (cell[0], 0)
-        lowest_mean, _ = mean_range
-        item: dict[str, Any] = {
-            "name": ". ".join(lines) if has_gaps(tally) else lines[0],  # for the table of the map
-            "value": [column, row, lowest_mean],
-            "go": list(cell),  # what a click reports
-            "label": {"formatter": cell_label(label_text, run_count, tally)},
-            "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
-        }
-        if not run_count:
-            item |= {"visualMap": False, "itemStyle": {"color": NO_VALUE}}
-        return item
+        return draw_sweep(runs, rows_by_cell, judged, self._labels, self.where)
 
     def _build_frame_with_settings(self) -> pd.DataFrame:
         """Return the finished runs with their factors, on which headlines and cautions can depend."""
@@ -468,13 +374,13 @@ class SmallSweep:
             )
         return runs.assign(**{name: values for name, values in settings.items() if name not in runs})
 
-    def _tabulate_runs(self) -> tuple[pd.DataFrame, dict[_Cell, list[int]]]:
+    def _tabulate_runs(self) -> tuple[pd.DataFrame, dict[Cell, list[int]]]:
         """Return the frame of the finished runs, and the numbers of the rows of each cell."""
         finished = list(self._rows)  # a copy, because another thread adds runs
         cached_runs, _ = self._cached_table
         if len(finished) > len(cached_runs):
             cells = [cell for cell, _ in finished]
-            rows_by_cell: dict[_Cell, list[int]] = {}
+            rows_by_cell: dict[Cell, list[int]] = {}
             for row, cell in enumerate(cells):
                 rows_by_cell.setdefault(cell, []).append(row)
             runs = convert_truth_columns(pd.DataFrame([results for _, results in finished]))
@@ -485,7 +391,7 @@ class SmallSweep:
             self._cached_table = self._append_traitor_effects(runs, cells), rows_by_cell
         return self._cached_table
 
-    def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[_Cell]) -> pd.DataFrame:
+    def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[Cell]) -> pd.DataFrame:
         """Return the runs with the changes of their gains and their honest means, as a stored sweep has them."""
         hidden = self._hidden[: len(runs)]
         # In a model with deals, each run has the gains of its parties, encoded as one text.

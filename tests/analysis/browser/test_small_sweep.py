@@ -176,7 +176,7 @@ def test_the_map_has_the_changes_of_a_stored_sweep_in_place_of_the_gains() -> No
 
     runs = accord.sweep("negotiation", settings, traitors=[2, 0], deadline=[5, 20], replicates=2, seed=3).runs
     means = runs.groupby(["traitors", "deadline"], sort=False)["honest_change"].mean()
-    shown = [item["value"][2] for item in sweep._items("honest_change")]
+    shown = [item["value"][-1] for item in sweep.option("honest_change")["series"][0]["data"]]
     assert shown == pytest.approx(means.tolist())
     assert shown[0] != 0
 
@@ -276,7 +276,8 @@ def test_a_curve_has_no_interval_where_no_price_can_be_false() -> None:
     address = Address("price-ledger", {"network": "complete(n=7)", "pairs": "1", "traitors": "1"}, seed=1)
     sweep = SmallSweep(Playback(models["price-ledger"], address), {"mechanism": "merkle,quorum"}, 2)
     list(sweep.compute())
-    assert list(sweep._compute_intervals("false_share")) == [1]
+    bars = sweep.option("false_share")["series"][1]["data"]
+    assert [bar["coords"][0][0] for bar in bars] == [1]
 
 
 def test_a_mean_by_role_states_its_weights() -> None:

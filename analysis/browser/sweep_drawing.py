@@ -1,0 +1,124 @@
+"""The drawing of a small sweep: its runs become the points of a curve, or the cells of a heat map."""
+
+from collections import Counter
+from collections.abc import Callable, Mapping
+from html import escape
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from ..labels import number, plural, share, span
+from ..questions.tally import has_gaps, marks_of, tally_of
+from ..statistics.endings import read_outcome
+from ..statistics.summary import summarise
+from .cell_texts import (
+    AT_LEAST,
+    NO_VALUE,
+    cell_label,
+    describe_tally_of_cells,
+    format_mean,
+    is_fraction,
+    is_share,
+)
+from .sweep_charts import draw_curve, draw_heat_map
+
+__all__ = ["Cell", "draw_sweep"]
+
+# A cell is one combination of the varied levels: the index of its column, and that of its row if two settings vary.
+Cell = tuple[int, ...]
+
+
+def draw_sweep(
+    runs: pd.DataFrame,
+    rows_by_cell: Mapping[Cell, list[int]],
+    judged: str,
+    labels: Mapping[str, list[str]],
+    where: Callable[[Cell], str],
+) -> dict[str, Any]:
+    """Return the chart of a result. `labels` has the levels of each varied setting, and `where` names a cell."""
+    items = _items(runs, rows_by_cell, judged, where) if len(runs) else []
+    are_shares = bool(len(runs)) and is_share(runs, judged)
+    if len(labels) > 1:
+        are_fractions = bool(len(runs)) and is_fraction(runs, judged)
+        return draw_heat_map(labels, items, are_shares=are_shares, are_fractions=are_fractions)
+
+    ((factor, levels),) = labels.items()
+    intervals = _compute_intervals(runs, rows_by_cell, judged) if len(runs) else {}
+    return draw_curve(factor, levels, items, intervals, are_shares=are_shares)
+
+
+def _compute_intervals(
+    runs: pd.DataFrame, rows_by_cell: Mapping[Cell, list[int]], shown: str
+) -> dict[int, tuple[float, float]]:
+    """Return the confidence interval of a result, as in summaries, for each level that has one."""
+    # With one varied setting, a cell has only the index of its level.
+    level_of_run = pd.Series({row: cell[0] for cell, rows in rows_by_cell.items() for row in rows})
+    replicate_of_run = level_of_run.groupby(level_of_run).cumcount()
+    runs = runs.assign(_level=level_of_run, replicate=replicate_of_run)
+    table = summarise(runs, ["_level"], outcomes={"_result": read_outcome(runs, shown)})
+    ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
+    return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}
+
+
+def _items(
+    runs: pd.DataFrame, rows_by_cell: Mapping[Cell, list[int]], shown: str, where: Callable[[Cell], str]
+) -> list[dict[str, Any]]:
+    """Return the cells of the map, which also provide the points of a curve."""
+    outcome = read_outcome(runs, shown)
+    # For each run, `endings` says whether it failed, was cut, or lacks the result.
+    endings = marks_of(runs, outcome)
+    # An inconclusive run has a smallest and a largest possible value. In other runs, the two are equal.
+    lower, upper = outcome.compute_range()
+
+    items = []
+    for cell, rows in sorted(rows_by_cell.items()):
+        lower_values = lower.loc[rows].dropna()
+        run_count = len(lower_values)  # of the runs that have the result
+        mean_range = (0.0, 0.0)
+        if run_count:
+            mean_range = (float(lower_values.mean()), float(upper.loc[rows].mean()))
+        tally = tally_of(endings.loc[rows])
+        items.append(
+            _draw_cell(cell, where(cell), mean_range, run_count, tally, is_a_share=is_share(runs, shown))
+        )
+    return items
+
+
+def _draw_cell(
+    cell: Cell,
+    name: str,
+    mean_range: tuple[float, float],
+    run_count: int,
+    tally: Counter[str],
+    *,
+    is_a_share: bool,
+) -> dict[str, Any]:
+    """Return a cell as a data item of ECharts. `tally` has the number of its runs with each kind of ending."""
+    is_in_map = len(cell) > 1
+    if is_a_share:
+        value_text = span(*(share(end).replace(" ", "") for end in mean_range))
+    else:
+        value_text = span(*map(number, mean_range))
+    # A map prints a mean with fewer digits than its tooltip has.
+    label_text = span(*map(format_mean, mean_range)) if is_in_map and not is_a_share else value_text
+
+    prefix = AT_LEAST if tally["unfinished"] else ""
+    summary = f"{prefix}{value_text} of {plural(run_count, 'run')}" if run_count else "no result"
+    lines = [f"{name}: {summary}"]
+    tally_text = describe_tally_of_cells(tally, advice=False)
+    if tally_text:
+        lines.append(tally_text)
+
+    column, row = cell if is_in_map else (cell[0], 0)
+    lowest_mean, _ = mean_range
+    item: dict[str, Any] = {
+        "name": ". ".join(lines) if has_gaps(tally) else lines[0],  # for the table of the map
+        "value": [column, row, lowest_mean],
+        "go": list(cell),  # what a click reports
+        "label": {"formatter": cell_label(label_text, run_count, tally)},
+        "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
+    }
+    if not run_count:
+        item |= {"visualMap": False, "itemStyle": {"color": NO_VALUE}}
+    return item
