@@ -299,8 +299,8 @@ def _write_citations(result: Result, folder: Path) -> list[str]:
     return [
         Heading("How to cite"),
         "",
-        "If these results are part of your work, please cite accord, and the works behind the model, the rules and the "
-        "other parts that the runs used. [citations.bib](citations.bib) has them for BibTeX.",
+        "If these results are part of your work, please cite accord, Mesa, and the works behind the model, the rules "
+        "and the other parts that the runs used. [citations.bib](citations.bib) has them for BibTeX.",
         "",
         *references.format_list(),
     ]

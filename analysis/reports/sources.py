@@ -5,6 +5,13 @@ Runs with ``rule="w-msr"`` should cite the paper on this rule. `collect_referenc
 1. `collect_settings` turns the texts in the table of runs back into the values of the model's parameters.
 2. `find_used_entries` finds the classes of these values. It skips those that had no effect on the runs.
 3. `describe_class` reads the references in the docstring of each class.
+
+All models run on Mesa, so every sweep also cites [1]_.
+
+References
+----------
+.. [1] E. ter Hoeven, J. Kwakkel, V. Hess, T. Pike, B. Wang, rht, J. Kazil, "Mesa 3: Agent-based modeling with Python in
+       2025", Journal of Open Source Software 10 (2025) 7668, doi:10.21105/joss.07668.
 """
 
 from collections.abc import Iterator, Mapping
@@ -23,7 +30,7 @@ from ..runs.setting_columns import find_model_class, list_settings
 from ..runs.stored_fields import read_field_values
 from .citation import format_bibtex, format_citation
 from .class_descriptions import describe_class
-from .references import References
+from .references import References, list_cited_works
 
 __all__ = [
     "Settings",
@@ -57,10 +64,12 @@ _ENABLED_BY = {
 def collect_references(runs: pd.DataFrame) -> References:
     """Return the references for accord, and for the model, rules, protocols and other objects that runs used.
 
-    The first reference is accord itself. If the model is a user's own and is not loaded, there is no other.
+    The first two references are accord and Mesa. If the model is a user's own and is not loaded, there are no others.
     """
     references = References()
     references.cite(format_citation(), format_bibtex())
+    for work in list_cited_works(__doc__):  # Mesa
+        references.cite(work)
     model_class = find_model_class(runs)
     if model_class is not None:
         object_classes = find_used_entries(collect_settings(model_class, runs))

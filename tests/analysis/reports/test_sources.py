@@ -7,8 +7,9 @@ from accord.analysis.reports.sources import collect_references
 
 
 def cited(runs: pd.DataFrame) -> str:
-    first, *others = collect_references(runs).format_list()
+    first, second, *others = collect_references(runs).format_list()
     assert first == f"1. {format_citation()}"
+    assert '"Mesa 3: Agent-based modeling with Python in 2025"' in second
     return "\n".join(others)
 
 
@@ -35,6 +36,7 @@ def test_an_opponent_model_is_cited_if_the_tactic_uses_it() -> None:
     assert "opponent modeling" in cited(runs)
 
 
-def test_only_accord_is_cited_for_a_model_that_is_not_loaded() -> None:
+def test_only_accord_and_mesa_are_cited_for_a_model_that_is_not_loaded() -> None:
     runs = sweep("averaging", {"max_steps": 1}).runs
     assert cited(runs.assign(model="elsewhere.py:Walk")) == ""
+    assert "@article{10.21105/joss.07668," in collect_references(runs).format_bibtex()
