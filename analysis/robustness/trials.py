@@ -20,7 +20,7 @@ from ...models.records import has_traitors
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.reporters import add_reporter_means
-from ..runs.traitor_effects import advise_on_missing_change, find_pooled_gain
+from ..runs.traitor_effects import advise_on_missing_change, find_pooled_gain, list_main_changes
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
 from ..statistics.population_notes import describe_populations
 from .baselines import plan_with_baselines
@@ -31,7 +31,7 @@ from .table import Trial, build_table
 from .variants import build_variants
 from .verdicts import MIN_PAIRS, Finding, Verdict, judge_alternative
 
-__all__ = ["can_test_column", "try_alternatives"]
+__all__ = ["can_test_column", "suggest_column", "try_alternatives"]
 
 _MIN_REPLICATES = 20
 _MAX_UNFINISHED_SHARE = 0.05
@@ -74,6 +74,20 @@ def try_alternatives(
         for variant, plan in zip(variants, plans, strict=True)
     ]
     return build_table(original, column, counts, trials)
+
+
+def suggest_column(result: Result, shown: Sequence[str]) -> str | None:
+    """Return the result that the reader of a summary should test, among those `shown`; None if it cannot be tested.
+
+    A lie that only moves money leaves the efficiency at 1 under most assumptions. The change of the honest parties, or
+    of one of their classes, is therefore preferred to the first result.
+    """
+    changes = [name for name in list_main_changes(result.runs) if name in shown]
+    honest_changes = [name for name in changes if name.startswith("honest_change")]
+    for name in (*honest_changes, shown[0]):
+        if can_test_column(result, name):
+            return name
+    return None
 
 
 def can_test_column(result: Result, column: str) -> bool:

@@ -10,6 +10,7 @@ from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...experiments.result import Result
+from ...models.deals.party_gains import CHANGES
 from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import has_traitors
 from ..runs.frames import require_rows_and_columns, select_finished_runs
@@ -48,7 +49,7 @@ class Picture(NamedTuple):
     estimates: dict[str, Estimates]  # by the name of the result
     worst_ends: dict[str, WorstEnd]  # of the results that show the worst attack
     baseline: str  # the setting to which differences refer; empty if the picture shows means
-    note: str  # about headline results that the runs lack
+    note: str  # about headline results that the runs lack, and changes that the picture leaves out
 
 
 def plan_picture(
@@ -78,6 +79,7 @@ def plan_picture(
         names, note = _choose_default_results(result, choice.x, against)
         if has_one_panel or wraps_columns:
             names = names[:1]
+        note = f"{note} {_refer_to_changes(result, names)}".strip()
     if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
         _require_steps(result, names)
         choice = choice._replace(x=STEP)
@@ -118,6 +120,20 @@ def _choose_default_results(
     if names[0] in of_classes:
         return [name for name in names if name in of_classes], note
     return [names[0]], note
+
+
+def _refer_to_changes(result: Result, drawn: Sequence[str]) -> str:
+    """Return a sentence with the call that draws the changes, if one that is not `drawn` differs from 0.
+
+    A lie that only moves money leaves the efficiency flat, so that the default picture alone would show no harm.
+    """
+    runs = result.runs
+    changes = [name for name in list_changes(runs) if name in CHANGES and runs[name].notna().any()]
+    omitted = [name for name in changes if name not in drawn]
+    if not any(runs[name].fillna(0).any() for name in omitted):
+        return ""
+    listed = ", ".join(f'"{name}"' for name in changes)
+    return f"See also plot([{listed}])."
 
 
 def _choose_default_curve(result: Result) -> str:

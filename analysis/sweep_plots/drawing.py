@@ -234,7 +234,7 @@ def _explain_marks(roles: Roles, estimates: Estimates, by_seaborn: bool) -> list
     if not by_seaborn and roles.x != STEP:
         if (estimates.numbers["is_bound"] & means.notna()).any():
             sentences.append("They have open marks.")
-        if means.isna().any():
+        if marks.find_missing_means(estimates.numbers).any():
             sentences.append("A cross on the axis marks a setting without a value.")
         run_counts = [text for text in estimates.numbers[means.notna()].get("among", ()) if text]
         if len(run_counts) > 1:  # their labels may have no room
@@ -316,4 +316,4 @@ def _scale_axes(ax: "Axes", estimates: Estimates, along: Factor | None) -> None:
 
 def _is_plain(estimates: Estimates) -> bool:
     """Return whether no point needs a mark of its own."""
-    return bool(estimates.numbers["mean"].notna().all() and not estimates.numbers["is_bound"].any())
+    return not (marks.find_missing_means(estimates.numbers).any() or estimates.numbers["is_bound"].any())

@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ...experiments.frames.bounds import find_bounds, find_declaration, is_declared_share
+from ...experiments.frames.gain_changes import list_changes, mark_unchanged_runs
 from ...experiments.frames.outcomes import (
     find_model_of_runs,
     find_quantity,
@@ -66,7 +67,7 @@ class Estimates(NamedTuple):
         For each point: `mean`, `low` and `high`, which are NaN if there is none, and `is_bound` for a lower bound.
         With inconclusive runs, the mean is a range that ends at `mean_upper`. Shares also have `among`, a text with the
         number of runs that tested them, if these are not all. `is_uncovered` marks the points with a run outside the
-        proven bounds.
+        proven bounds. `is_inapplicable` marks those that need no mean: the traitors' change without any traitors.
     values
         The value of each run. For curves, there is a column for each step.
     label
@@ -109,6 +110,11 @@ def by_setting(
         advice = advise_on_missing_change(runs, name).replace("`", "") or "draw another result"
         raise InputError(f"no run has a value of {name}; {advice}")
 
+    is_inapplicable = _mark_inapplicable_runs(runs, name)
+    if "missing" in outcome.gaps:
+        is_missing = outcome.gaps["missing"] & ~is_inapplicable
+        outcome = outcome._replace(gaps={**outcome.gaps, "missing": is_missing})
+
     groups = number_groups(runs, factors)  # runs with the same levels get the same number
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_SHOWN: outcome})
     numbers = pd.DataFrame({key: table[f"{_SHOWN}{suffix}"] for key, suffix in _SUFFIXES.items()})
@@ -117,6 +123,7 @@ def by_setting(
         numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean_upper"]})
     numbers["is_bound"] = table.get(f"{_SHOWN}_unfinished", 0) > 0  # unfinished runs give a lower bound
     numbers["is_uncovered"] = _mark_uncovered_groups(runs, groups)
+    numbers["is_inapplicable"] = is_inapplicable.groupby(groups).all().to_numpy(dtype=bool)
     if outcome.is_share:
         tested_runs = table["runs"] - count_gaps(table, _SHOWN, "untested")
         counts = zip(tested_runs, table["runs"], strict=True)
@@ -245,6 +252,13 @@ def _find_bounded_case(runs: pd.DataFrame, steps: pd.DataFrame, name: str) -> Sp
     """Return the special case of the runs in which a share lies between 0 and 1 at all steps."""
     unbounded_runs = steps.loc[~mark_within(steps[name], (0, 1)), "run"]
     return SpecialCase(~runs["run"].isin(unbounded_runs), is_share=False, bounds=(0, 1), padding=SHARE)
+
+
+def _mark_inapplicable_runs(runs: pd.DataFrame, name: str) -> "pd.Series[bool]":
+    """Mark the runs without traitors if the result is a change of the traitors' gains, and otherwise none."""
+    if name in list_changes(runs) and name.startswith("traitor_change"):
+        return mark_unchanged_runs(runs)
+    return pd.Series(False, index=runs.index)
 
 
 def _mark_uncovered_groups(runs: pd.DataFrame, groups: "pd.Series[int]") -> NDArray[np.bool_]:

@@ -10,6 +10,7 @@ from matplotlib.axes import Axes
 from matplotlib.lines import Line2D
 from matplotlib.text import Text
 from matplotlib.transforms import ScaledTranslation
+from numpy.typing import NDArray
 
 from ..styles.style import GREY, font_size, marker_of
 from ..styles.undecided import mark_range
@@ -21,13 +22,14 @@ __all__ = [
     "draw_rings",
     "drop_crowded_annotations",
     "explain_rings",
+    "find_missing_means",
     "points",
     "single_runs",
 ]
 
 # In this file, `numbers` has a row for each point: the `mean`, the ends `low` and `high` of its interval, `is_bound` if
 # the mean is only a lower bound, and `is_uncovered` if a run lies outside the proven bounds. Shares also have `among`,
-# a text such as "3 of 20 runs" if only some runs tested them.
+# a text such as "3 of 20 runs" if only some runs tested them. A point with `is_inapplicable` needs no mean.
 
 _DASHES = ("-", "--", "-.", ":")
 _ANNOTATION = "runs that tested a share"  # the label by which annotations are found
@@ -92,13 +94,22 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
             if text:
                 is_last_of_several = point_x == x.max() and point_x > x.min()
                 _annotate_share(ax, text, point_x, share, group, is_last=is_last_of_several)
-    if not has_mean.all():
-        _draw_crosses(ax, x[~has_mean], group, transform=ax.get_xaxis_transform() + shift, zorder=3)
+    lacks_mean = find_missing_means(numbers)
+    if lacks_mean.any():
+        _draw_crosses(ax, x[lacks_mean], group, transform=ax.get_xaxis_transform() + shift, zorder=3)
 
     # The axes must include all means, and the horizontal axis also the settings without one.
     ax.update_datalim(np.column_stack([x, mean])[has_mean])
     _extend_x_axis(ax, x)
     return line
+
+
+def find_missing_means(numbers: pd.DataFrame) -> NDArray[np.bool_]:
+    """Return for each point whether it lacks a mean that it could have. Such a point gets a cross."""
+    lacks_mean = numbers["mean"].isna()
+    if "is_inapplicable" in numbers:
+        lacks_mean &= ~numbers["is_inapplicable"]
+    return lacks_mean.to_numpy(dtype=bool)
 
 
 def _draw_crosses(ax: Axes, x: Any, group: Group, **look: Any) -> None:
@@ -178,7 +189,7 @@ def dots(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Any:
     x = np.asarray(x, dtype=float)
     mean = numbers["mean"].to_numpy()
     is_bound = numbers["is_bound"].to_numpy()
-    lacks_mean = np.isnan(mean)
+    lacks_mean = find_missing_means(numbers)
 
     look: dict[str, Any] = {"s": 10, "marker": marker_of(group.place), "linewidths": 0.6, "alpha": 0.75}
     drawn = ax.scatter(x[~is_bound], mean[~is_bound], color=group.colour, **look)

@@ -26,6 +26,13 @@ def test_the_offered_command_prints_the_table_of_its_python_call(
     assert not Path("stars/report.md").exists()
 
 
+def test_the_honest_change_is_offered_if_the_summary_shows_it(
+    called: Called, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert called("sweep", "negotiation", "traitors=0,1", "conduct=bluff", "--out", "bluffs") == 0
+    assert capsys.readouterr().out.endswith("next     accord plot bluffs --robustness honest_change\n")
+
+
 def test_nothing_is_offered_without_an_alternative(
     called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -18,6 +18,7 @@ PEOPLE = pd.DataFrame({"name": list("abcdef"), "role": ["seller", "buyer"] * 3})
 ROLES = STAR | {"network": "ring(n=6)", "parties": PEOPLE, "roles": "attribute(name=role)"}
 ROLE_CHANGES = ("honest_change_buyer", "honest_change_seller")
 NO_TRAITORS = {"traitors": 0}
+PLOT_OF_CHANGES = 'plot(["honest_change", "traitor_change"])'
 
 
 class Toll(accord.Society):
@@ -62,6 +63,14 @@ def tolls():
 @pytest.fixture(scope="module")
 def roles():
     return accord.sweep("negotiation", ROLES, traitors=[0, 2], replicates=2, workers=1)
+
+
+def read_note(grid):
+    return " ".join(grid.figure.get_suptitle().split())
+
+
+def list_crosses(ax):
+    return [x for line in ax.lines if line.get_marker() == "x" for x in line.get_xdata()]
 
 
 def read_titles(summary):
@@ -151,6 +160,49 @@ def test_the_plot_of_a_society_has_the_change(tolls):
     assert ax.lines[0].get_ydata().tolist() == [0, -10]
     assert list(ax.lines[-1].get_ydata()) == [0, 0]
     assert tolls.plot("traitor_change", against=NO_TRAITORS).ax.lines[0].get_ydata().tolist() == [50]
+
+
+def test_the_default_plot_keeps_its_result_and_refers_to_the_changes(star):
+    grid = star.plot()
+    assert grid.ax.get_ylabel() == "Realised efficiency"
+    assert grid.ax.lines[0].get_ydata().tolist() == [1, 1]
+    assert PLOT_OF_CHANGES in read_note(grid)
+
+
+@pytest.mark.heavy
+def test_only_a_default_plot_that_omits_a_change_refers_to_the_changes(star, tolls):
+    assert PLOT_OF_CHANGES in read_note(tolls.plot())  # it has only the honest change
+    assert "plot(" not in read_note(star.plot("realised_efficiency"))
+    harmless = accord.sweep("negotiation", STAR | {"conduct": "honest"}, traitors=[0, 1], workers=1)
+    assert "plot(" not in read_note(harmless.plot())
+    only_traitors = accord.sweep("negotiation", STAR, traitors=[0, 5], workers=1).select(traitors=5)
+    assert 'plot(["traitor_change"])' in read_note(only_traitors.plot())
+
+
+def test_the_plot_of_the_changes_does_not_count_runs_without_traitors_as_missing(star):
+    grid = star.select(deadline=100).plot(["honest_change", "traitor_change"])
+    assert "value" not in read_note(grid)
+    for ax, change in zip(grid.axes.flat, (-12, 48), strict=True):
+        assert ax.lines[0].get_ydata()[-1] == change
+        assert list(ax.lines[-1].get_ydata()) == [0, 0]
+        assert list_crosses(ax) == []
+
+
+@pytest.mark.heavy
+def test_a_change_is_still_missing_in_a_run_with_traitors():
+    result = accord.sweep("negotiation", ROLES, traitors=[0, 1, 2], workers=1)
+    grid = result.plot("traitor_change_buyer")  # the first traitor is a seller
+    assert "Of 3 runs, 1 has no value. A cross on the axis" in read_note(grid)
+    assert list_crosses(grid.ax) == [1]
+
+
+@pytest.mark.heavy
+def test_a_summary_suggests_testing_the_honest_change_if_it_shows_it(star):
+    assert 'robustness("honest_change")' in str(star.summary("deal_share", "honest_change"))
+    assert 'robustness("honest_change")' in str(star.summary(against=NO_TRAITORS))
+    assert 'robustness("realised_efficiency")' in str(star.summary(against={"deadline": 100}))
+    without_baseline = accord.sweep("negotiation", STAR, traitors=1, workers=1)
+    assert 'robustness("deal_share")' in str(without_baseline.summary("deal_share", "honest_change"))
 
 
 def test_robustness_repeats_the_runs_without_traitors_that_a_selection_lacks(tolls):
