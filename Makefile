@@ -83,7 +83,7 @@ test-all: $(VENV)/with-test-all docs
 
 # Protocols, rules and theory hardly use other packages, so their tests are not repeated with other versions.
 CONTRACTS = tests/contracts/test_models.py tests/contracts/test_mesa_habits.py tests/models/test_agreement.py \
-	tests/models/test_mesa_bridge.py tests/models/mesa_model tests/experiments/test_sweeps.py
+	tests/models/test_mesa_bridge.py tests/models/mesa_model tests/models/society tests/experiments/test_sweeps.py
 # These reach the remaining code that differs for Mesa 3.3, or for an installation without numba.
 FALLBACKS = tests/agents/party/test_lies.py tests/analysis/browser/test_mesa_page.py tests/analysis/runs/test_reporters.py \
 	tests/compat/test_grid.py tests/contracts/test_defaults.py tests/contracts/test_present_links.py \

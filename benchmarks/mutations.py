@@ -48,22 +48,16 @@ ECONOMIC_SOURCES = (
     *(f"models/{folder}/**/*.py" for folder in ("market", "bargaining", "deals", "settlement")),
     *(f"models/catalogue/{model}.py" for model in TIERS["ECONOMIC_MODELS"]),
 )
+SOCIETY_FILES = (
+    *("society", "channel", "constructor", "kinds", "reporters", "run", "scenario", "state"),
+    *("*topic*", "says", "spreading", "honest_values", "imitation"),
+)
 CORE_SOURCES = (
     "agents/quorum.py",
     "agents/merkle/ledger.py",
-    *(
-        f"models/mesa_model/{name}.py"
-        for name in (
-            "society*",
-            "*topic*",
-            "talk",
-            "says",
-            "spreading",
-            "calls",
-            "honest_values",
-            "imitation",
-        )
-    ),
+    "models/mesa_model/calls.py",
+    "models/mesa_model/talk.py",
+    *(f"models/society/{name}.py" for name in SOCIETY_FILES),
     "models/placements/*.py",
     "models/price_ledger/judge.py",
     "analysis/tolerance/*.py",

@@ -64,6 +64,11 @@ _FOLDERS = {
     ),
     ("experiments", "models.spreadsheets"): "conditions",
     ("experiments.designs", "models.spreadsheets"): "conditions",
+    ("experiments.maintenance", "experiments.past_faults"): (
+        "affected_runs corrections earlier_plans filled_caches inner_settings inputs late_faults missed_stalls "
+        "mixtures old_networks old_seeds outdated restored_scenarios shared_state stored_parts truthful_traitors "
+        "worst_placements"
+    ),
     ("models", "models.bargaining"): "bargain domains genius procedures",
     ("models", "models.deals"): "deal inequality quotes",
     ("models", "models.dispatch"): "cases economic_dispatch",
@@ -71,6 +76,10 @@ _FOLDERS = {
     ("models", "models.market"): "institutions order_book valuations",
     ("models", "models.matching"): "balanced links manea matchings",
     ("models", "models.messages"): "borders channels guarantees pool schedulers shrinking simulation",
+    ("models.mesa_model", "models.society"): (
+        "class_gains copying declared_topic guessed_topic honest_values imitation says server_room society spreading "
+        "topic undeclared_topics"
+    ),
     ("models.networks.formats", "models.spreadsheets"): "decimals sheet",
     ("models", "models.stores"): "audit histories linearizability",
 }
@@ -182,6 +191,13 @@ MOVED = {
     "models.market.interface": "models.market.scenario",
     "models.market_monitors": "models.market.judge",
     "models.meetings": "models.exchange.pairs",
+    "models.mesa_model.society_channel": "models.society.channel",
+    "models.mesa_model.society_constructor": "models.society.constructor",
+    "models.mesa_model.society_kinds": "models.society.kinds",
+    "models.mesa_model.society_reporters": "models.society.reporters",
+    "models.mesa_model.society_run": "models.society.run",
+    "models.mesa_model.society_scenario": "models.society.scenario",
+    "models.mesa_model.society_state": "models.society.state",
     "models.message_model": "models.messages.base",
     "models.messages.interface": "models.messages.scenario",
     "models.monitors": "models.messages.judge",

@@ -12,10 +12,13 @@ __all__ = ["RecordingPickler", "recorded_module", "restore_recorded_import_paths
 _BASE: Any = pickle._Pickler
 _AGENT_FILES = re.compile(r"\baccord\.agents\.(?:negotiator|server|trader|traitor|party\.base)\b")
 _BASE_FILES = re.compile(r"\b(accord[\w.]*)\._base\b")
+_SOCIETY_FILES_WITH_PREFIX = re.compile(
+    r"\baccord\.models\.society\.(channel|constructor|kinds|reporters|run|scenario|state)\b"
+)
 
 
 def restore_recorded_import_paths(text: str) -> str:
-    """Return a text in which accord's agents and base classes have the import paths of version 0.3.0.
+    """Return a text in which accord's classes have the import paths that they had before they were moved.
 
     >>> restore_recorded_import_paths("<class 'accord.agents.trader.Buyer'>")
     "<class 'accord.agents.party.Buyer'>"
@@ -23,6 +26,8 @@ def restore_recorded_import_paths(text: str) -> str:
     'accord.agents.conducts'
     """
     text = text.replace("accord.agents.quorum", "accord.agents.party.votes")
+    text = _SOCIETY_FILES_WITH_PREFIX.sub(r"accord.models.mesa_model.society_\1", text)
+    text = text.replace("accord.models.society.", "accord.models.mesa_model.")
     return _BASE_FILES.sub(r"\1", _AGENT_FILES.sub("accord.agents.party", text))
 
 

@@ -143,6 +143,11 @@ def test_shared_code_of_models_names_no_subject_even_in_annotations() -> None:
     assert {file: names for file, names in named.items() if names} == {}
 
 
+def test_the_code_for_any_mesa_model_does_not_import_society() -> None:
+    files = (ROOT / "models/mesa_model").glob("*.py")
+    assert [file.name for file in files if "society" in subjects_used(file, typing=True)] == []
+
+
 def test_each_subject_exports_its_models() -> None:
     exported = {
         name: getattr(getattr(accord.models, file.parent.name), name)

@@ -12,7 +12,7 @@ from solara.alias import rv
 
 from ...core.parameters import has_own_code, is_of_accord
 from ...models.mesa_model import MesaModel
-from ...models.mesa_model.society_scenario import SETTINGS
+from ...models.society.scenario import SETTINGS
 from .address import Address
 from .choice import Choice
 from .controls import Control, controls, with_needs

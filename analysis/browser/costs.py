@@ -3,8 +3,8 @@
 import pandas as pd
 
 from ...models.agreement import AgreementModel
-from ...models.mesa_model.class_gains import average_gains, average_honest_gains_by_class
-from ...models.mesa_model.society_run import SocietyRun
+from ...models.society.class_gains import average_gains, average_honest_gains_by_class
+from ...models.society.run import SocietyRun
 from ..labels import number, share
 from ..run_plots.diagrams import is_model
 from ..runs.quantities import quantities

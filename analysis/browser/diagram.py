@@ -9,8 +9,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...experiments.user_code.model_types import has_network
-from ...models.mesa_model.society import Society
 from ...models.networks.network import Network
+from ...models.society.society import Society
 from ..run_plots.diagrams import HEIGHT
 from ..run_plots.diagrams.plots import choose_link_size
 from ..styles.label_places import Label, label_places

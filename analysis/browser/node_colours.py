@@ -10,7 +10,7 @@ import numpy as np
 
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
-from ...models.mesa_model.society_state import SpreadLedger
+from ...models.society.state import SpreadLedger
 from ..labels import axis_label
 from ..run_plots.diagrams import HEIGHT, is_model
 from ..run_plots.diagrams.incidents import find_crashed_parties

@@ -5,8 +5,8 @@ from collections.abc import Collection
 import pandas as pd
 
 from ...models.agreement import AgreementModel
-from ...models.mesa_model.class_gains import list_class_gains, list_leading_class_gains
 from ...models.mesa_model.model import MesaModel
+from ...models.society.class_gains import list_class_gains, list_leading_class_gains
 from ..runs.headlines import find_declared_lead, find_varying_reporter
 from ..runs.quantities import quantities
 from ..runs.traitor_effects import add_honest_means, list_effect_columns, replace_gains_by_changes

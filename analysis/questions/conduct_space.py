@@ -24,8 +24,8 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.fields import BOUNDS, list_entry_names
 from ...core.parameters import Parameters, get_public_name, list_changed_parameters
 from ...core.text_form import parse_text_form, split_outside_brackets
-from ...models.mesa_model.says import Choices, Says, find_says_declaration, name_choice
 from ...models.scenario import Scenario
+from ...models.society.says import Choices, Says, find_says_declaration, name_choice
 from .market_lies import STARTS, Options, market_options
 
 __all__ = ["ConductSpace", "is_continuous"]

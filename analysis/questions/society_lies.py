@@ -11,9 +11,9 @@ from ...core.errors import InputError, NoEffectWarning
 from ...core.user_line import warn_at_user_line
 from ...experiments.folders.manifest import read_manifest_and_layout
 from ...models.mesa_model.acts import can_act
-from ...models.mesa_model.says import find_says_declaration
-from ...models.mesa_model.society_run import SocietyRun
-from ...models.mesa_model.society_state import SocietyState
+from ...models.society.run import SocietyRun
+from ...models.society.says import find_says_declaration
+from ...models.society.state import SocietyState
 from .repeated_sweeps import notes_once
 from .stages import Stages
 from .strategies import Strategies

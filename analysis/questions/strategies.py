@@ -20,7 +20,6 @@ from ...experiments.designs.attack_levels import has_byzantine_level
 from ...experiments.designs.levels import expand_levels, levels_to_labels
 from ...experiments.user_code.own_parts import import_classes_and_rename_levels
 from ...models.agreement import AgreementModel
-from ...models.mesa_model.society_run import SocietyRun
 from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies import topologies
@@ -28,6 +27,7 @@ from ...models.placements import placements
 from ...models.placements.given import Given
 from ...models.scenario import Scenario
 from ...models.shares import SHARE, has_traitor_share
+from ...models.society.run import SocietyRun
 from ..reports.catalogue_entries import list_accepting_models
 from .conduct_space import ConductSpace, is_continuous
 from .market_lies import takes_accusations

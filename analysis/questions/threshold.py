@@ -22,7 +22,7 @@ from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.executors.progress import open_progress_bar
-from ...experiments.maintenance.earlier_plans import keep_earlier_checksums_of_search
+from ...experiments.past_faults.earlier_plans import keep_earlier_checksums_of_search
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ...models.declarations import Feature

@@ -14,8 +14,8 @@ from ...core.side_effects import SideEffectError
 from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
-from ...models.mesa_model.society import Society
 from ...models.networks.network import Network
+from ...models.society.society import Society
 from ..labels import plural, shortened
 from ..styles.fitting import fit, keep_width
 from ..styles.lettering import formulas_in, keep_as_text

@@ -6,8 +6,8 @@ import numpy as np
 from matplotlib.axes import Axes
 
 from ...models.mesa_bridge.versions import count_steps_begun
-from ...models.mesa_model.society import Society
 from ...models.networks.network import Network
+from ...models.society.society import Society
 from ..styles.lettering import keep_in_legend
 from ..styles.node_link import draw_links, name_nodes, node_size
 from ..styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, marker_of

@@ -21,8 +21,8 @@ from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
-from ...models.mesa_model.class_gains import list_class_gains, list_leading_class_gains
 from ...models.records import has_traitors
+from ...models.society.class_gains import list_class_gains, list_leading_class_gains
 from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities

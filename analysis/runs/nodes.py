@@ -25,14 +25,14 @@ from ...experiments.user_code.model_types import has_network
 from ...models.catalogue.dispatch import Dispatch
 from ...models.catalogue.negotiation import Negotiation
 from ...models.deals.party_gains import drop_rounding_errors
-from ...models.mesa_model.society_run import SocietyRun
-from ...models.mesa_model.society_scenario import SocietyScenario
 from ...models.networks.built import build
 from ...models.networks.everybody import Everybody
 from ...models.networks.network import Network
 from ...models.records import Detail, choose_unused_column_names
 from ...models.scenario import Scenario
 from ...models.seeds import Purpose
+from ...models.society.run import SocietyRun
+from ...models.society.scenario import SocietyScenario
 from .frames import select_last_steps
 
 __all__ = ["build_nodes_frame", "has_nodes_table"]

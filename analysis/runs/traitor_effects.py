@@ -25,9 +25,9 @@ from ...experiments.frames.gain_changes import (
 )
 from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
 from ...experiments.frames.outcomes import marks
-from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import has_traitors
 from ...models.shares import SHARE
+from ...models.society.class_gains import list_class_gains
 
 __all__ = [
     "add_honest_means",

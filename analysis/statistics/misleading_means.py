@@ -7,10 +7,10 @@ import pandas as pd
 from ...experiments.frames.gain_changes import find_change
 from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.outcomes import marks
-from ...models.mesa_model.class_gains import list_class_gains
 from ...models.placements.random import Random
 from ...models.records import has_traitors
 from ...models.shares import SHARE
+from ...models.society.class_gains import list_class_gains
 from ..runs.setting_columns import find_model_class
 from ..runs.stored_fields import read_field_values
 from ..runs.stored_scenarios import sample_scenarios

@@ -8,12 +8,12 @@ from mesa.discrete_space import FixedAgent
 from numpy.typing import NDArray
 
 from ...models.mesa_bridge.default_grid import find_own_space
-from ...models.mesa_model.society import Society
+from ...models.society.society import Society
 
 if TYPE_CHECKING:
     import mesa
 
-    from ...models.mesa_model.society_run import SocietyRun
+    from ...models.society.run import SocietyRun
 
 __all__ = ["agents_in", "find_ground", "is_society", "place_of", "scaled", "space_of", "trait_name", "traits"]
 

@@ -16,8 +16,8 @@ import numpy as np
 
 from ...models.mesa_bridge.versions import agent_records
 from ...models.mesa_model.snapshots import agents_then
-from ...models.mesa_model.society import Society
 from ...models.mesa_model.values import make_storable
+from ...models.society.society import Society
 from .mesa_model import agents_in, space_of, trait_name, traits
 
 if TYPE_CHECKING:

@@ -11,8 +11,8 @@ from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...experiments.result import Result
 from ...models.deals.party_gains import CHANGES
-from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import has_traitors
+from ...models.society.class_gains import list_class_gains
 from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_headlines, find_stable_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties

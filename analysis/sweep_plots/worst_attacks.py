@@ -13,7 +13,7 @@ import pandas as pd
 from ...core.standard_attacks import SHORTHANDS
 from ...experiments.frames.column_owners import is_column_of_accord
 from ...experiments.frames.outcomes import find_model_of_runs, find_quantity, is_property
-from ...models.mesa_model.class_gains import list_class_gains
+from ...models.society.class_gains import list_class_gains
 from ..runs.frames import number_groups
 from ..runs.traitor_effects import find_pooled_gain
 from .estimates import STEP, Estimates

@@ -11,9 +11,9 @@ import pandas as pd
 from ...agents.conducts import conducts
 from ...core.standard_attacks import BYZANTINE, WEAK_SPOTS
 from ...models.declarations import Feature
-from ...models.mesa_model.society_run import SocietyRun
 from ...models.placements import placements
 from ...models.placements.local import Local
+from ...models.society.run import SocietyRun
 from ..plain_frames import label_factor
 from ..reports.latex.proper_names import write_level_in_note
 from .notes import Trials, join_levels

@@ -8,7 +8,7 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ...models.mesa_model.society_run import SocietyRun
+from ...models.society.run import SocietyRun
 from ..labels import heading
 from ..reports.latex.content import Column, Table
 from ..reports.latex.floats import typeset_floats

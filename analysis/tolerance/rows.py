@@ -10,8 +10,8 @@ from ...agents.messages.protocols import protocols
 from ...core.standard_attacks import BYZANTINE, LATER_ATTACKS
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ...models.mesa_model.society_run import SocietyRun
 from ...models.shares import SHARE
+from ...models.society.run import SocietyRun
 from ..plain_frames import label_factor
 from ..reports.assumptions import does_f_follow_traitors
 from ..runs.frames import number_groups, select_finished_runs

@@ -154,8 +154,8 @@ NAMES: dict[str, dict[str, Entry]] = {
     "experiments.frames.selecting": {"points_with": Alias("mark_points_with_levels")},
     "experiments.frames.tidying": {"tidied": Alias("tidy_runs_frame")},
     "experiments.maintenance.answers": {"lost_answers": Alias("find_lost_answers")},
-    "experiments.maintenance.corrections": {
-        "check_mixture": Alias("experiments.maintenance.mixtures:check_same_corrections")
+    "experiments.past_faults.corrections": {
+        "check_mixture": Alias("experiments.past_faults.mixtures:check_same_corrections")
     },
     "experiments.maintenance.meanings": {
         "changes": Alias("describe_changed_meanings"),

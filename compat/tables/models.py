@@ -212,12 +212,12 @@ NAMES: dict[str, dict[str, Entry]] = {
         "accepting": Alias("add_open_parameters"),
         "deals": Alias("models.mesa_model.deal_records:deals"),
     },
-    "models.mesa_model.society_constructor": {
+    "models.society.constructor": {
         "probe_settings_passed_to_society": Alias("_probe_settings_passed_to_society")
     },
-    "models.mesa_model.society_scenario": {
-        "creating": Alias("models.mesa_model.society_constructor:bind_next_society_to_run"),
-        "receive": Alias("models.mesa_model.society_constructor:check_settings_and_take_run"),
+    "models.society.scenario": {
+        "creating": Alias("models.society.constructor:bind_next_society_to_run"),
+        "receive": Alias("models.society.constructor:check_settings_and_take_run"),
     },
     "models.mesa_model.collected": {
         "Collected": Arguments(
@@ -227,7 +227,7 @@ NAMES: dict[str, dict[str, Entry]] = {
             old_value=(3, callable),
         ),
     },
-    "models.mesa_model.topic": {"Topic.statement": Alias("make_statement")},
+    "models.society.topic": {"Topic.statement": Alias("make_statement")},
     "models.messages.base": {
         "MessageModel.decided": Alias("collect_decisions"),
         "MessageModel.convened": Alias("draw_setup"),

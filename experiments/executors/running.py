@@ -43,11 +43,11 @@ from ..folders.shards import read_run_numbers_and_statuses
 from ..folders.store import Store
 from ..folders.writing import write_file_atomically
 from ..frames.gain_changes import list_changes, refuse_changes, select_possible_changes
-from ..maintenance.earlier_plans import keep_earlier_ties_of_study, keep_plan_of_earlier_version
 from ..maintenance.growing import locate_points_in_larger_plan
 from ..maintenance.meanings import describe_changed_meanings, read_column_meanings
-from ..maintenance.mixtures import check_same_corrections
 from ..maintenance.retyped_levels import check_levels_mean_the_same
+from ..past_faults.earlier_plans import keep_earlier_ties_of_study, keep_plan_of_earlier_version
+from ..past_faults.mixtures import check_same_corrections
 from ..result import Result
 from .answers import (
     find_shared_answer_folder,

@@ -29,12 +29,12 @@ from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..executors.packet import Packet
 from ..maintenance.answers import find_lost_answers, packed
-from ..maintenance.corrections import CORRECTIONS
 from ..maintenance.growing import grow
-from ..maintenance.mixtures import check_same_corrections
 from ..maintenance.retyped_levels import check_levels_mean_the_same
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
+from ..past_faults.corrections import CORRECTIONS
+from ..past_faults.mixtures import check_same_corrections
 from ..user_code.built_parts import FINGERPRINTS
 from ..user_code.given_classes import collect_given_classes, read_given_classes
 from ..user_code.model_source import ModelSource

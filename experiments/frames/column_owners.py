@@ -59,7 +59,7 @@ def note_inherited_columns(runs: "pd.DataFrame", columns: Mapping[str, Column]) 
 
 def _is_added_to_outcomes(runs: "pd.DataFrame", name: str) -> bool:
     """Return whether a column is one of those that accord adds to the declared outcomes of a model."""
-    from ...models.mesa_model.class_gains import is_class_column, list_class_gains  # it loads pandas
+    from ...models.society.class_gains import is_class_column, list_class_gains  # it loads pandas
 
     if name.endswith("_step") and is_property(runs, name.removesuffix("_step")):
         return True

@@ -12,8 +12,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...models.deals.party_gains import GAINS_COLUMN, count_group_members, read_header
-from ...models.mesa_model.class_gains import list_class_gains
 from ...models.records import OBSERVERS_COLUMN
+from ...models.society.class_gains import list_class_gains
 from .gain_changes import list_changes
 from .honest_means import list_honest_means
 from .outcomes import is_ok

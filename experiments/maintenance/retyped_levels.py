@@ -25,8 +25,8 @@ from ..folders.manifest import read_manifest_and_layout
 from ..folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ..folders.restored_levels import is_network_known, list_ambiguous_factors, restore_typed_level
 from ..folders.shards import read_run_numbers_and_statuses
+from ..past_faults.old_networks import describe_unknown_network
 from .growing import locate_points_in_larger_plan
-from .old_networks import describe_unknown_network
 from .stored_networks import StoredNetworks
 
 __all__ = ["check_levels_mean_the_same", "warn_of_retyped_part"]

@@ -15,13 +15,13 @@ import numpy as np
 from ...core.errors import InputError, SettingWarning
 from ...core.parameters import has_own_code, is_of_accord
 from ...core.user_line import warn_at_user_line
-from ...models.mesa_model.society_scenario import SocietyScenario
 from ...models.networks.built import build
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.fitted import FittedScenario
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
 from ...models.seeds import ListedSeed, Purpose, Seed
+from ...models.society.scenario import SocietyScenario
 from ..folders.layout import Layout
 from ..folders.restored_levels import is_network_known
 from ..folders.sessions import list_sessions_with_their_runs

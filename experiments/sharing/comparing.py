@@ -14,8 +14,8 @@ import numpy as np
 from ...core.errors import InputError
 from ...core.generator_states import STATE_COLUMNS
 from ...core.shell import format_shell_command
-from ...models.mesa_model.class_gains import CLASSES_COLUMN, list_class_gains
 from ...models.records import choose_unused_column_names
+from ...models.society.class_gains import CLASSES_COLUMN, list_class_gains
 from ..designs.levels import level_to_label
 from ..folders.identities import common, get_seed_argument
 from ..folders.manifest import get_stored_files

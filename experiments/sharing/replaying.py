@@ -10,8 +10,8 @@ from ...core.errors import shorten_text
 from ...core.generator_states import STATE_COLUMNS
 from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
-from ...models.mesa_model.class_gains import CLASSES_COLUMN
 from ...models.mesa_model.values import is_same
+from ...models.society.class_gains import CLASSES_COLUMN
 from ..executors.block import one_line, status_of
 from ..executors.packet import Outcome, Packet, RunStatus, is_hidden_column, unpack
 from ..frames.unanswered import status_by_ending

@@ -11,7 +11,7 @@ from accord.__main__ import app
 from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.core.cautions import CautionKind
 from accord.experiments.designs.sampling import METHODS
-from accord.experiments.maintenance.corrections import CORRECTIONS
+from accord.experiments.past_faults.corrections import CORRECTIONS
 from accord.models.declarations import Feature
 from typer.main import get_command
 

@@ -8,7 +8,7 @@ from ....experiments.frames.honest_means import find_honest_mean, list_honest_me
 from ....experiments.frames.outcomes import issues
 from ....experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES
 from ....experiments.result import Result
-from ....models.mesa_model.class_gains import list_class_gains
+from ....models.society.class_gains import list_class_gains
 from ...labels import heading
 from ...runs.quantities import quantities
 from ...statistics.result_titles import find_result_title

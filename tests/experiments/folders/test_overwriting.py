@@ -188,7 +188,7 @@ def test_a_folder_without_a_usable_manifest_is_renamed(damage: str, options: dic
 
 @pytest.mark.parametrize("replicates", [3, 4])
 def test_wrong_runs_of_a_released_version_are_replaced(replicates: int) -> None:
-    with tarfile.open(Path(__file__).parents[1] / "maintenance" / "released_714d4108.tar.xz") as archive:
+    with tarfile.open(Path(__file__).parents[1] / "past_faults" / "released_714d4108.tar.xz") as archive:
         OUT.mkdir()
         for member in archive:
             if member.isfile() and member.name.startswith("vector-links/"):

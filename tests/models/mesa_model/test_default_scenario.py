@@ -7,7 +7,7 @@ import mesa
 import pytest
 from accord import InputError, Result, sweep
 from accord.core.errors import SettingWarning
-from accord.experiments.maintenance.corrections import CORRECTIONS
+from accord.experiments.past_faults.corrections import CORRECTIONS
 from accord.models.mesa_bridge.versions import MesaScenario
 
 pytestmark = [

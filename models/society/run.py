@@ -1,0 +1,410 @@
+"""The run of a `Society`: its network, its traitors, and the columns that it adds to those of a Mesa model.
+
+A run builds the network and places the traitors as the models with deals do. Only then does it call the constructor of
+the user's class. A placement by class has to wait until this constructor has named the classes.
+"""
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from inspect import Parameter
+from numbers import Real
+from typing import Annotated, Any, ClassVar, cast
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from ...core.copies import make_field_with_default
+from ...core.errors import InputError, UnknownNameError
+from ...core.nodes import find_parts_with_nodes
+from ...core.side_effects import SideEffectError, forbid_side_effects
+from ...core.signatures import read_signature
+from ..deals.base import DealingModel
+from ..deals.party_gains import Parties, compute_checksum
+from ..declarations import Assumptions, Feature
+from ..mesa_model.constructor import inspect_constructor
+from ..mesa_model.missing_data import NO_TABLES
+from ..mesa_model.model import MesaModel
+from ..mesa_model.talk import read_lies_in_talk
+from ..mesa_model.values import values_to_column
+from ..networks.built import build
+from ..networks.network import Network
+from ..records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, Column, Record
+from ..seeds import Purpose
+from ..shares import SHARE, has_traitor_share
+from .channel import PERFECT
+from .class_gains import CLASS_COLUMN, average_gains, build_class_columns, sum_weighted_gains
+from .constructor import (
+    bind_next_society_to_run,
+    check_settings_and_take_run,
+    collect_constructor_parameters,
+    takes_channel,
+    takes_traitor_share,
+)
+from .kinds import find_placement_by_class, is_name_of_agent_class
+from .scenario import SETTINGS, ChannelScenario, SocietyScenario, read_node_roles
+from .state import SocietyState
+
+__all__ = ["SocietyRun", "find_or_create_run"]
+
+
+class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
+    """Runs a society. Without a `mesa_class`, it only builds the network and places the traitors."""
+
+    Scenario: ClassVar[type[SocietyScenario]] = SocietyScenario
+    has = (Feature.DEALS,)
+    reported_assumptions = Assumptions(counts_final_links=True)
+    _compares_gains = True
+    mesa_model: SocietyState
+    _initial_parties: Parties  # as the user's constructor has left them
+    _network: Network
+    _network_clock: int  # the step at which `_network` had the present links
+    outcomes: ClassVar[dict[str, Column]] = {
+        "model_seed": Column(
+            "int64", "1", "seed of Mesa's generators; the network and the traitors follow `seed`"
+        ),
+        "nodes": DealingModel.shared_outcomes["nodes"],
+        "edges": Column("int64", "edges", "number of links at the end, including loops and double links"),
+        "traitor_nodes": DealingModel.shared_outcomes["traitor_nodes"],
+        "honest_gain": Column("float64", "value", "mean `gain` of the agents that were honest at the start"),
+        "traitor_gain": Column(
+            "float64",
+            "value",
+            "mean `gain` of the agents that were traitors at the start; missing without traitors",
+        ),
+    }
+    party_outcomes: ClassVar[dict[str, Column]] = MesaModel.party_outcomes | {
+        "label": DealingModel.shared_party_outcomes["label"],
+        "traitor": Column("bool", "1", "whether the agent was a traitor at the start"),
+        "gain": Column("float64", "value", "`gain` of the agent; before the last step, it needs a reporter"),
+    }
+
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        cls.Scenario._society = cls.mesa_class
+        cls.Scenario._own_defaults = [*_read_own_defaults(cls.mesa_class)]
+        cls.Scenario._takes_channel = takes_channel(cls.mesa_class)
+        cls.Scenario._takes_share = takes_traitor_share(cls.mesa_class)
+
+    @classmethod
+    def build_scenario_fields(cls, kind: type) -> dict[str, Any]:
+        """Return the fields for the user's own parameters, and for the five settings if they have other defaults."""
+        fields = super().build_scenario_fields(kind)
+        for name in SETTINGS:
+            own_field = fields.pop(name, None)
+            if own_field is None and not inspect_constructor(kind).is_open:
+                raise InputError(
+                    f"{kind.__name__} does not take {name}; add **settings to its constructor, pass them on to "
+                    "Society, and state your defaults in the signature"
+                )
+
+        for name in fields:
+            if hasattr(SocietyScenario, name) or name in cls.outcomes.keys() - MesaModel.outcomes.keys():
+                raise InputError(
+                    f"{kind.__name__}: a society uses the name {name} itself; rename your parameter"
+                )
+
+        defaults = _read_own_defaults(kind)
+        if takes_traitor_share(kind):  # otherwise, a parameter with this name has the user's own meaning
+            share = collect_constructor_parameters(kind)[SHARE].default
+            defaults[SHARE] = ... if share is Parameter.empty else share
+        channel = defaults.pop("channel", "constant")
+        if takes_channel(kind):
+            defaults["channel"] = channel
+
+        for name, default in defaults.items():
+            field = ChannelScenario.model_fields[name]
+            checked = Annotated[field.annotation, *field.metadata]  # type: ignore[name-defined]
+            fields[name] = checked, make_field_with_default(default, description=field.description)
+        return fields
+
+    @classmethod
+    def _check_before_sweep(cls, scenario: SocietyScenario) -> None:
+        """Raise InputError if the placement names a class that does not exist."""
+        by_class = find_placement_by_class(scenario.placement)
+        if by_class is None or not scenario.traitors or is_name_of_agent_class(by_class.value):
+            return
+        try:
+            with forbid_side_effects():  # the constructor may still define or import the class
+                cls(scenario.but(placement=by_class), rng=0)
+        except Exception as error:  # the runs report the errors of the user's code
+            if isinstance(error, InputError) and not isinstance(error, SideEffectError):
+                raise
+
+    def setup(self) -> None:
+        """Place the traitors on the network, and create the user's model."""
+        self._given_network: Network = build(self.scenario.topology, self.seed.stream(Purpose.NETWORK))
+        network = self._given_network.undirected()
+        self.place(network, read_node_roles(network))
+        if hasattr(self, "mesa_class"):
+            with bind_next_society_to_run(self.scenario, self):
+                super().setup()
+            self._initial_parties = self._describe_present_parties()
+
+    def _describe_parties(self) -> Parties:
+        return self._initial_parties
+
+    def _describe_present_parties(self) -> Parties:
+        """Return the parties with their present links, which the user's constructor can have changed."""
+        society = self.mesa_model
+        degrees = np.array([len(agent.neighbours) for agent in society.at], dtype=np.int64)
+        targets = [getattr(other, "node", -1) for agent in society.at for other in agent.neighbours]
+        sources = np.repeat(np.arange(len(degrees)), degrees)
+        links = np.sort(sources * len(degrees) + np.array(targets, dtype=np.int64))
+
+        classes = society._class_names_of_accord
+        checksum = compute_checksum([self._network.labels or (), self.node_roles, classes], [links])
+        return Parties(checksum, classes if society._has_several_classes else ())
+
+    def _placed(self) -> NDArray[np.intp]:
+        by_class = find_placement_by_class(self.scenario.placement)
+        if by_class is None:
+            return super()._placed()
+        if self.scenario.placement.tried == 1:
+            return np.empty(0, dtype=np.intp)  # the society calls `place_remaining_traitors`
+
+        # The trials of `worst` must not run inside the user's constructor, so another society shows the classes.
+        trial = type(self)(self.scenario.but(placement=by_class), rng=self.seed)
+        return self._choose_nodes_by_class(trial.mesa_model._kinds_of_accord)
+
+    def place_remaining_traitors(self, classes: Sequence[type]) -> None:
+        """Place the traitors if they have waited for the class of each node."""
+        if find_placement_by_class(self.scenario.placement) and not len(self.traitors):
+            # outside a sweep, the setup has ended, and the run refuses assignments to the names of its settings
+            vars(self)["traitors"] = self._choose_nodes_by_class(classes)
+
+    def _choose_nodes_by_class(self, classes: Sequence[type]) -> NDArray[np.intp]:
+        return self._choose_most_harmful_nodes(self.scenario.placement.with_classes(classes))
+
+    def _measure_harm(self) -> tuple[float]:
+        """Compare each class with itself. This measure decides if the run without traitors is of no use."""
+        society = self.mesa_model
+        if not society._has_several_classes:
+            return super()._measure_harm()
+        return (-sum_weighted_gains(self.gains(), society._class_names_of_accord, self.honest),)
+
+    @classmethod
+    def note_on(cls, record: Collection[str]) -> str:
+        """Return only the note on tables, because a society records gains even without a collector."""
+        return NO_TABLES if super().note_on(record) == NO_TABLES else ""
+
+    def arguments(self) -> dict[str, Any]:
+        given = super().arguments()
+        if has_traitor_share(self.Scenario):  # the constructor gets the number of traitors
+            given.pop(SHARE, None)
+        return {**given, **self.scenario._collect_constructor_arguments()}
+
+    @property
+    def network(self) -> Network:
+        """The present network, in which loops are left out and double links are merged."""
+        if "mesa_model" in vars(self) and self._network_clock != self.clock:
+            links = {(one.node, other.node) for one, other in self.mesa_model.links()}
+            sources, targets, _ = self._network.edge_list
+            if links != {*zip(sources.tolist(), targets.tolist(), strict=True)}:
+                sources, targets = np.array([*links], dtype=np.int32).reshape(-1, 2).T
+                new = Network.from_edges(self._network.n, sources, targets)
+                self._network = replace(
+                    self._network,
+                    indptr=new.indptr,
+                    indices=new.indices,
+                    edge_weights=None,
+                    mean_weights=None,
+                    graph_data=None,
+                )
+            self._network_clock = self.clock
+        return self._network
+
+    @network.setter
+    def network(self, network: Network) -> None:
+        self._network = network
+        self._network_clock = -1
+
+    def label(self, node: int) -> str:
+        return str(node if self._network.labels is None else self._network.labels[node])
+
+    @property
+    def has_names(self) -> bool:
+        return self._network.labels is not None
+
+    def gains(self) -> NDArray[np.float64]:
+        return np.array([agent.gain for agent in self.mesa_model.at], dtype=np.float64)
+
+    def dues(self) -> NDArray[np.float64]:
+        """Return NaN for each agent, because accord has no theory of the user's model."""
+        return np.full(self._network.n, np.nan)
+
+    @property
+    def honest(self) -> NDArray[np.intp]:
+        return np.delete(np.arange(self._network.n), self.traitors)
+
+    def count_deals(self) -> None:
+        """Return None, because a society has no verdict."""
+
+    def outcome(self) -> dict[str, Any]:
+        """Return the results of a Mesa model, the size of the network, the traitors and the mean gains."""
+        gains = self.gains()
+        outcome = super().outcome()
+        link_ends = sum(len(agent.neighbours) for agent in self.mesa_model.at)
+        outcome |= {
+            "nodes": len(gains),
+            "edges": link_ends // 2,
+            "traitor_nodes": self.format_party_names(self.traitors.tolist()),
+            "honest_gain": average_gains(gains[self.honest]),
+            "traitor_gain": average_gains(gains[self.traitors]),
+        }
+        if self.mesa_model._has_several_classes:
+            by_class = build_class_columns(gains, self.mesa_model._class_names_of_accord, self.honest)
+            taken = {*outcome, *self.scenario.list_reserved_names()}
+            outcome |= {name: value for name, value in by_class.items() if name not in taken}
+        return outcome
+
+    def recorded(self) -> Record:
+        """Return the record of the run, with the number of observers and the honest mean of each agent reporter."""
+        record = super().recorded()
+        observer_count = self.mesa_model._last_id + 1 - self._network.n  # including those that have left
+        if observer_count:
+            record = replace(record, hidden={**record.hidden, OBSERVERS_COLUMN: observer_count})
+
+        _, all_means, columns = self._collect_results()
+        taken = self._list_taken_names()
+        names = {
+            reporter: HONEST_MEAN_PREFIX + column
+            for reporter, column in columns.items()
+            if f"honest_{column}" not in taken
+        }
+        if not names:
+            return record
+
+        traitors = {*self.traitors.tolist()}
+        means = self._collected.means(without=traitors) if traitors else all_means
+        curves = self._collected.means_by_moment(names, without=traitors) if record.steps else {}
+        return replace(
+            record,
+            hidden={**record.hidden, **{name: means[reporter] for reporter, name in names.items()}},
+            hidden_steps={names[reporter]: curve for reporter, curve in curves.items()},
+        )
+
+    def _list_taken_names(self) -> set[str]:
+        """Return the names that accord or the user has, so that no honest mean of a reporter can get them."""
+        of_classes = [
+            f"{mean}_{name}"
+            for mean in ("honest_gain", "honest_change")
+            for name in set(self._initial_parties.groups)
+        ]
+        return {
+            *DealingModel.shared_outcomes,
+            "honest_change",
+            *of_classes,
+            *self.scenario.list_reserved_names(),
+            *self._collected.list_reporter_columns(),
+        }
+
+    def party_columns(self) -> dict[str, NDArray[Any]]:
+        """Return the agent reporters and accord's own columns. At the last step, each node has a row."""
+        columns = super().party_columns() or {"step": np.arange(0), "party": np.arange(0)}
+        n = self._network.n
+        last_step = self._collected.steps()["step"][-1]
+
+        absent = np.setdiff1d(np.arange(n), columns["party"][columns["step"] == last_step]).tolist()
+        if absent:
+            added = {"step": [last_step] * len(absent), "party": absent}
+            for name, column in columns.items():
+                columns[name] = values_to_column([*column.tolist(), *added.get(name, [None] * len(absent))])
+
+        seat = np.minimum(columns["party"], n)  # all observers have the seat n
+        is_last = columns["step"] == last_step
+        gains = np.full(len(seat), np.nan)
+        gains[is_last] = self._read_agent_gains(columns["party"][is_last].tolist())
+        own = {
+            "label": np.array([*self._network.node_labels, ""], dtype=object)[seat],
+            "traitor": np.isin(seat, self.traitors),
+            "gain": gains,
+        }
+        if self.node_roles and "role" not in columns:
+            own["role"] = np.array([*self.node_roles, ""], dtype=object)[seat]
+
+        # a reporter with the name of one of these columns keeps a column only if its values differ
+        is_final_node = is_last & (seat < n)
+        for name in sorted(own.keys() & columns.keys()):
+            reported = columns.pop(name)
+            is_observer_report = (seat == n) & pd.notna(reported)
+            compared = is_final_node if name == "gain" else is_final_node | is_observer_report
+            if reported[compared].tolist() != own[name][compared].tolist():
+                columns[f"{name}_reported"] = reported
+            elif name == "gain":  # the reporter adds the earlier steps, and observers that have since left
+                own[name] = np.where(~is_last | is_observer_report, reported, own[name])
+
+        if self.mesa_model._has_several_classes and CLASS_COLUMN not in columns:
+            classes = np.array([*self.mesa_model._class_names_of_accord, ""], dtype=object)
+            columns[CLASS_COLUMN] = classes[seat]
+        return own | columns
+
+    def _read_agent_gains(self, ids: Sequence[int]) -> list[float]:
+        """Return the gains of the agents with some ids; 0 for an observer that has no gain or has left."""
+        gain_by_id = {agent.unique_id: getattr(agent, "gain", None) for agent in self.mesa_model.agents}
+        gain_by_id.update(enumerate(self.gains().tolist()))
+        return [float(gain) if isinstance(gain, Real) else 0.0 for gain in map(gain_by_id.get, ids)]
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        sentences = [*super().cautions_of_run(), *self._list_placement_cautions()]
+        society = self.mesa_model
+        if len(self.liars):
+            describe = partial(
+                society._acts_of_accord.describe_idle, lies_in_talk=bool(read_lies_in_talk(society))
+            )
+            sentences += filter(None, map(describe, self.conduct.singles))
+
+        if society._channel_of_accord != PERFECT and not society._has_used_channel:
+            sentences.append("channel has no effect, because it needs a call of hear or spread; leave it out")
+        if self.scenario._find_channel() is None:  # the constructor has chosen the channel
+            for part in find_parts_with_nodes(society._channel_of_accord):
+                sentences += part.describe_ambiguity(self.network.node_labels)
+
+        has_gains = self.gains().any() or (self._choice is not None and self._choice.has_gains)
+        if len(self.traitors) and self.scenario.placement.tried > 1 and not has_gains:
+            sentences.append(
+                "placement=worst compares the gains of honest agents, but all are 0; add to agent.gain"
+            )
+        return tuple(sentences)
+
+
+def _read_own_defaults(kind: type) -> dict[str, Any]:
+    """Return the settings to which a society gives its own defaults. The default of a required one is `...`."""
+    parameters = collect_constructor_parameters(kind)
+    defaults = {}
+    for name in (*SETTINGS, "channel"):
+        default = parameters[name].default if name in parameters else None
+        if default is not None:
+            defaults[name] = ... if default is Parameter.empty else default
+    return defaults
+
+
+def find_or_create_run(
+    society_class: type, settings: Mapping[str, Any], seed: Callable[[], int]
+) -> SocietyRun:
+    """Return the run that is creating a society with these settings. Outside a run, `seed` places the traitors."""
+    run = check_settings_and_take_run(settings)
+    if run is not None:
+        return cast(SocietyRun, run)
+
+    if "lies_in_talk" in settings:
+        raise InputError("lies_in_talk is not a parameter of Society; set it as an attribute of your class")
+    for name in settings:
+        if name.partition(".")[0] not in (*SETTINGS, SHARE, "channel"):
+            raise UnknownNameError("parameter of Society", name, (*SETTINGS, SHARE, "channel"))
+
+    scenario = ChannelScenario(**settings)
+    if scenario.traitors and scenario.placement.tried > 1:
+        raise InputError(f"placement={scenario.placement} compares whole runs; use it in accord.sweep")
+    scenario.log_notes()
+    scenario.warn_of_missing_traitors(defaults=_list_default_settings(society_class, settings))
+    return SocietyRun(scenario, rng=seed())
+
+
+def _list_default_settings(society_class: type[Any], settings: Mapping[str, Any]) -> list[str]:
+    """Return the settings that have the default of a society's constructor, so that its caller has not chosen them."""
+    parameters = read_signature(society_class.__init__).parameters
+    return [
+        name for name in settings.keys() & parameters.keys() if settings[name] is parameters[name].default
+    ]

@@ -1,0 +1,595 @@
+"""Society: a plain Mesa model with the networks, traitors and conducts of accord's own models."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from copy import copy
+from functools import cached_property
+from inspect import Signature, isfunction
+from itertools import repeat
+from math import floor
+from numbers import Integral
+from typing import TYPE_CHECKING, Any
+
+import mesa
+import numpy as np
+from typing_extensions import TypeVar
+
+from ...agents.merkle.ledger import Ledger
+from ...agents.party.own_traitors import choose_class_and_keywords
+from ...core.calls import count_as_one_call
+from ...core.display import Displayed
+from ...core.errors import InputError, quote_value
+from ...core.nodes import resolve_node_names
+from ...core.signatures import read_signature
+from ..mesa_bridge.default_grid import DefaultGrid
+from ..mesa_bridge.versions import count_steps_begun
+from ..mesa_model.acts import Acts
+from ..mesa_model.talk import read_lies_in_talk
+from ..messages.channels import Channel, channels
+from ..networks.network import Network
+from ..seeds import Purpose
+from .channel import PERFECT, Losses, check_channel
+from .copying import AgentsFirst
+from .declared_topic import DeclaredTopic
+from .guessed_topic import GuessedTopic
+from .honest_values import Assignments
+from .imitation import ImitationRule, imitate_neighbours
+from .kinds import check_traitor_fits_node, choose_kinds
+from .reporters import warn_of_missed_reports
+from .run import SocietyRun, find_or_create_run
+from .says import find_says_declaration
+from .spreading import spread_price
+from .state import Member, Neighbours, SocietyState
+from .topic import Topic
+from .undeclared_topics import OpaqueTopic, has_opaque_values, state_omitted_attribute
+
+if TYPE_CHECKING:
+    from ..mesa_bridge.network_space import NetworkSpace
+
+__all__ = ["Society"]
+
+# The user's agents have further attributes, so type checkers accept any attribute in the user's code.
+_Member = TypeVar("_Member", bound=Member, default=Any)
+
+
+class Society(Displayed, SocietyState[_Member]):
+    """A base for your own Mesa model, which puts an agent on each node of a network and makes some of them traitors.
+
+    Write a subclass with these methods:
+
+    - ``__init__(self, **settings)`` calls ``super().__init__(**settings)``, and prepares the agents in `at`.
+    - ``step()`` lets the agents interact. `meetings` yields random pairs of neighbours, `hear` returns what one agent
+      tells another, `spread` passes a price through the network, and `rewire` changes a link.
+
+    As in the built-in models, you can then sweep over the settings below and over dotted names such as ``network.n``.
+    To change the default of a setting, name it in your own signature and pass it on unchanged. Each run reports the
+    columns `nodes`, `edges`, `traitor_nodes`, `honest_gain` and `traitor_gain`. With several classes, it also lists
+    them in `agent_classes`, and reports the honest mean of each, such as `honest_gain_Trader`. The recorded parties
+    then have the column `agent_class`. A reporter with one of these names takes precedence.
+
+    Each agent already has these attributes when its ``__init__`` is called:
+
+    - `node`, from 0, which is also its `unique_id`, its `party` in the results, and the `partner` in deals;
+    - `label` and `data`, the name of the node and a dict with its attributes;
+    - `neighbours`, a list of agents (a loop over it sees the entries at its start, even if it calls `rewire`);
+    - `is_traitor`, which says whether it was a traitor at the start;
+    - `conduct`, which is None while it is honest, and acts in `hear`, `spread`, `accord.bargain` and `accord.clear`;
+    - `gain`, which starts at 0 and is changed only by your code.
+
+    These agents cannot be removed, and any that you create later are observers without a node.
+
+    Parameters
+    ----------
+    kind
+        The class of the agents. Its constructor receives only the model. For several classes, give a function of a
+        node and its attributes, such as ``lambda node, data: Notary if node < 7 else Trader``.
+        ``agents.select(agent_type=Notary)`` then returns the agents of one class, including its traitors.
+    network
+        A topology, a file or a graph; by default ``complete(n=10)``. Links are undirected.
+    traitors
+        Number of traitors; by default 0.
+    conduct
+        Behaviour of the traitors; by default `misreport`, which lies in `hear` only with `lies_in_talk`. If you give a
+        subclass of `Traitor`, each traitor has both its methods and those of its node's class.
+    placement
+        Choice of the traitors' nodes; by default `random`. ``among(Notary)`` draws them from one class, and `worst`
+        needs a sweep.
+    parties
+        A table with a row for each agent. If the table or the graph has an attribute `role`, conducts can be given by
+        role, as in ``conduct={"supplier": "breach"}``.
+    channel
+        Faults of the links, such as ``loss(p=0.2)``; by default none. `spread` takes the same channels as the model
+        `price-ledger`, and `hear` takes only loss and partitions.
+    rng
+        The seed. In a sweep, the network and the traitors are drawn from the run's seed instead, so use
+        `accord.Result.replay` rather than `model_seed` to repeat a run.
+    **kwargs
+        Parts of the settings, as in ``**{"network.n": 20}``. Mesa's `seed` and `scenario` are accepted, too.
+        `traitor_share` gives the traitors as a share of the nodes.
+
+    Attributes
+    ----------
+    at : list
+        The agent of each node.
+    initial_network : Network
+        The network at the start. Its `adjacency` has the weights of the links, which the methods ignore. The weights
+        of opposite arcs are added up.
+    given_network : Network
+        The network as it was given, with the direction and the weight of each arc.
+    grid : mesa.discrete_space.Network
+        The present links and the agents, for Mesa's drawings, unless you set `grid` or `space` yourself. To change a
+        link, use `rewire`.
+    says : Says
+        Set this attribute to declare what traitors can say in `hear`.
+    lies_in_talk : bool
+        Set this attribute to True if your agents talk. Conducts that quote opinions, such as `stubborn`, then lie in
+        `hear` and `spread`, and trade honestly. `misreport` lies in both talk and trade, and silent or crashed agents
+        do neither. Otherwise, `misreport` tells the truth in `hear`, and quotes change the offers in `accord.bargain`.
+        accord warns of both, unless you set the attribute to False.
+
+    Raises
+    ------
+    InputError
+        If a setting is invalid, or if your constructor has dropped or changed it.
+
+    Examples
+    --------
+    Agents adopt any higher price that they hear, so one traitor's claim reaches them all:
+
+    >>> import accord
+    >>> class Rumour(accord.Society):
+    ...     def __init__(self, **settings):
+    ...         super().__init__(**settings)
+    ...         for agent in self.at:
+    ...             agent.price = 2
+    ...
+    ...     def step(self):
+    ...         for listener, speaker in self.meetings(50):
+    ...             listener.price = max(listener.price, self.hear(listener, speaker, "price"))
+    >>> town = Rumour(network="path(n=4)", traitors=1, conduct="stubborn(value=9)", rng=1)
+    >>> town.step()
+    >>> [agent.price for agent in town.at if not agent.is_traitor]
+    [9, 9, 9]
+    """
+
+    _run_class = SocietyRun
+    grid: Any = DefaultGrid()
+    _grid_of_accord: "NetworkSpace | None" = None  # until `grid` is asked for
+
+    @count_as_one_call
+    def __init__(
+        self,
+        kind: type[mesa.Agent] | Callable[[int, dict[str, Any]], type[mesa.Agent]] = mesa.Agent,
+        *,
+        network: Any = None,
+        traitors: int | None = None,
+        conduct: Any = None,
+        placement: Any = None,
+        parties: Any = None,
+        channel: Channel | str | None = None,
+        rng: Any = None,
+        **kwargs: Any,
+    ) -> None:
+        of_mesa = {name: kwargs.pop(name) for name in ("seed", "scenario") if name in kwargs}
+        self._copier_of_accord = AgentsFirst()
+        self._acts_of_accord = Acts()
+        self._assignments_of_accord = Assignments()
+        self._unwatched_step: Any = self.step
+        self.step: Any = self._make_watched_step  # Mesa's constructor wraps this attribute
+        super().__init__(rng=rng, **of_mesa)
+
+        named = {"network": network, "traitors": traitors, "conduct": conduct, "placement": placement}
+        given = {**named, "parties": parties, "channel": channel, **kwargs}
+        settings = {name: value for name, value in given.items() if value is not None}
+        seed = of_mesa.get("seed") if rng is None else rng
+        run = find_or_create_run(
+            type(self),
+            settings,
+            lambda: int(seed if isinstance(seed, Integral) else self.rng.integers(2**63)),
+        )
+        self.initial_network: Network = run.network
+        self._luck = run.seed.stream(Purpose.CONDUCT)
+        self._given_network_of_accord = run._given_network
+
+        # a constructor can also fix or compute the channel, which is then not a setting of the run
+        chosen = channels.choose(run.scenario._find_channel() or channel or PERFECT)
+        chosen = resolve_node_names(chosen, run.network.node_labels)
+        self._channel_of_accord: Channel = PERFECT if chosen == PERFECT else chosen
+        check_channel(self._channel_of_accord, run.network.n)
+        self._channel_luck = run.seed.stream(Purpose.CHANNEL)
+        self._server_luck = run.seed.stream(Purpose.RULE)
+        self._has_used_channel = False
+        # no cached property, because it would slow down the access to all attributes
+        self._losses_of_accord: Losses | None = None
+
+        self._topics: dict[str, Topic] = {}
+        self._direct_topics: dict[str, Topic] = {}  # those whose statements are neither lost nor checked
+        self._topics_of_observers: set[str] = set()
+        self._has_checked_reporters = False
+        self._last_id = run.network.n - 1
+        self._create_member_agents(kind, run)
+
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        """Show ``**settings`` as ``**kwargs``. With any other name, `SolaraViz` of Mesa 3.3 refuses the model."""
+        super().__init_subclass__(**keywords)
+        initialiser = vars(cls).get("__init__")
+        if isfunction(initialiser):
+            *named, last = read_signature(initialiser).parameters.values()
+            if last.kind is last.VAR_KEYWORD:
+                vars(initialiser)["__signature__"] = Signature([*named, last.replace(name="kwargs")])
+
+        # these names must not hide those of a mixin that follows `Society` among the bases
+        for name in ("spread", "given_network", "plot", "_repr_html_"):
+            owners = [owner for owner in cls.__mro__ if name in vars(owner)]
+            if owners[0] in (Society, Displayed) and len(owners) > 1:
+                setattr(cls, name, vars(owners[1])[name])
+
+    @cached_property
+    def given_network(self) -> Network:
+        """The network as it was given, with the direction and the weight of each arc."""
+        return self._given_network_of_accord
+
+    def _update_default_grid(self) -> "NetworkSpace | None":
+        """Return the space with the present links; None before the society has agents."""
+        if not hasattr(self, "at"):
+            return None
+        if self._grid_of_accord is None:
+            from ..mesa_bridge.network_space import NetworkSpace
+
+            self._grid_of_accord = NetworkSpace(self.initial_network.to_networkx(ids=True), self.random)
+
+        self._grid_of_accord.set_links((one.node, other.node) for one, other in Society.links(self))
+        self._grid_of_accord.seat_agents(dict(enumerate(self.at)))
+        return self._grid_of_accord
+
+    def _make_watched_step(self, *args: Any, **kwargs: Any) -> None:
+        with self._assignments_of_accord.allow_watching_assignments():
+            self._unwatched_step(*args, **kwargs)
+        for topic in self._topics.values():
+            topic.check_range(self.at)
+        # the user creates the collector after the constructor of `Society`
+        if not self._has_checked_reporters:
+            self._has_checked_reporters = True
+            warn_of_missed_reports(self)
+
+    def _create_member_agents(self, kind: object, run: SocietyRun) -> None:
+        """Create the agents. All of them get their attributes first, because each constructor may read any of them."""
+        network = self.initial_network
+        node_data: list[dict[str, object]] = [{} for _ in range(network.n)]
+        for name, column in (network.attributes or {}).items():
+            for node, data in enumerate(node_data):
+                data[name] = column[node]
+
+        kinds = choose_kinds(kind, node_data)
+        self._kinds_of_accord = kinds
+        self._class_names_of_accord = [kind.__name__ for kind in kinds]
+        self._has_several_classes = len(set(self._class_names_of_accord)) > 1
+        run.place_remaining_traitors(kinds)
+
+        traitors = {*run.traitors.tolist()}
+        labels = network.node_labels
+        conducts = {node: run.conduct.of(node, labels[node]) for node in run.liars.tolist()}
+        constructors: Sequence[tuple[type[_Member], Mapping[str, object]]] = [
+            choose_class_and_keywords(kinds[node], conducts.get(node), node, labels)
+            for node in range(network.n)
+        ]
+        self.at = [agent_class.__new__(agent_class) for agent_class, _ in constructors]
+        self._copier_of_accord.agents = self.at
+
+        self._classes = []
+        if conducts:
+            for part in run.conduct.singles:
+                self._classes += getattr(part, "classes", ())
+            distinct_kinds = dict.fromkeys(kinds)
+            for node in conducts:
+                check_traitor_fits_node(type(self.at[node]), kinds[node], distinct_kinds)
+
+        linked = np.fromiter(self.at, dtype=object, count=network.n)[network.indices]
+        starts = network.indptr.tolist()
+        for node, agent in enumerate(self.at):
+            agent.model = self
+            agent.node = node
+            agent.label = labels[node]
+            agent.data = node_data[node]
+            agent.neighbours = Neighbours(linked[starts[node] : starts[node + 1]].tolist())
+            agent.is_traitor = node in traitors
+            agent.conduct = conducts.get(node)
+            agent.gain = 0.0
+
+        for node, agent in enumerate(self.at):
+            agent_class, keywords = constructors[node]
+            agent_class.__init__(agent, self, **keywords)
+            identity = agent.node, getattr(agent, "unique_id", None), agent.is_traitor
+            has_lost_conduct = node in conducts and agent.conduct is not conducts[node]
+            if identity != (node, node, node in traitors) or has_lost_conduct:
+                raise InputError(
+                    f"{type(agent).__name__}.__init__ must call super().__init__(model), and must not change node, "
+                    "unique_id, is_traitor or a traitor's conduct, because Society sets them"
+                )
+
+        for traitor_class in self._classes:
+            for node in conducts:
+                if isinstance(self.at[node], traitor_class):
+                    self._acts_of_accord.watch_traitor_only_methods(self.at[node], traitor_class, kinds[node])
+
+    def register_agent(self, agent: mesa.Agent) -> None:
+        """Add an agent, and give it its id. Mesa calls this method when an agent is created."""
+        super().register_agent(agent)
+        if self._is_agent_on_a_node(agent):
+            agent.unique_id = agent.node
+        else:
+            self._last_id += 1
+            agent.unique_id = self._last_id
+
+    def deregister_agent(self, agent: mesa.Agent) -> None:
+        """Remove an observer. Mesa calls this method for ``agent.remove()``."""
+        if self._is_agent_on_a_node(agent):
+            raise InputError(
+                f"agent {agent.label} cannot be removed, because each node needs an agent; reset its attributes, or "
+                "cut its links with rewire"
+            )
+        super().deregister_agent(agent)
+
+    def links(self) -> list[tuple[_Member, _Member]]:
+        """Return the two agents of each present link, with the lower node first. Loops are left out."""
+        # Many models call this method in each step, and a loop over a slice of `Neighbours` is faster. The user may
+        # have assigned another collection, such as a set.
+        return [
+            (one, other)
+            for one in self.at
+            for other in (one.neighbours[:] if type(one.neighbours) is Neighbours else one.neighbours)
+            if one.node < other.node
+        ]
+
+    def meetings(self, count: int | None = None) -> Iterator[tuple[_Member, _Member]]:
+        """Yield random agents, each with a random one of its present neighbours.
+
+        Parameters
+        ----------
+        count
+            Number of draws, with replacement; by default the number of nodes. An agent without neighbours misses its
+            turn, and one with a loop can meet itself.
+        """
+        if count is not None and not (isinstance(count, Integral) and count >= 0):
+            raise InputError(
+                f"count={quote_value(count)} is not a number of meetings; give a whole number, or omit it"
+            )
+
+        # many models spend most of their time in this loop, in which `repeat`, `floor` and a float are fastest
+        agents = self.at
+        n = float(len(agents))
+        draw = self.random.random
+        for _ in repeat(None, len(agents) if count is None else count):
+            one, luck = agents[floor(draw() * n)], draw()
+            if neighbours := one.neighbours:
+                yield one, neighbours[floor(luck * len(neighbours))]
+
+    def rewire(self, agent: _Member, old: _Member | None, new: _Member | None) -> None:
+        """Replace the link from `agent` to `old` with one to `new`. With None for one of them, add or cut a link.
+
+        Loops and double links are permitted, because many published models have them. A neighbour then occurs twice in
+        `neighbours`. To prevent them, choose `new` among the other agents.
+
+        Raises
+        ------
+        InputError
+            If an agent has no node, or if `old` is not a neighbour.
+        """
+        if not (self._is_agent_on_a_node(agent) and (new is None or self._is_agent_on_a_node(new))):
+            raise InputError("rewire links only agents with a node in this society; take them from model.at")
+
+        if old is not None:
+            try:
+                agent.neighbours.remove(old)
+            except ValueError:
+                raise InputError(
+                    f"old is not a neighbour of agent {agent.label}; give a neighbour, or None"
+                ) from None
+            old.neighbours.remove(agent)
+        if new is not None:
+            agent.neighbours.append(new)
+            new.neighbours.append(agent)
+
+        if self._grid_of_accord is not None:
+            for other in (old, new):
+                if other is not None:
+                    self._grid_of_accord.set_link(agent.node, other.node, is_linked=other in agent.neighbours)
+
+    def hear(self, listener: _Member, speaker: _Member, name: str) -> Any:
+        """Return the attribute `name` of the speaker, as its conduct states it to the listener; None for silence.
+
+        The two agents need no link. Conducts that quote opinions lie here, such as `stubborn` and `extreme`, and with
+        `lies_in_talk` so does `misreport`. `bluff` acts only in deals. A speaker without a node tells the truth.
+
+        The first call for an attribute fixes the initial values. With `accord.Says`, you declare what can be said.
+        Without it, traitors lie about all numbers, and measure their lies by the range of the initial honest values. If
+        all these values are integers, so is a lie without a fraction, and a lie about a truth value is a truth value.
+
+        Strings, bytes and tuples, such as a Merkle root, need no declaration. Nor does a `Ledger`, of which the
+        listener gets a copy. Only a `Traitor` with a method ``quote(listener, about=None)`` can lie about such
+        undeclared values, or about attributes that `says` omits.
+
+        The result is also None if the `channel` loses the statement, be it true or false. For partitions, the first
+        step has the time 0.
+
+        Raises
+        ------
+        InputError
+            If the channel delays or repeats messages, or if a value does not suit `says`. Without `says`, a numeric
+            attribute must be finite at the first call, for all agents of the classes that have it, and a conduct such
+            as `stubborn` cannot speak about any other attribute.
+        """
+        try:
+            if speaker.conduct is None and name in self._direct_topics:
+                return getattr(speaker, name)
+            topic = self._direct_topics.get(name)
+            if topic is not None:
+                known = topic.constant.get(speaker.node)  # a call of the topic would slow down the usual case
+                if known is not None and known[0] is speaker.conduct:
+                    return known[1]
+        except AttributeError:
+            # an observer may lack `conduct` and `node`, but a test would slow down every call
+            if self._is_agent_on_a_node(speaker):
+                raise
+        return self._transmit_statement(listener, speaker, name)
+
+    def _transmit_statement(self, listener: _Member, speaker: _Member, name: str) -> Any:
+        losses = self._losses_of_accord
+        if losses is None and self._channel_of_accord is not PERFECT:
+            losses = Losses(self._channel_of_accord, len(self.at), self._channel_luck)
+            self._losses_of_accord = losses
+            self._has_used_channel = True
+
+        self._acts_of_accord.note_talk(self)
+        if self._is_agent_on_a_node(speaker):
+            said = self._ask_member(listener, speaker, name)
+        else:
+            said = self._ask_observer(speaker, name)
+        if isinstance(said, Ledger):  # or else the listener could change the speaker's entries
+            said = copy(said)
+        if losses is not None:
+            return None if losses.drops_statement(listener, speaker, count_steps_begun(self)) else said
+
+        topic = self._topics.get(name)
+        if topic is None or topic.checks_honest:
+            self._direct_topics.pop(name, None)
+        else:
+            self._direct_topics[name] = topic
+        return said
+
+    def _ask_member(self, listener: _Member, speaker: _Member, name: str) -> Any:
+        topic = self._topics.get(name) or self._create_topic_if_lies_apply(name, speaker)
+        if topic is None:
+            return state_omitted_attribute(self, listener, speaker, name)
+        return topic.make_statement(listener, speaker)
+
+    def _ask_observer(self, speaker: _Member, name: str) -> Any:
+        """Return the true value. Like any first call of `hear`, this one fixes the initial values, if there are any."""
+        if name not in self._topics and name not in self._topics_of_observers:
+            self._topics_of_observers.add(name)
+            with suppress(InputError):  # the agents on the nodes need not have this attribute
+                self._create_topic_if_lies_apply(name, speaker)
+        return getattr(speaker, name)
+
+    def _create_topic_if_lies_apply(self, name: str, speaker: _Member) -> Topic | None:
+        """Return a new topic; None if `says` omits this attribute."""
+        says = find_says_declaration(self)
+        if says is not None and name not in says.spaces:
+            return None
+        if says is None and has_opaque_values(self, name):
+            self._topics[name] = OpaqueTopic(name, self)
+            return self._topics[name]
+
+        topic = GuessedTopic(name, self) if says is None else DeclaredTopic(name, self, says)
+        self._topics[name] = topic
+        self._acts_of_accord.occasions.add("quote")
+        if read_lies_in_talk(self) and topic.has_multiples(getattr(speaker, name)):
+            self._acts_of_accord.occasions.add("misreport")
+        return topic
+
+    def spread(
+        self,
+        price: float,
+        witnesses: Iterable[_Member],
+        mechanism: Any,
+        *,
+        prices: tuple[float, float],
+        observations: Mapping[_Member, float] | None = None,
+        head_start: bool = True,
+        lies_use_channel: bool | None = None,
+    ) -> dict[_Member, float | None]:
+        """Let witnesses announce a price over the present links, and return what each agent records.
+
+        The call plays the rounds of the model `price-ledger` for one price, and keeps no state. A liar makes one
+        statement to each neighbour, and forwards nothing. Agents whose conduct states no prices, such as `bluff`,
+        follow the mechanism. The times of the `channel` count the rounds within the call.
+
+        Parameters
+        ----------
+        price
+            The true value.
+        witnesses
+            The agents that observe it.
+        mechanism
+            An entry of the catalogue of mechanisms, such as "quorum" or "merkle", or your own subclass of `Server`.
+            Each call creates a new server of this class for each node.
+        prices
+            The public range ``(low, high)``. Lies stay within it, and every guess is its midpoint.
+        observations
+            The value that each witness announces and keeps, as ``{witness: value}``; by default the price. Liars base
+            their lies on the price. "merkle" refuses other values, because its root commits to one.
+        head_start
+            Whether the liars speak one round before the witnesses.
+        lies_use_channel
+            Whether the `channel` also delays and loses lies. By default, they arrive in the next round, and the call
+            warns if honest messages may not.
+
+        Returns
+        -------
+        dict
+            The entry of each agent with a node, or None if it has none. Honest witnesses hold their observations, and
+            liars the true price.
+
+        Raises
+        ------
+        InputError
+            If the price or an observation is outside the range, if an observation belongs to no witness, or if
+            witnesses are missing, repeated or without a node in this society.
+        """
+        self._acts_of_accord.occasions.add("spread")
+        self._has_used_channel = True
+        return spread_price(
+            self,
+            price,
+            witnesses,
+            mechanism,
+            prices,
+            observations=observations,
+            head_start=head_start,
+            lies_use_channel=lies_use_channel,
+        )
+
+    def imitate(
+        self,
+        traits: str | Sequence[str],
+        *,
+        by: str | Callable[[_Member], float],
+        rule: ImitationRule,
+        strength: float = 1.0,
+        agents: Iterable[_Member] | None = None,
+    ) -> None:
+        """Let agents copy attributes from successful neighbours, all at the same time.
+
+        Each agent draws two numbers from `random` under every rule, and gets its own copies of containers. If payoffs
+        are sums over links, they favour hubs. This method does not reset `gain`.
+
+        Parameters
+        ----------
+        traits
+            The name of an attribute, such as "conduct", or several names that are copied together.
+        by
+            The payoff: the name of an attribute, or a function of an agent.
+        rule
+            With "fermi", an agent copies one random neighbour with the probability 1 / (1 + exp(-s d)), where d is the
+            neighbour's payoff minus its own. With "death-birth", it copies a neighbour with the weight exp(s payoff).
+            With "proportional", it copies itself or a neighbour with the payoff as the weight. With "best", it copies
+            the best neighbour if that is better than itself. The rule often decides the result, so it has no default.
+        strength
+            The strength s of selection, for "fermi" and "death-birth".
+        agents
+            The agents that imitate; by default all. For updates one by one, give one agent in each call.
+
+        Raises
+        ------
+        InputError
+            If an argument is invalid, a payoff is not a finite number, or "proportional" meets a negative one.
+        """
+        names = [traits] if isinstance(traits, str) else [*traits]
+        if self._classes and "conduct" in names:
+            raise InputError(
+                f"the conduct {self._classes[0].__name__} is a class of agents and cannot spread; let its methods "
+                "read an attribute of your own agents, and imitate that"
+            )
+        imitate_neighbours(
+            self.at if agents is None else agents, names, by, rule, strength, self.random.random
+        )

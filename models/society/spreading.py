@@ -1,0 +1,310 @@
+"""Spreading: one price passes from its witnesses to the agents of a `Society`, in the rounds of `dissemination`."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
+from itertools import accumulate, chain
+from math import inf, isnan
+from numbers import Real
+from typing import Any, TypeVar
+
+import numpy as np
+
+from ...agents.conducts import Conduct, Joined, conducts
+from ...agents.conducts.silent import Silent
+from ...agents.mechanisms import Mechanism, mechanisms
+from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
+from ...agents.party.parts import Agents
+from ...agents.traitor import Traitor
+from ...core.errors import InputError, quote_value
+from ...core.notebook_errors import shorten_tracebacks
+from ..dissemination.cautions import DROPPED_LIES, SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
+from ..dissemination.history import History
+from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
+from ..dissemination.playing import simulate_dissemination
+from ..dissemination.task import Task
+from ..mesa_model.acts import can_affect_price_spreading, keeps_silent
+from ..mesa_model.cautions import get_caution_counts
+from ..mesa_model.talk import can_fall_silent, read_lies_in_talk, validate_switch
+from ..mesa_model.values import is_finite
+from ..networks.network import Network
+from ..seeds import Seed
+from .server_room import ServerRoom
+from .state import Member, SocietyState, SpreadLedger
+
+__all__ = ["spread_price"]
+
+_Member = TypeVar("_Member", bound=Member)
+
+_MAX_ROUNDS = 2_000
+_PATIENCE = 100
+_SECRET = b"society"  # conducts never see it, so it need not be random
+
+# Averaging ends within a hundredth of the tolerance from its limit. This distance is an estimate, so we aim at a tenth
+# of the 0.01 % that we promise.
+_TOLERANCE = 1e-3
+
+_IGNORED_VALUES = (
+    "spread ignores the values of a mapping that is given as witnesses; to let each witness announce its value, also "
+    "pass the mapping as observations, and otherwise give a list of the witnesses"
+)
+
+
+@shorten_tracebacks()
+def spread_price(
+    society: SocietyState[_Member],
+    price: float,
+    witnesses: Iterable[Member],
+    mechanism: Any,
+    prices: tuple[float, float],
+    *,
+    observations: Mapping[_Member, float] | None,
+    head_start: bool,
+    lies_use_channel: bool | None,
+) -> dict[_Member, float | None]:
+    """Let witnesses announce a price, and return the entry of each agent with a node; None if it records nothing.
+
+    Raises
+    ------
+    InputError
+        If the range, the price, the witnesses, an observation, the mechanism, a switch or a conduct is invalid.
+    """
+    low, high = _validate_price_range(prices)
+    price = _validate_price_in_range("price", price, low, high)
+    witness_nodes = _read_witnesses(society, witnesses)
+    observed = _read_observations(society, observations, witness_nodes, low, high)
+    differing = {node: (value,) for node, value in observed.items() if value != price}
+
+    task = Task(
+        network=_build_network_of_links(society.at),
+        mechanism=_resolve_spreading_mechanism(mechanism),
+        witnesses=witness_nodes,
+        conducts=_collect_price_conducts_by_node(society),
+        prices=(price,),
+        observations=differing,
+        guesses=np.full((len(society.at), 1), low / 2 + high / 2),
+        hull=(np.array([low]), np.array([high])),
+        tolerance=_TOLERANCE,
+        scales=np.array([high - low]),
+        head_start=validate_switch("head_start", head_start),
+        lies_use_channel=lies_use_channel is not None
+        and validate_switch("lies_use_channel", lies_use_channel),
+        channel=society._channel_of_accord.with_network(society.given_network),
+        resends=0,
+        patience=_PATIENCE,
+        secret=_SECRET,
+        conduct_rng=society._luck,
+        channel_rng=society._channel_luck,
+        audits_followers=True,
+        classes=society._class_names_of_accord if society._has_several_classes else (),
+    )
+    _check_commitment(task)
+    if isinstance(witnesses, Mapping) and not observations:
+        get_caution_counts(society).tell(_IGNORED_VALUES, _IGNORED_VALUES)
+
+    task = freeze_first_round_lies(task, partial(_ask_traitors, society.at))
+    _record_use_of_conducts(society, task)
+    society._acts_of_accord.note_talk(society)
+    if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
+        get_caution_counts(society).tell("lies_use_channel", f"in spread, {SKIPPED_CHANNEL}")
+
+    history = _play_task(society, task)
+    if history.are_lies_dropped:
+        sentence = DROPPED_LIES.format(type(task.mechanism).__name__)
+        get_caution_counts(society).tell(sentence, sentence)
+    if history.ending is None:
+        get_caution_counts(society).tell(
+            "spread",
+            f"spread has stopped after {_MAX_ROUNDS:,} rounds, before the entries of mechanism={task.mechanism} had "
+            "settled; use more witnesses, more links or a faster channel",
+        )
+
+    entries = history.ledgers[:, 0].tolist()
+    for node in task.liars:
+        entries[node] = price
+    limit = None if differing else _TOLERANCE * (high - low)
+    society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_nodes, task.liars)
+    return {agent: None if isnan(entry) else entry for agent, entry in zip(society.at, entries, strict=True)}
+
+
+def _play_task(society: SocietyState, task: Task) -> History:
+    """Play the rounds, and pass on the warnings about the user's servers."""
+    if Agents not in type(task.mechanism).__mro__:  # `isinstance` is slow for abstract classes
+        return simulate_dissemination(task, _MAX_ROUNDS)
+
+    seed = Seed(int(society._server_luck.integers(2**63)))
+    room = ServerRoom(society, task, seed, _MAX_ROUNDS)
+    history = room.play_rounds()
+    for sentence in room.list_cautions():
+        get_caution_counts(society).tell(sentence, sentence)
+    return history
+
+
+def _validate_price_range(prices: Any) -> tuple[float, float]:
+    ends = prices.tolist() if isinstance(prices, np.ndarray) else prices
+    is_pair = isinstance(ends, tuple | list) and len(ends) == 2 and all(map(is_finite, ends))
+    if not (is_pair and 0 < float(ends[1]) - float(ends[0]) < inf):
+        raise InputError(
+            f"prices={quote_value(prices)} is not a range; "
+            "give a lower and a higher finite number, as in prices=(0, 100)"
+        )
+    return float(ends[0]), float(ends[1])
+
+
+def _validate_price_in_range(name: str, price: Any, low: float, high: float) -> float:
+    if not (is_finite(price) and low <= price <= high):
+        raise InputError(
+            f"{name}={quote_value(price)} is not a number within prices=({low:g}, {high:g}); "
+            "give one, or widen the range"
+        )
+    return float(price) + 0.0  # -0.0 would have another signature than 0.0
+
+
+def _resolve_spreading_mechanism(choice: Any) -> Mechanism:
+    mechanism = mechanisms.choose(choice)
+    if not isinstance(mechanism, Mechanism):
+        raise InputError(
+            f"mechanism={mechanism} does not work in spread; use one of {', '.join(mechanisms)}, or derive a class "
+            "from accord.Server"
+        )
+    return mechanism
+
+
+def _read_witnesses(society: SocietyState, witnesses: Iterable[Member]) -> frozenset[int]:
+    if not isinstance(witnesses, Iterable):
+        raise InputError(
+            f"witnesses={quote_value(witnesses)} is not a list of agents; give one, such as "
+            "model.random.sample(model.at, 3)"
+        )
+
+    nodes: set[int] = set()
+    for witness in witnesses:
+        if not society._is_agent_on_a_node(witness):
+            raise InputError(
+                f"witnesses: {quote_value(witness)} is not an agent with a node in this society; "
+                "take them from model.at"
+            )
+        if witness.node in nodes:
+            raise InputError(f"witnesses contains agent {witness.label} twice; give each once")
+        nodes.add(witness.node)
+
+    if not nodes:
+        raise InputError("witnesses is empty, so nobody knows the price; give at least one agent")
+    return frozenset(nodes)
+
+
+def _read_observations(
+    society: SocietyState, observations: object, witnesses: frozenset[int], low: float, high: float
+) -> dict[int, float]:
+    """Return the given observations by node."""
+    if observations is None:
+        return {}
+    if not isinstance(observations, Mapping):
+        raise InputError(
+            f"observations={quote_value(observations)} is not a mapping from witnesses to numbers; "
+            "give one, such as dict(zip(witnesses, values))"
+        )
+
+    by_node = {}
+    for agent, value in observations.items():
+        if not society._is_agent_on_a_node(agent):
+            raise InputError(
+                f"observations: {quote_value(agent)} is not an agent with a node in this society; "
+                "use the witnesses themselves as keys"
+            )
+        if agent.node not in witnesses:
+            raise InputError(
+                f"observations: agent {agent.label} is not a witness; add it to witnesses, or remove its observation"
+            )
+        by_node[agent.node] = _validate_price_in_range(f"observations[agent {agent.label}]", value, low, high)
+    return by_node
+
+
+def _check_commitment(task: Task) -> None:
+    """Raise InputError if the mechanism commits to a price that a witness has not observed."""
+    if task.observations and task.commitment is not None:
+        raise InputError(
+            f"observations differ from the price, but the trusted root of mechanism={task.mechanism} commits to one "
+            "value; remove the observations, or use signed-median"
+        )
+
+
+def _build_network_of_links(agents: Sequence[Member]) -> Network:
+    """Return the network of the present links, without loops and doubles."""
+    rows = []
+    for agent in agents:
+        neighbours = {other.node for other in agent.neighbours if other is not agent}
+        rows.append(sorted(neighbours))
+
+    starts = np.fromiter(accumulate(map(len, rows), initial=0), dtype=np.int32)
+    return Network(starts, np.fromiter(chain.from_iterable(rows), dtype=np.int32))
+
+
+def _collect_price_conducts_by_node(society: SocietyState) -> dict[int, Conduct]:
+    """Return the parts of the present conducts that act on prices, by node. Equal conducts get the same object."""
+    quoting = [kind for kind in society._classes if kind.defines("quote")]
+    keys: list[tuple[Conduct, type[Traitor] | None]] = []  # a conduct of the user need not be hashable
+    selections: list[Conduct | None] = []
+    by_node = {}
+
+    for agent in society.at:
+        if not agent.conduct:
+            continue
+        conduct = conducts.choose(agent.conduct)
+        own_class = next((kind for kind in quoting if isinstance(agent, kind)), None)
+
+        key = conduct, own_class
+        if key not in keys:
+            keys.append(key)
+            selections.append(_select_price_conducts(conduct, agent, own_class))
+        parts = selections[keys.index(key)]
+        if parts is not None:
+            by_node[agent.node] = parts
+    return by_node
+
+
+def _select_price_conducts(
+    conduct: Conduct, agent: Member, own_class: type[Traitor] | None
+) -> Conduct | None:
+    """Return a new conduct with the parts that act on prices; None if the agent follows the mechanism."""
+    lies_in_talk = read_lies_in_talk(agent.model)
+    if lies_in_talk and keeps_silent(agent):
+        return Joined(parts=(Silent(),))
+    if own_class is not None:  # as in `hear`, its method `quote` replaces all other lies
+        return Joined(parts=(conducts.choose(own_class),))
+
+    parts = []
+    for single in exclude_conduct_played_by_agent(conduct, agent).singles:
+        if isinstance(single, Agents):
+            raise InputError(
+                f"agent {agent.label} has the conduct {single}, but not its class; give a class only as the "
+                "society's setting conduct"
+            )
+        if lies_in_talk and can_fall_silent(single):
+            continue  # it crashes in a later step, and not within this call
+        if can_affect_price_spreading(single):
+            check_lie_parameters(single)
+            parts.append(single)
+    return Joined(parts=tuple(parts)) if parts else None
+
+
+def _record_use_of_conducts(society: SocietyState, task: Task) -> None:
+    """Count the conduct of each coalition that has a listener."""
+    degrees = task.network.out_degrees
+    for _, nodes, _ in task.coalitions:
+        if degrees[nodes].any():
+            society._acts_of_accord.count(society.at[nodes[0]], "spread")
+
+
+def _ask_traitors(agents: Sequence[Member], questions: Iterable[Question], _: Any) -> list[float | None]:
+    return [_ask_traitor(agents, speaker, listener, price) for speaker, listener, (price,) in questions]
+
+
+def _ask_traitor(agents: Sequence[Member], speaker: int, listener: int, price: float) -> float | None:
+    quote = ask_traitor_for_quote(agents[speaker], agents[listener], price)
+    if quote is None:
+        return None
+    if not (isinstance(quote, Real) or is_finite(quote)):
+        raise InputError(
+            f"quote has returned {quote_value(quote)} in spread; return a number, or None for silence"
+        )
+    return float(quote)

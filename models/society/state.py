@@ -1,0 +1,106 @@
+"""The attributes of a `Society` and of its agents, for the code that `Society` itself imports."""
+
+from collections.abc import Callable, Collection, Iterator
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Self, TypeGuard
+
+import mesa
+import numpy as np
+from typing_extensions import TypeVar
+
+from ...agents.conducts import Conduct
+from ...agents.traitor import Traitor
+from ..mesa_model.acts import Acts
+from ..messages.channels import Channel
+from ..networks.network import Network
+from .honest_values import Assignments
+
+__all__ = ["Member", "Neighbours", "SocietyState", "SpreadLedger"]
+
+
+class SpreadLedger(NamedTuple):
+    """The result of a call of `spread`, as the browser shows it."""
+
+    price: float
+    limit: float | None  # the greatest error of a true entry; None if the witnesses observed different prices
+    entries: list[float]  # by node; NaN if an entry is missing
+    witnesses: frozenset[int]
+    liars: Collection[int]
+
+
+class Neighbours(list[Any]):
+    """The neighbours of an agent. A loop sees the entries at its start, so it can call `rewire`."""
+
+    __slots__ = ()
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self.copy())
+
+    def __reversed__(self) -> Iterator[Any]:
+        return iter(self[::-1])
+
+    def __repr__(self) -> str:
+        return f"[{', '.join(map(_name_neighbour, self))}]"
+
+
+def _name_neighbour(agent: object) -> str:
+    """Return a short text. Mesa 3.5 prints all attributes of an agent, and would follow every path of the network."""
+    if isinstance(agent, mesa.Agent) and type(agent).__repr__ is mesa.Agent.__repr__:
+        return f"<{type(agent).__name__} id={agent.unique_id}>"
+    return repr(agent)
+
+
+class Member(mesa.Agent):
+    """The attributes that a society gives each agent with a node. Only annotations use this class."""
+
+    node: int
+    label: str
+    data: dict[str, object]
+    neighbours: list[Self]
+    is_traitor: bool
+    conduct: Conduct | str | None
+    gain: float
+
+    # only agents with a class of traitors have these
+    quote: Callable[..., object]
+    _opinion_of_accord: float
+
+
+_Member_co = TypeVar("_Member_co", bound=Member, default=Member, covariant=True)
+
+
+class SocietyState(mesa.Model, Generic[_Member_co]):
+    """The part of `Society` that its topics, its run and `spread` read."""
+
+    _ledger_of_accord: SpreadLedger | None = None  # the latest one
+
+    if TYPE_CHECKING:  # `Society` defines these members
+        at: list[_Member_co]
+        _kinds_of_accord: list[type[mesa.Agent]]  # the class that `kind` gives each node, even a traitor's
+        _class_names_of_accord: list[str]  # the names of these classes
+        _has_several_classes: bool
+        _last_id: int  # the greatest `unique_id` so far; those of observers follow the nodes
+        _classes: list[type[Traitor]]  # the user's classes of traitors
+        _luck: np.random.Generator  # for the conducts
+        _acts_of_accord: Acts
+        _assignments_of_accord: Assignments
+        _channel_of_accord: Channel
+        _channel_luck: np.random.Generator
+        _server_luck: np.random.Generator  # for the seeds of the user's servers in `spread`
+        _has_used_channel: bool
+
+        @property
+        def given_network(self) -> Network: ...
+        def links(self) -> list[tuple[_Member_co, _Member_co]]: ...
+
+    def _has_own_quote(self, agent: Member) -> bool:
+        """Return whether an agent has a class of traitors with a method `quote`."""
+        return any(isinstance(agent, kind) and kind.defines("quote") for kind in self._classes)
+
+    def _name_class_of_agent(self, agent: object) -> str:
+        """Return the name of the class that `kind` has given an agent's node; empty for an observer."""
+        return self._class_names_of_accord[agent.node] if self._is_agent_on_a_node(agent) else ""
+
+    def _is_agent_on_a_node(self, agent: object) -> TypeGuard[_Member_co]:
+        """Return whether an object is the agent of one of the nodes."""
+        node = getattr(agent, "node", None)
+        return isinstance(node, int) and 0 <= node < len(self.at) and self.at[node] is agent

@@ -1,0 +1,175 @@
+"""Topic: an attribute about which the agents of a `Society` speak, and about which their conducts can lie."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterable
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.conducts import Conduct, Joined, conducts
+from ...agents.conducts.colluding import Colluding
+from ...agents.conducts.plausible import Plausible
+from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
+from ...core.parameters import is_of_accord
+from ..deals import quotes
+from ..deals.interleaving import interleave_classes
+from ..dissemination.lies import list_price_changing_conducts
+from ..mesa_bridge.versions import count_steps_begun
+from ..mesa_model.acts import keeps_silent
+from ..mesa_model.cautions import get_caution_counts
+from ..mesa_model.talk import Overstating, is_misreport, quotes_lies, read_lies_in_talk
+from .honest_values import HonestValues
+from .state import Member, SocietyState
+
+__all__ = ["Topic"]
+
+_NO_MULTIPLES = (
+    "conduct=misreport tells the truth in hear about {0}, even with lies_in_talk, because it can only multiply "
+    "amounts; use stubborn(value=...) with a choice from says = accord.Says({0}=[...])"
+)
+
+
+class Topic(ABC):
+    """The attribute `name` of the agents of a society.
+
+    Attributes
+    ----------
+    constant : dict
+        Maps the node of each speaker that always says the same to its conduct and its statement.
+    checks_honest : bool
+        Whether `make_statement` must also be called for honest speakers.
+    has_corrected_lie : bool
+        Whether a lie has changed because the attribute is a truth value.
+    """
+
+    def __init__(self, name: str, society: SocietyState) -> None:
+        self.constant: dict[int, tuple[Any, Any]] = {}
+        self.checks_honest = False
+        self.has_corrected_lie = False
+        self._name = name
+        self._society = society
+        self._agents: list[Member] = society.at
+        self._latest_without_misreport: Conduct | None = None  # saves the search for most speakers
+        self._places_of_nodes = interleave_classes(society._class_names_of_accord)
+        self._audiences: dict[int, tuple[list[Member], NDArray[np.intp]]] = {}  # by the speaker's node
+
+    def make_statement(self, listener: Member, speaker: Member) -> Any:
+        """Return what the speaker tells the listener; None for silence."""
+        truth = getattr(speaker, self._name)
+        if not speaker.conduct:
+            return truth
+        known = self.constant.get(speaker.node)
+        if known is not None and known[0] is speaker.conduct:
+            return known[1]
+
+        society = self._society
+        lies_in_talk = read_lies_in_talk(society)
+        if lies_in_talk and keeps_silent(speaker):
+            return None
+
+        conduct = conducts.choose(speaker.conduct)
+        if society._classes:
+            if society._has_own_quote(speaker):
+                return self._ask_traitor(listener, speaker, truth)
+            conduct = exclude_conduct_played_by_agent(conduct, speaker)
+        if lies_in_talk is not False and conduct is not self._latest_without_misreport:
+            conduct = self._resolve_misreport(conduct, speaker, truth)
+        if not (conduct.lies and conduct.quotes):
+            return truth
+        return self._lie(conduct, listener, speaker, truth)
+
+    def _resolve_misreport(self, conduct: Conduct, speaker: Member, truth: Any) -> Conduct:
+        """Return a conduct in which `misreport` quotes its lie. If it must tell the truth, warn instead."""
+        parts = list_price_changing_conducts(conduct)
+        if not any(map(is_misreport, parts)):
+            self._latest_without_misreport = conduct
+            return conduct
+
+        if not self.has_multiples(truth):
+            if not any(map(quotes_lies, parts)):
+                cautions = get_caution_counts(self._society)
+                cautions.tell(f"misreport of {self._name}", _NO_MULTIPLES.format(self._name))
+            return conduct
+        if not read_lies_in_talk(self._society):
+            self._society._acts_of_accord.note_heard_conduct(self._society, conduct)
+            return conduct
+
+        self._society._acts_of_accord.count(speaker, "misreport")
+        return Joined(
+            parts=tuple(Overstating(misreport=part) if is_misreport(part) else part for part in parts)
+        )
+
+    def has_multiples(self, truth: Any) -> bool:
+        """Return whether `misreport` can multiply a value of this attribute."""
+        return False
+
+    def check_range(self, agents: Iterable[Member]) -> None:  # noqa: B027  # a declared range needs no check
+        """Warn if lies use a guessed range, and an honest one of these agents has left it."""
+
+    def _ask_traitor(self, listener: Member, speaker: Member, truth: Any) -> Any:
+        return ask_traitor_for_quote(speaker, listener, truth, self._name)
+
+    @abstractmethod
+    def _lie(self, conduct: Conduct, listener: Member, speaker: Member, truth: Any) -> Any:
+        """Return what a conduct states in place of the truth."""
+
+    @staticmethod
+    def _is_constant(conduct: Conduct) -> bool:
+        # a constant conduct of the user may still tell each listener something else
+        return conduct.is_constant and is_of_accord(type(conduct))
+
+    def _quote_number(
+        self,
+        conduct: Conduct,
+        listener: Member,
+        speaker: Member,
+        known: tuple[float, float, float],
+        honest: HonestValues,
+        believed: Any,
+    ) -> float:
+        """Return the quote of a conduct. `known` has the speaker's present and initial number, and the listener's."""
+        self._society._acts_of_accord.count(speaker, "quote")
+        needs_only_range = type(conduct) in (Plausible, Colluding)
+        turn = 0.0 if needs_only_range else self._find_turn(listener, speaker)
+        numbers = np.array(known, dtype=float)
+        lies = quotes.quoted(
+            conduct,
+            self._society._luck,
+            count_steps_begun(self._society),
+            speakers=np.array([speaker.node]),
+            own=numbers[:1],
+            opening=numbers[1:2],
+            listener=numbers[2:],
+            believed=believed,
+            honest=honest.read_range if needs_only_range else honest.read_stated,
+            turn=np.array([turn]),
+        )
+        return float(lies[0])
+
+    def _find_turn(self, listener: Member, speaker: Member) -> float:
+        """Return the listener's place from 0 to 1 among the speaker's neighbours, or else among all agents."""
+        neighbours: list[Member] = speaker.neighbours
+        if listener in neighbours:
+            place = neighbours.index(listener)
+            if self._society._has_several_classes:
+                place = int(self._interleave_neighbours(speaker)[place])
+            return place / max(len(neighbours) - 1, 1)
+        node = getattr(listener, "node", None)
+        if isinstance(node, int) and listener in self._agents[node : node + 1]:
+            return int(self._places_of_nodes[node]) / max(len(self._agents) - 1, 1)
+        return 0.0
+
+    def _interleave_neighbours(self, speaker: Member) -> NDArray[np.intp]:
+        """Return the place of each neighbour. The places are kept until the speaker's links change."""
+        society = self._society
+        known = self._audiences.get(speaker.node)
+        if known is not None and known[0] == speaker.neighbours:
+            return known[1]
+
+        neighbours = list(speaker.neighbours)
+        places = interleave_classes(
+            [society._name_class_of_agent(agent) for agent in neighbours], speaker.node
+        )
+        self._audiences[speaker.node] = neighbours, places
+        return places
