@@ -19,7 +19,7 @@ _seen: set[str] = set()
 
 def take_unseen_cautions(cautions: Iterable[str]) -> list[str]:
     """Return the cautions that this command has not shown yet, and count them as shown."""
-    from accord.experiments.user_code.stored_files import without_folders
+    from accord.experiments.user_code.file_paths import without_folders
 
     unseen = []
     for caution in cautions:

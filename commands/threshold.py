@@ -126,7 +126,7 @@ def threshold(
 
 def _response(given: list[str]) -> str:
     """Return all conditions together. A name is a single value, so the last one counts."""
-    from accord.analysis.questions.response import is_condition
+    from accord.analysis.questions.conditions import is_condition
 
     if all(map(is_condition, given)):
         return str(condition_of(given))

@@ -8,9 +8,10 @@ from collections.abc import Mapping
 from contextvars import ContextVar
 from typing import Any
 
-from .catalogue import find_catalogue, own_class
+from .catalogue import find_catalogue
 from .parameters import Parameters
 from .side_effects import forbid_side_effects
+from .user_classes import own_class
 
 __all__ = ["TABLE_OF_PLACES", "add_advice_on_misplaced_class", "find_chosen_class", "find_uses"]
 

@@ -8,9 +8,7 @@ synonym: it works everywhere, but the catalogue does not list it. A catalogue ca
 
 import os
 import re
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Container, Iterator, Mapping
 from difflib import get_close_matches
 from functools import cached_property
 from importlib import import_module
@@ -27,17 +25,18 @@ from .hints import find_similar_names
 from .parameters import Parameters, check_again, is_complete
 from .permissions import is_existing_permitted_file
 from .text_form import parse_text_form, split_outside_brackets, text_to_value
+from .user_classes import (
+    BASE_CLASS_ADVICE,
+    GUESTS,
+    OWN,
+    advise_on_class,
+    find_agent_class,
+    get_labelled_classes,
+    own_class,
+    require_classes,
+)
 
-__all__ = [
-    "GUESTS",
-    "OWN",
-    "Catalogue",
-    "FileCatalogue",
-    "find_catalogue",
-    "is_changed",
-    "own_class",
-    "resolve_labels",
-]
+__all__ = ["Catalogue", "FileCatalogue", "find_catalogue", "is_changed"]
 
 
 T = TypeVar("T")
@@ -54,52 +53,14 @@ _GIVEN_OBJECT = re.compile(  # an example is "given(club#1a2b3c4d, directed=True
     re.DOTALL,
 )
 """The text form of an object made in Python. It contains the name of the object, which can have any characters."""
-OWN: dict[str, Any] = {}
-"""Classes from the user's own files, by names such as "mine.py:MyRule".
-
-`accord.experiments.user_code.own_parts` adds them.
-
-A catalogue never imports such a file itself, because the name may come from a results folder of unknown origin.
-"""
-GUESTS: dict[str, Callable[[], Any]] = {}
-"""The negotiators of NegMAS that the user has allowed, by name. A worker gets the class by calling the function."""
 _CATALOGUES: list["Catalogue[Any]"] = []  # all catalogues that have been created so far
-# For each noun, the end of the sentence "derive a class from accord.agents.".
-_BASE_CLASS_ADVICE = {
-    "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
-    "protocol": "Protocol, or in the model generals from accord.agents.Server",
-    "conduct": "Conduct, or from accord.agents.Traitor if the model takes classes of agents",
-    "mechanism": "Mechanism, or from accord.Server",
-    "tactic": "Tactic, or in negotiation and price-ledger from accord.Negotiator, with a method answer_offer",
-    "trader": "Trader, or in the model market from accord.Buyer or Seller, with a method name_price",
-}
 _MAX_JOINED_PARTS = 100  # largest number of parts that are joined with +
 _MAX_CACHED_TEXTS = 1_000  # a web server may receive any number of different choices
-# the user's classes by their labels inside `resolve_labels`, and None outside it
-_classes_by_label: ContextVar[Mapping[str, Any] | None] = ContextVar("labelled", default=None)
-
-
-@contextmanager
-def resolve_labels(classes: Mapping[str, Any]) -> Iterator[None]:
-    """Inside the block, let labels such as "cautious" stand for the user's classes, in all catalogues."""
-    token = _classes_by_label.set(classes)
-    try:
-        yield
-    finally:
-        _classes_by_label.reset(token)
 
 
 def find_catalogue(noun: str) -> Mapping[str, Any]:
     """Return the catalogue of a kind of entries, such as "model"; no entries if it is not imported."""
     return next((catalogue for catalogue in _CATALOGUES if catalogue.noun == noun), {})
-
-
-def own_class(level: Any) -> Any:
-    """Return the class of agents that a text such as "mine.py:Thief" names, if it is imported; else the level."""
-    imported = OWN.get(level) if isinstance(level, str) else None
-    if hasattr(imported, "create_agents"):  # a class of agents
-        return imported
-    return getattr(imported, "agent_class", level)  # a part that wraps such a class has `agent_class`
 
 
 def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
@@ -283,15 +244,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
             chosen = chosen.convert_to(self.noun)
         if getattr(type(chosen), "stands_for", self.noun) != self.noun:
             raise InputError(
-                f"{chosen} is a class of agents that cannot be the {self.noun}; {self._class_advice}"
+                f"{chosen} is a class of agents that cannot be the {self.noun}; {advise_on_class(self.noun)}"
             )
         return chosen
-
-    @property
-    def _class_advice(self) -> str:
-        """The advice for a class that cannot stand for an entry."""
-        base = _BASE_CLASS_ADVICE.get(self.noun)
-        return f"derive a class from accord.agents.{base}" if base else f"choose another {self.noun}"
 
     def _choose(self, choice: Any) -> Any:
         """Return the object for a choice, without checking that it belongs to this catalogue."""
@@ -304,7 +259,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if isinstance(choice, Mapping):
             return self._choose_by_mapping(choice)
 
-        is_agent_class = self._find_agent_class([choice]) is not None
+        is_agent_class = find_agent_class([choice], self.noun) is not None
         if is_agent_class:
             return choice.as_part(choice)
         if self._given is not None and isinstance(choice, self._given_type):
@@ -323,7 +278,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             return self._made(entry_name, **{self._given: object_label}, **parameters)
 
         # Two kinds of objects are not cached. The first are classes of the user, which can change.
-        may_name_user_class = ".py:" in text or bool(_classes_by_label.get())
+        may_name_user_class = ".py:" in text or bool(get_labelled_classes())
         # The second are entries for files that are made while they can still get further parameters (`is_complete` is
         # false). They have not yet read and checked their files.
         if may_name_user_class or (not is_complete() and "file(" in text):
@@ -344,23 +299,14 @@ class Catalogue(Mapping[str, T], Generic[T]):
         class_by_party = choice
         if has_default_party:
             class_by_party = {party: own_class(level) for party, level in choice.items()}
-        agent_class = self._find_agent_class(class_by_party.values())
+        agent_class = find_agent_class(class_by_party.values(), self.noun)
         if agent_class is not None:
-            self._require_classes(class_by_party)
+            require_classes(class_by_party, self, self.noun)
             return agent_class.as_part(class_by_party)
 
         if isinstance(name, str):
             return self._made(name, **parameters)
         raise InputError(self._describe_invalid_choice(choice))
-
-    def _find_agent_class(self, values: Iterable[Any]) -> Any:
-        """Return the first class of accord's agents among values, or None. A plain Mesa agent raises InputError."""
-        for value in values:
-            if isinstance(value, type) and hasattr(value, "as_part"):
-                return value
-            if isinstance(value, type) and hasattr(value, "create_agents"):
-                raise InputError(f"{value.__name__} is a plain agent of Mesa; {self._class_advice}")
-        return None
 
     def _describe_invalid_choice(self, choice: Any) -> str:
         """Return the forms in which an entry can be given."""
@@ -370,29 +316,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
         )
         if isinstance(choice, Mapping):
             message += "; to label the levels of a sweep, wrap the dict in accord.named(...)"
-        if self.noun in _BASE_CLASS_ADVICE:
-            message += f"; for your own {self.noun}, {self._class_advice}"
+        if self.noun in BASE_CLASS_ADVICE:
+            message += f"; for your own {self.noun}, {advise_on_class(self.noun)}"
         return message
-
-    def _require_classes(self, choice: Mapping[Any, Any]) -> None:
-        """Raise InputError if a mapping from parties to classes of agents also has an entry of the catalogue."""
-        classes = [value for value in choice.values() if hasattr(value, "as_part")]
-        # Besides parties, the keys can be parameters of the parts that wrap these classes.
-        parameters: set[str] = set()
-        for agent_class in classes:
-            part = agent_class.as_part(agent_class)
-            parameters.update(type(part).model_fields)
-
-        for party, value in choice.items():
-            if isinstance(value, type) or party in parameters:
-                continue
-            entry_name, _, _ = str(value).partition("(")
-            if party == "*" or entry_name in self:
-                raise InputError(
-                    f"{quote_value(party)} has {quote_value(value)}, "
-                    f"but a built-in {self.noun} cannot be mixed with classes "
-                    f"of agents; give each party a class, or give one {self.noun} for all parties"
-                )
 
     def _read_cached_parts(self, text: str) -> Any:
         """Return the same object for the same text. It is frozen, so it can be shared."""
@@ -435,7 +361,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
 
         # `but` returns a copy of a part with other parameters.
-        labelled = _classes_by_label.get() or {}
+        labelled = get_labelled_classes()
         entry: Any = labelled.get(name) or OWN.get(name) or self[name]
         if name in OWN and isinstance(entry, FunctionType):  # a function of the user can only build a network
             if self.noun != "network" or values:

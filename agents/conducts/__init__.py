@@ -18,9 +18,10 @@ conduct.
 from collections.abc import Mapping
 from typing import Any
 
-from ...core.catalogue import Catalogue, own_class
+from ...core.catalogue import Catalogue
 from ...core.standard_attacks import BYZANTINE
 from ...core.text_form import text_to_value
+from ...core.user_classes import own_class
 from ._base import SCHEMING, Claims, Conduct, Joined, QuotePattern, View
 
 __all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "QuotePattern", "View", "conducts"]

@@ -11,7 +11,7 @@ from ...core.parameters import Parameters, is_of_accord
 from ...core.shell import format_shell_command
 from ...core.side_effects import guard_repeat
 from ...experiments.designs.factors import build_part
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
 from ...experiments.maintenance.stored_networks import StoredNetworks

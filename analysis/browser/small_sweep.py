@@ -29,9 +29,9 @@ from ...experiments.frames.populations import Populations
 from ...experiments.frames.proven_zeros import LEDGER_MODEL, note_ledger_code
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
+from ...experiments.user_code.file_paths import renamed
 from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts
-from ...experiments.user_code.stored_files import renamed
 from ...models.agreement import AgreementModel
 from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel

@@ -28,7 +28,7 @@ from ...core.errors import InputError
 from ...core.notebook_errors import shorten_tracebacks
 from ...core.standard_attacks import WEAK_SPOTS
 from ...experiments.designs.given_factors import list_given_names, prepare_search
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result

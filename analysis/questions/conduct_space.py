@@ -19,11 +19,11 @@ from pydantic.fields import FieldInfo
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.stubborn import Stubborn
-from ...core.catalogue import OWN
 from ...core.errors import InputError, UnknownNameError
 from ...core.fields import BOUNDS, list_entry_names
 from ...core.parameters import Parameters, get_public_name, list_changed_parameters
 from ...core.text_form import parse_text_form, split_outside_brackets
+from ...core.user_classes import OWN
 from ...models.scenario import Scenario
 from ...models.society.says import Choices, Says, find_says_declaration, name_choice
 from .market_lies import STARTS, Options, market_options

@@ -18,7 +18,8 @@ from ...core.cautions import Caution
 from ...core.errors import InputError, quote_value
 from ...core.parameters import get_name_for_errors
 from ...core.printing import escape_unprintable_text
-from ...experiments.designs.levels import expand_levels, level_to_label
+from ...experiments.designs.level_forms import level_to_label
+from ...experiments.designs.levels import expand_levels
 from ...experiments.designs.plan import check_integer
 from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result

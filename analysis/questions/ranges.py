@@ -21,7 +21,8 @@ from ...experiments.designs import sampling
 from ...experiments.designs.design import Design
 from ...experiments.designs.doubtful_ranges import describe_doubtful_range
 from ...experiments.designs.factors import find_field_of_factor
-from ...experiments.designs.levels import NUMBER, expand_levels, level_to_label
+from ...experiments.designs.level_forms import level_to_label
+from ...experiments.designs.levels import NUMBER, expand_levels
 from ...experiments.designs.named_levels import NamedLevels
 from ...experiments.designs.rounding import declared_step
 from ...models.agreement import AgreementModel

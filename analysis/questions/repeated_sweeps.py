@@ -25,7 +25,7 @@ from ...experiments.folders.questions import QUESTION, read_search_file
 from ...experiments.folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ...experiments.folders.separators import unify_paths
 from ...experiments.folders.writing import write_file_atomically
-from ...experiments.user_code.stored_files import line_end_variants
+from ...experiments.user_code.file_checksums import line_end_variants
 
 __all__ = ["claim", "notes_once", "overwritable", "recorded", "resumable", "round_seed", "without_notes"]
 

@@ -7,8 +7,8 @@ agreement.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING, Any, NamedTuple, Self
+from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING, NamedTuple, Self
 
 import numpy as np
 import pandas as pd
@@ -21,12 +21,8 @@ from ...experiments.frames.columns import schema
 from ...experiments.frames.gain_changes import select_possible_changes
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
-    find_quantity,
     is_ok,
-    is_stopped,
-    is_unfinished,
     issues,
-    marks,
     outcome_values,
     with_failed_negotiations,
 )
@@ -36,11 +32,16 @@ from ...experiments.frames.trade_names import TRADE_NAMES, add_needed_trade_name
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
 from ...models.records import Column
-from ...models.spreadsheets.conditions import evaluate_condition
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, judge_properties, read_outcome
 from ..statistics.intervals import compute_padded_interval, mean_interval, share_interval
 from ..statistics.step_values import read_values_at_steps
+from .conditions import (
+    evaluate_in_runs,
+    is_plain_name,
+    list_names,
+    list_names_at_steps,
+)
 
 if TYPE_CHECKING:
     from ...experiments.designs.plan import Plan
@@ -51,49 +52,16 @@ __all__ = [
     "check_response",
     "check_statistic",
     "counts_deadlocks",
-    "is_condition",
     "list_derived_responses",
-    "list_names",
-    "mark_confirmed_runs",
-    "mark_refuted_runs",
     "needed_record",
     "outcomes_of",
-    "replace_names",
     "statistic_outcome",
     "statistic_values",
     "step_outcomes_of",
-    "success_of",
-    "successes",
     "with_steps",
 ]
 
 _AT_STEP = re.compile(r"(?P<column>.+)@(?P<step>\d+)")  # such as "disagreement@4"
-# In a condition, a name with a dot, a dash or a blank needs backquotes.
-_NAME_AT_STEP = re.compile(
-    r"""
-    '[^']*' | "[^"]*"           # a text in quotes, which is matched only to skip it
-    | `(?P<quoted>[^`]*)`       # any name in backquotes
-    | (?P<bare>\w+@[\w.-]*)     # a name with @
-    """,
-    re.VERBOSE,
-)
-_NAME = re.compile(
-    r"""
-    '[^']*' | "[^"]*"           # a text in quotes, which is matched only to skip it
-    | `(?P<quoted>[^`]*)`       # any name in backquotes
-    | (?P<bare>[\w@]+)          # any word
-    """,
-    re.VERBOSE,
-)
-_NUMBER = re.compile(
-    r"""
-    (?<![\w.@])                 # not inside a name or another number
-    \d+\.?\d*                   # digits, perhaps with decimals
-    (?:e[-+]?\d+)?              # perhaps an exponent
-    """,
-    re.VERBOSE,
-)
-_NEVER = 1e18  # a duration that is longer than any run
 _EMPTY_REPORTER = Column("float64", "1", "a reporter that has returned only None")
 
 
@@ -280,7 +248,7 @@ def needed_record(names: Iterable[str]) -> tuple[str, ...]:
     >>> needed_record(["final_mean"]), needed_record(["final_mean", "disagreement@4"])
     ((), ('steps',))
     """
-    needs_steps = any(_AT_STEP.fullmatch(name) or _list_names_at_steps(name) for name in names)
+    needs_steps = any(_AT_STEP.fullmatch(name) or list_names_at_steps(name) for name in names)
     return ("steps",) if needs_steps else ()
 
 
@@ -339,189 +307,10 @@ def counts_deadlocks(runs: pd.DataFrame, response: str) -> bool:
     return not stored.values.equals(read_outcome(runs, response).values)
 
 
-def is_condition(response: str) -> bool:
-    """Return whether a response has the form of a comparison.
-
-    >>> is_condition("agreement == 'held'"), is_condition("range@4")
-    (True, False)
-    """
-    return any(sign in response for sign in ("<", ">", "==", "!="))
-
-
 def with_steps(result: "Result", response: str) -> pd.DataFrame:
     """Return the frame of runs, with a column for each value at a step that a condition names."""
-    values = statistic_values(result, _list_names_at_steps(response))
+    values = statistic_values(result, list_names_at_steps(response))
     return result.runs.join(values.astype("Float64"), on="run")
-
-
-def _list_names_at_steps(condition: str) -> list[str]:
-    """Return the names with @ in a condition.
-
-    >>> _list_names_at_steps("range@4 < `range@0` / 2 and error != 'a@1'")
-    ['range@4', 'range@0']
-    """
-    names = (match["quoted"] or match["bare"] or "" for match in _NAME_AT_STEP.finditer(condition))
-    return list(dict.fromkeys(name for name in names if "@" in name))
-
-
-def list_names(condition: str) -> list[str]:
-    """Return the words of a condition that can be names of columns."""
-    return [quoted or bare for quoted, bare in _NAME.findall(condition) if quoted or bare]
-
-
-def replace_names(condition: str, new_names: Mapping[str, str]) -> str:
-    """Return a condition in which some columns have other names.
-
-    >>> replace_names("error < `error` + final_error and mood != 'error'", {"error": "miss"})
-    "miss < `miss` + final_error and mood != 'error'"
-    """
-
-    def replace_name(match: re.Match[str]) -> str:
-        name = match["quoted"] or match["bare"]
-        return match[0].replace(name, new_names[name]) if name in new_names else match[0]
-
-    return _NAME.sub(replace_name, condition)
-
-
-def successes(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
-    """Return whether each run had the response: true, false, or missing if the run did not decide it.
-
-    See `success_of` for the arguments.
-
-    >>> runs = pd.DataFrame({"agreement": ["held", "violated"], "agreement_step": [3, 2], "steps": [3, 9]})
-    >>> successes(runs, "agreement").tolist(), successes(runs, "steps < 5").tolist()
-    ([True, False], [True, False])
-    """
-    return success_of(runs, response).values.astype("boolean")
-
-
-def success_of(runs: pd.DataFrame, response: str) -> Outcome:
-    """Return whether each run had the response, and the reasons why some runs did not decide it.
-
-    A condition reads the texts of verdicts as they are. It is inconclusive if its truth depends on what would have
-    happened after the run was cut.
-
-    Parameters
-    ----------
-    runs
-        A frame of runs.
-    response
-        A property, such as "agreement", which must have held; a quantity that is true or false, such as "solved"; a
-        column of truth values; or a condition on columns, such as "steps < 100", in the syntax of
-        `accord.models.spreadsheets.conditions`. Values at a step, as in "disagreement@4 < 0.1", need the frame of
-        `with_steps`.
-
-    Raises
-    ------
-    InputError
-        If the response names no column, or is neither true nor false.
-    """
-    # if all runs of a Mesa model have failed, the frame lacks its reporters
-    if not is_ok(runs).any() and "model_seed" in runs.columns:
-        return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
-    runs = add_needed_trade_names(runs, list_names(response))
-    if _is_plain_name(runs, response):
-        return read_outcome(runs, response)
-    is_true = _evaluate_condition(runs, response)
-
-    # A run is inconclusive if a later end of a duration changes the truth, or if it was stopped before a named step.
-    is_inconclusive = pd.Series(False, index=runs.index)
-    for extended_runs in _extend_unfinished_durations(runs, response):
-        truth_changes = _evaluate_condition(extended_runs, response) != is_true
-        is_inconclusive |= marks(truth_changes)  # `marks` turns missing values into False
-    if _list_names_at_steps(response):
-        is_inconclusive |= is_true.isna() & is_stopped(runs)
-
-    ok = is_ok(runs)
-    is_conclusive = ok & ~is_inconclusive
-    values = is_true.astype(float).where(is_conclusive)
-    gaps = {"inconclusive": ok & is_inconclusive, "missing": is_conclusive & is_true.isna()}
-    return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
-
-
-def mark_refuted_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
-    """Mark the runs in which a condition is false, whatever its missing values may be.
-
-    >>> runs = pd.DataFrame({"synced": [False, True], "time": np.nan})
-    >>> mark_refuted_runs(runs, "synced and time <= 3").tolist()
-    [True, False]
-    """
-    if _is_plain_name(runs, response):
-        return pd.Series(False, index=runs.index)
-    return marks(~_evaluate_condition(runs, response, keeps_gaps=True))
-
-
-def mark_confirmed_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
-    """Mark the runs in which a response is true, whatever its missing values may be.
-
-    >>> runs = pd.DataFrame({"synced": [False, True], "time": np.nan})
-    >>> mark_confirmed_runs(runs, "synced or not time > 3").tolist()
-    [False, True]
-    """
-    if _is_plain_name(runs, response):
-        return marks(read_outcome(runs, response).values.eq(1))
-    return marks(_evaluate_condition(runs, response, keeps_gaps=True))
-
-
-def _is_plain_name(runs: pd.DataFrame, response: str) -> bool:
-    """Return whether a response is the name of a result that is true or false. Otherwise, it is read as a condition.
-
-    Such a result is a column, or a quantity that is derived from columns. Raise InputError for any other column.
-    """
-    if response not in runs.columns:
-        quantity = quantities.get(response)
-        return quantity is not None and quantity.is_share and set(quantity.needs) <= set(runs.columns)
-    if (derived := find_quantity(runs, response)) and derived.is_share:
-        return True
-    values = runs[response]
-    has_no_type = values.dtype == object and len(values) > 0 and values.isna().all()  # only None so far
-    is_property = f"{response}_step" in runs.columns  # each property has such a second column
-    if not (is_property or is_bool_dtype(values) or has_no_type):
-        raise InputError(
-            f"the response {quote_value(response)} is not true or false; write a comparison, such as '{response} > ...'"
-        )
-    return True
-
-
-def _extend_unfinished_durations(runs: pd.DataFrame, condition: str) -> Iterator[pd.DataFrame]:
-    """Yield copies of the runs in which an unfinished duration of a condition ends later.
-
-    A comparison with a number changes its truth only at this number, so a few later ends stand for all.
-    """
-    numbers = [float(text) for text in _NUMBER.findall(condition)]
-    later_ends = (*numbers, *(number + 1 for number in numbers), _NEVER)
-    words = set(re.findall(r"\w+", condition))
-    for name in words.intersection(runs.columns):
-        unfinished = is_unfinished(runs, name)  # None if the column is no duration
-        if unfinished is not None and unfinished.any():
-            duration_so_far = runs[name].astype("Float64")
-            for end in later_ends:
-                is_extended = unfinished & marks(duration_so_far < end)
-                yield runs.assign(**{name: duration_so_far.mask(is_extended, end)})
-
-
-def _evaluate_condition(runs: pd.DataFrame, response: str, *, keeps_gaps: bool = False) -> "pd.Series[Any]":
-    """Return whether a condition is true in each run."""
-    # `evaluate_condition` takes the values of each name, and the indices at which to read them. All rows are read.
-    columns = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}
-    rows = dict.fromkeys(columns, np.arange(len(runs)))
-    # A name with @ gets backquotes, and everything else stays as it is.
-    condition = _NAME_AT_STEP.sub(lambda match: f"`{match['bare']}`" if match["bare"] else match[0], response)
-    try:
-        is_true = evaluate_condition(condition, columns, rows, keeps_gaps=keeps_gaps)
-    except Exception as error:  # the type depends on the mistake
-        property_names = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
-        properties = f"a property ({', '.join(property_names)}) or " if property_names else ""
-        raise InputError(
-            f"the response {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())}); "
-            f"use {properties}a condition on columns of the results, such as 'steps < 100'"
-        ) from None
-    if not isinstance(is_true, pd.Series) or not is_bool_dtype(is_true):
-        raise InputError(
-            f"the response {quote_value(response)} must be true or false for each run; write a comparison, such as "
-            "'steps < 100'"
-        )
-    return is_true.astype("boolean").set_axis(runs.index)
 
 
 def check_response(plan: "Plan", response: str) -> None:
@@ -529,7 +318,7 @@ def check_response(plan: "Plan", response: str) -> None:
 
     The columns of Mesa models are known only after the first run, so this function accepts every response of them.
     """
-    names_at_steps = _list_names_at_steps(response)
+    names_at_steps = list_names_at_steps(response)
     for name in names_at_steps:
         check_statistic(plan.model, name)
     if issubclass(plan.model, MesaModel):
@@ -543,6 +332,6 @@ def check_response(plan: "Plan", response: str) -> None:
     changes = select_possible_changes(plan.model, names)
     dtypes |= dict.fromkeys([*names_at_steps, *domain_results, *changes], "Float64")
     runs = pd.DataFrame({name: pd.Series(dtype=dtype) for name, dtype in dtypes.items()})
-    if not _is_plain_name(runs, response):
+    if not is_plain_name(runs, response):
         derived = dict.fromkeys(list_derived_responses(plan.model), np.nan)
-        _evaluate_condition(runs.assign(**derived), response)
+        evaluate_in_runs(runs.assign(**derived), response)

@@ -3,7 +3,7 @@
 from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result
 from ..runs.renamed_columns import find_meant_column
-from .response import list_names, replace_names
+from .conditions import list_names, replace_names
 
 __all__ = ["describe_covered_agents", "resolve_response"]
 

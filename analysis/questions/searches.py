@@ -17,15 +17,16 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.design import paired
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.frames.gain_changes import list_changes, select_possible_changes
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from ...models.shares import SHARE, has_traitor_share
+from .conditions import list_names, success_of
 from .crossing import Crossing
 from .repeated_sweeps import round_seed
-from .response import counts_deadlocks, list_names, needed_record, success_of, with_steps
+from .response import counts_deadlocks, needed_record, with_steps
 from .response_names import describe_covered_agents, resolve_response
 from .tally import count_undecided, marks_of, tally_of
 

@@ -21,7 +21,7 @@ from ...core.errors import InputError, SettingWarning, UnknownNameError, optiona
 from ...core.parameters import get_public_name
 from ...experiments.designs.design import Design
 from ...experiments.designs.given_factors import prepare_factors
-from ...experiments.designs.levels import levels_to_labels
+from ...experiments.designs.level_forms import levels_to_labels
 from ...experiments.designs.named_levels import select_factors_with_named_levels
 from ...experiments.designs.plan import MOST_RUNS, Plan
 from ...experiments.designs.planning import build_plan
@@ -38,19 +38,17 @@ from ...models.agreement import AgreementModel
 from ...models.files.safe_names import file_name
 from ...models.mesa_model import MesaModel
 from ..statistics.endings import Outcome
+from .conditions import is_condition, list_names, success_of
 from .indices import METHODS, Method, Morris, estimated, noise
 from .ranges import Range, ranges_of
 from .repeated_sweeps import without_notes
 from .response import (
     check_response,
     check_statistic,
-    is_condition,
     list_derived_responses,
-    list_names,
     needed_record,
     statistic_outcome,
     statistic_values,
-    success_of,
     with_steps,
 )
 from .response_names import resolve_response

@@ -17,7 +17,8 @@ from ...core.errors import InputError
 from ...core.parameters import get_name_for_errors
 from ...core.standard_attacks import explain_misplaced_byzantine
 from ...experiments.designs.attack_levels import has_byzantine_level
-from ...experiments.designs.levels import expand_levels, levels_to_labels
+from ...experiments.designs.level_forms import levels_to_labels
+from ...experiments.designs.levels import expand_levels
 from ...experiments.user_code.own_parts import import_classes_and_rename_levels
 from ...models.agreement import AgreementModel
 from ...models.networks.built import build

@@ -18,7 +18,7 @@ from ...core.errors import InputError, quote_value
 from ...core.parameters import get_public_name
 from ...core.side_effects import SideEffectError
 from ...experiments.designs.given_factors import list_given_names, prepare_search
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.executors.progress import open_progress_bar

@@ -13,7 +13,7 @@ import pandas as pd
 
 from ...core.errors import InputError
 from ...core.typed_text import format_as_typed
-from ...experiments.user_code.stored_files import without_folders
+from ...experiments.user_code.file_paths import without_folders
 from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
 from ...models.networks.topologies import Topology

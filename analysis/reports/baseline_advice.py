@@ -11,7 +11,7 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ..statistics.pairs import Pairs, list_varied_factors, pair_with_baseline

@@ -13,11 +13,11 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.folders.manifest import get_stored_files
+from ...experiments.user_code.file_paths import without_folders
 from ...experiments.user_code.origins import DECISIVE, describe_differing_versions
 from ...experiments.user_code.provenance import fingerprint_accord_code
-from ...experiments.user_code.stored_files import without_folders
 from ..labels import number, plural, range_of
 from ..runs.stored_scenarios import list_price_ranges
 from ..statistics import by_factor

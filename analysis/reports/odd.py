@@ -29,7 +29,7 @@ from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
 from ...core.typed_text import format_as_typed
 from ...experiments.designs.attack_levels import expand_attacks
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.typed_levels import describe_typed_levels
 from ...experiments.folders.links import check_destination

@@ -20,7 +20,7 @@ from ...experiments.expected_cautions import read_expected_cautions
 from ...experiments.folders.links import check_destination
 from ...experiments.result import Result
 from ...experiments.study import Study
-from ...experiments.user_code.stored_files import without_folders
+from ...experiments.user_code.file_paths import without_folders
 from ..labels import heading, number, plural
 from ..runs.cautions import format_caution
 from ..statistics.excerpts import select_excerpt

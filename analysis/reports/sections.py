@@ -17,7 +17,7 @@ from ...core.errors import InputError
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...experiments.study import Study
-from ...experiments.user_code.stored_files import without_folders
+from ...experiments.user_code.file_paths import without_folders
 from ..figures import figures
 from ..labels import heading, show_names
 from ..measures import measures

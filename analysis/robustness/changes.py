@@ -7,7 +7,7 @@ from typing import Any
 from ...agents.conducts._several import Several
 from ...core.cautions import Caution
 from ...core.parameters import Parameters, allow_incomplete_parts
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...models.parties.scenario import PartyScenario
 from .original import Original, Setting
 

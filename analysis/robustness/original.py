@@ -13,7 +13,7 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ...experiments.designs.design import Design
 from ...experiments.designs.factors import build_levels
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.parts import Needed
 from ...experiments.designs.plan import Plan
 from ...experiments.executors.packet import RunStatus

@@ -13,7 +13,7 @@ from ...experiments.designs.design import grid
 from ...experiments.designs.factors import check_names
 from ...experiments.designs.given_factors import prepare_factors
 from ...experiments.designs.labelled_levels import Level, list_levels
-from ...experiments.designs.levels import level_to_key, level_to_label
+from ...experiments.designs.level_forms import level_to_key, level_to_label
 from ...models.mesa_model import add_open_parameters
 from .changes import Variant, change_levels, defines_control, format_value, is_among
 from .original import Original, Setting

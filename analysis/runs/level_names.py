@@ -12,7 +12,7 @@ from typing import Any
 
 import pandas as pd
 
-from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.level_forms import level_to_label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from .spelling import spell_out_texts

@@ -13,9 +13,10 @@ from scipy.sparse import csr_array
 
 from ...agents.language.speaker import find_language_model_parts
 from ...models.agreement import AgreementModel
-from ...models.catalogue.averaging import Averaging, AveragingScenario
+from ...models.catalogue.averaging import Averaging
 from ...models.opinions.equal_weights import EqualWeights
 from ...models.opinions.layout import Layout
+from ...models.opinions.scenario import AveragingScenario
 from ...models.opinions.setup import Setting, draw_initial_settings
 from ...models.opinions.statistics import Statistics
 from ...models.scenario import Scenario

@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 
 from ...core.errors import InputError, SettingWarning
 from ...core.user_line import warn_at_user_line
-from ...experiments.designs.levels import level_to_label, list_possible_levels_of_cell
+from ...experiments.designs.level_forms import level_to_label, list_possible_levels_of_cell
 from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import read_manifest_and_layout
 from ...experiments.folders.restored_levels import list_ambiguous_factors, restore_typed_level

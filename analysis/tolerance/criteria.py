@@ -4,7 +4,7 @@ from ...core.errors import InputError, quote_value
 from ...experiments.frames.outcomes import is_ok
 from ...experiments.frames.populations import list_gains
 from ...experiments.result import Result
-from ..questions.response import list_names
+from ..questions.conditions import list_names
 from ..questions.response_names import resolve_response
 from ..runs.cautions import format_caution
 

@@ -10,7 +10,8 @@ from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped, marks
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ..questions.response import list_names, mark_confirmed_runs, mark_refuted_runs, success_of, with_steps
+from ..questions.conditions import list_names, mark_confirmed_runs, mark_refuted_runs, success_of
+from ..questions.response import with_steps
 from ..runs.reporters import add_reporter_means
 from ..runs.withstanding import judge_withstanding
 from .criteria import resolve_criterion

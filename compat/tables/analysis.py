@@ -1,5 +1,7 @@
 """The released names of the layer `analysis`."""
 
+from collections.abc import Mapping
+
 from ..entries import Alias, Arguments, Entry, Keywords, Wrapper
 from ..moved import DIAGRAM_VIEWS
 
@@ -72,6 +74,26 @@ NAMES: dict[str, dict[str, Entry]] = {
         "write_lines": Wrapper("reports:write_lines", "accord.analysis.reports.document.write_document"),
         "reproduction_lines": Arguments(
             "session", "reports:reproduction_lines", "reproduction_lines(result)"
+        ),
+    },
+    "analysis.questions.response": {
+        name: Alias(f"analysis.questions.conditions:{name}")
+        for name in ("is_condition", "mark_refuted_runs", "success_of", "successes")
+    },
+    "analysis.browser.sweep_results": {
+        "prefer_traitor_effects": Arguments(
+            "factors", "traitor_effects:prefer_effects", "prefer_traitor_effects(results, runs)"
+        ),
+    },
+    "analysis.runs.traitor_effects": {
+        "has_stopped_baselines_early": Wrapper(
+            "traitor_effects:has_stopped_baselines_early", "the missing values of honest_change"
+        ),
+        "replace_gains_by_changes": Arguments(
+            "factors",
+            "traitor_effects:replace_gains",
+            "replace_gains_by_changes(names, runs, against)",
+            old_value=(2, lambda factors: not isinstance(factors, Mapping | None)),
         ),
     },
     "analysis.questions.threshold_answer": {"Threshold.remark": Alias("caution")},

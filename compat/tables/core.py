@@ -7,6 +7,7 @@ _SEARCHES = "also_known_as", "listed_words", "named_like", "summary"
 NAMES: dict[str, dict[str, Entry]] = {
     "core.by_party": {"parts_of": Alias("walk_named_parts")},
     "core.catalogue": {
+        "resolve_labels": Alias("core.user_classes:resolve_labels"),
         "Catalogue.names": Wrapper("lookup:names", "tuple(catalogue)"),
         **{name: Alias(f"core.name_search:{name}") for name in _SEARCHES},
     },

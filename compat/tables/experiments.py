@@ -4,6 +4,12 @@ from collections.abc import Mapping
 
 from ..entries import Alias, Arguments, Entry, Keywords, Wrapper
 
+_LEVEL_FORMS = (
+    "INFINITIES RECORDED_LEVEL are_equivalent_levels has_doubtful_texts level_to_json level_to_manifest "
+    "levels_to_cells levels_to_labels list_possible_levels_of_cell make_repr_stable restore_level"
+)
+_FILE_PATHS = "HERE with_absolute_paths with_relative_paths without_folders"
+
 NAMES: dict[str, dict[str, Entry]] = {
     "experiments.designs.checked_points": {
         "CheckedPoints": Keywords({"warnings": "cautions"}),
@@ -16,7 +22,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Design.distinct": Alias("merge_equal_levels"),
         "Design.places": Alias("find_level_indices"),
         "Design.repeated": Alias("repeat_levels"),
-        "label": Alias("experiments.designs.levels:level_to_label"),
+        "label": Alias("experiments.designs.level_forms:level_to_label"),
         "levels": Alias("experiments.designs.levels:expand_levels"),
     },
     "experiments.designs.factors": {
@@ -31,6 +37,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "label": Alias("level_to_label"),
         "levels": Alias("expand_levels"),
         "same_level": Alias("level_to_key"),
+        **{name: Alias(f"experiments.designs.level_forms:{name}") for name in _LEVEL_FORMS.split()},
     },
     "experiments.designs.nesting": {"nested": Alias("expand_nested_factors")},
     "experiments.designs.wording": {
@@ -163,6 +170,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "experiments.maintenance.rewriting": {"recover": Alias("experiments.folders.manifest:recover_folder")},
     "experiments.maintenance.verifying": {
+        "mend": Alias("experiments.maintenance.mending:mend"),
         "report_foreign": Alias("report_stray_shard_files"),
         "report_lost": Alias("report_lost_runs"),
         "faults": Arguments(
@@ -217,6 +225,8 @@ NAMES: dict[str, dict[str, Entry]] = {
         "StoredFiles.located": Alias("replace_changed_files_by_copies"),
         "StoredFiles.original": Alias("restore_original_paths"),
         "checksums": Alias("collect_file_checksums"),
+        "line_end_variants": Alias("experiments.user_code.file_checksums:line_end_variants"),
+        **{name: Alias(f"experiments.user_code.file_paths:{name}") for name in _FILE_PATHS.split()},
     },
     "experiments.user_code.user_modules": {
         "is_users": Alias("core.code_owners:is_local_module"),

@@ -310,7 +310,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.opinions.meetings": {"together": Alias("group_independent_meetings")},
     "models.opinions.random_contacts": {"RandomContacts.quiet": Alias("are_absorbed")},
     "models.opinions.setup": {
-        "OpinionScenario": Alias("models.catalogue.averaging:AveragingScenario"),
+        "OpinionScenario": Alias("models.opinions.scenario:AveragingScenario"),
         "initial_settings": Alias("draw_initial_settings"),
         "same_in_all_runs": Alias("build_fixed_network_and_weights"),
     },

@@ -51,6 +51,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "models.networks.topologies._base": {"Topology.reading_notes": Alias("list_notes_on_inputs")},
     "models.spreadsheets.sheet": {
+        "Sheet.tidied": Wrapper("networks:tidied", "accord.models.spreadsheets.tidying.tidy_sheet"),
         "Sheet": Arguments(
             "rows",
             "networks:init_sheet",

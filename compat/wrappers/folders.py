@@ -10,7 +10,8 @@ from numpy.typing import NDArray
 from ...experiments.folders.manifest import read_manifest_and_layout
 from ...experiments.folders.shards import _read
 from ...experiments.maintenance import rewriting
-from ...experiments.maintenance.verifying import Fault, _remove
+from ...experiments.maintenance.mending import _remove
+from ...experiments.maintenance.verifying import Fault
 from ...experiments.user_code.read_values import ReadValues
 from ...models.catalogue.averaging import Averaging
 

@@ -15,7 +15,9 @@ from ...models.networks.formats.edges import Edges
 from ...models.networks.formats.neighbours import _of_rows, columns_of
 from ...models.networks.formats.numbering import numbered
 from ...models.networks.network import Network
+from ...models.spreadsheets.header import Known
 from ...models.spreadsheets.sheet import Sheet
+from ...models.spreadsheets.tidying import tidy_sheet
 
 
 def convert_to_network(
@@ -74,3 +76,8 @@ def init_sheet(
     """Initialise a sheet whose first rows are given, and not read from its text."""
     today(self, file, text, comments, separator, **more)
     vars(self)["rows"] = rows
+
+
+def tidied(sheet: Sheet, known: Known, *, has_header: bool = False) -> Sheet:
+    """Return the sheet with only its header and its data."""
+    return tidy_sheet(sheet, known, has_header=has_header)

@@ -29,16 +29,8 @@ from .labelled_levels import (
     list_levels,
     parse_levels,
 )
-from .levels import (
-    PLAIN,
-    are_equivalent_levels,
-    check_levels_are_distinct,
-    expand_levels,
-    level_to_key,
-    level_to_label,
-    levels_to_cells,
-    read_levels,
-)
+from .level_forms import PLAIN, are_equivalent_levels, level_to_key, level_to_label, levels_to_cells
+from .levels import check_levels_are_distinct, expand_levels, read_levels
 from .named_levels import NamedLevels, select_factors_with_named_levels
 
 __all__ = [

@@ -30,7 +30,8 @@ from .labelled_levels import (
     list_levels,
     replace_values,
 )
-from .levels import PLAIN, WRONG_RANGE, check_levels_are_distinct, level_to_json
+from .level_forms import PLAIN, level_to_json
+from .levels import WRONG_RANGE, check_levels_are_distinct
 
 __all__ = [
     "accepts_level",

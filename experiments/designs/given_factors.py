@@ -14,7 +14,8 @@ from ..user_code.loading import load_model
 from .design import Design, paired
 from .factors import build_part
 from .labelled_levels import Level, adopt_label, join_levels, list_levels, parse_levels
-from .levels import expand_levels, levels_to_labels
+from .level_forms import levels_to_labels
+from .levels import expand_levels
 from .named_levels import NamedLevels, named, select_factors_with_named_levels
 
 __all__ = [

@@ -9,7 +9,8 @@ from itertools import chain, count
 from typing import Any, NamedTuple, Self
 
 from ...core.parameters import Parameters
-from .levels import PLAIN, are_equivalent_levels, check_levels_are_distinct, expand_levels
+from .level_forms import PLAIN, are_equivalent_levels
+from .levels import check_levels_are_distinct, expand_levels
 from .named_levels import NamedLevels
 
 __all__ = [

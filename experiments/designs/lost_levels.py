@@ -20,7 +20,7 @@ from ...core.named_objects import remembering
 from ...core.settings_objects import is_settings_object, read_entries
 from ...models.scenario import Scenario
 from .design import Design
-from .levels import level_to_key, level_to_label
+from .level_forms import level_to_key, level_to_label
 
 __all__ = ["describe_lost_levels"]
 

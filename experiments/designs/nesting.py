@@ -27,7 +27,8 @@ from .labelled_levels import (
     list_levels,
     replace_values,
 )
-from .levels import MOST_LEVELS, level_to_label
+from .level_forms import level_to_label
+from .levels import MOST_LEVELS
 from .lost_levels import describe_lost_levels
 from .reach import Reach
 

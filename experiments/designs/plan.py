@@ -32,7 +32,7 @@ from ..user_code.read_values import ReadValues
 from .checked_points import CheckedPoints, check_points
 from .design import Design, grid
 from .factors import add_control_defaults, add_suffixes_to_design, build_levels
-from .levels import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
+from .level_forms import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
 from .parts import Needed, Part
 from .plan_context import FolderHistory, Origin
 from .plan_inputs import PlanInputs

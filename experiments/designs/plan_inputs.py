@@ -15,9 +15,9 @@ from ...models.networks.topologies.given import Given
 from ...models.networks.wrappers import list_given_networks
 from ...models.parties.table_parts import FromFrame, FromTable, find_table_parts
 from ...models.scenario import Scenario
-from ..user_code.stored_files import collect_file_checksums
+from ..user_code.file_checksums import collect_file_checksums
 from .design import Design
-from .levels import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
+from .level_forms import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
 
 __all__ = ["PlanInputs"]
 

@@ -9,7 +9,7 @@ from ...core.parameters import Parameters
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from .checked_points import MAX_KEPT_SCENARIOS
-from .levels import PLAIN
+from .level_forms import PLAIN
 from .plan import Plan
 from .seats import list_seating_notes
 

@@ -47,7 +47,8 @@ from .labelled_levels import (
     list_levels,
     parse_levels,
 )
-from .levels import are_equivalent_levels, expand_levels
+from .level_forms import are_equivalent_levels
+from .levels import expand_levels
 from .listed_seeds import add_listed_seeds, read_listed_seeds
 from .nesting import expand_nested_factors
 from .plan import Plan, check_integer, check_seed

@@ -14,7 +14,8 @@ from ...core.parameters import Parameters, list_changed_parameters
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies import Topology, find_innermost_topology, topologies
 from .factors import build_part
-from .levels import expand_levels, level_to_label
+from .level_forms import level_to_label
+from .levels import expand_levels
 
 __all__ = ["SIZE", "Reach"]
 

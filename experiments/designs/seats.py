@@ -19,7 +19,7 @@ from .design import Design, paired
 from .labelled_levels import (
     pick_levels,
 )
-from .levels import level_to_key
+from .level_forms import level_to_key
 
 __all__ = ["SEATS", "add_traitor_seats_to_controls", "list_seating_notes"]
 

@@ -24,7 +24,7 @@ from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
-from .levels import levels_to_cells
+from .level_forms import levels_to_cells
 
 __all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_sizes"]
 

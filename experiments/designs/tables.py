@@ -20,7 +20,8 @@ from ...models.spreadsheets import SUFFIXES, Spreadsheet, checked_table
 from ...models.spreadsheets.decimals import is_amount, is_missing, with_points
 from ...models.spreadsheets.sources import refuse_encoding
 from ...models.spreadsheets.workbook import with_other_sheets
-from .levels import MOST_LEVELS, level_to_key
+from .level_forms import level_to_key
+from .levels import MOST_LEVELS
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -14,7 +14,7 @@ from ...core.parameters import Parameters, has_own_code, is_of_accord, list_chan
 from ...core.typed_text import format_as_typed, keeps_given_type
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies import Topology, find_innermost_topology
-from .levels import PLAIN, levels_to_cells
+from .level_forms import PLAIN, levels_to_cells
 from .typed_values import describe_series, describe_value, has_lost_types, name_value_class
 
 __all__ = ["describe_shared_labels", "describe_typed_levels", "is_label_ambiguous"]

@@ -20,7 +20,7 @@ import numpy as np
 
 from ...core.errors import InputError
 from ...models.mesa_model.constructor import ClassAddress
-from .levels import RECORDED_LEVEL, level_to_json, level_to_label, level_to_manifest
+from .level_forms import RECORDED_LEVEL, level_to_json, level_to_label, level_to_manifest
 
 __all__ = [
     "describe_series",

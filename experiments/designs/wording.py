@@ -12,7 +12,7 @@ from ...core.errors import InputError, quote_value
 from ...core.settings_objects import flatten_entries, is_settings_object
 from .design import Design
 from .labelled_levels import LabelledLevels, Level, list_levels
-from .levels import PLAIN, levels_to_cells, levels_to_labels
+from .level_forms import PLAIN, levels_to_cells, levels_to_labels
 
 __all__ = ["build_wording"]
 

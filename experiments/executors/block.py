@@ -18,11 +18,11 @@ from ...agents.language.meter import Meter, count_requests_with
 from ...agents.language.records import Records, Usage, using
 from ...agents.language.server import HaltError
 from ...agents.language.speaker import InvalidAnswers, Refused, find_language_model_parts
-from ...core.catalogue import GUESTS
 from ...core.debugging import DebuggerQuit, interrupt_on_quit
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ...core.side_effects import forbid_side_effects
+from ...core.user_classes import GUESTS
 from ...models.agreement import AgreementModel
 from ...models.mesa_bridge.batches import collect_features
 from ...models.mesa_model import adapted, add_open_parameters

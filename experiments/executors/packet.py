@@ -31,7 +31,7 @@ from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.values import Listed, complete_text
 from ...models.records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, Record, RunColumns
 from ..frames.columns import without_own_names
-from ..user_code.stored_files import without_folders
+from ..user_code.file_paths import without_folders
 
 __all__ = [
     "CAUTIONS_COLUMN",

@@ -6,7 +6,7 @@ from typing import Any
 
 from ...core.catalogue import is_changed
 from ...core.errors import quote_value
-from ..designs.levels import level_to_label, make_repr_stable
+from ..designs.level_forms import level_to_label, make_repr_stable
 from ..user_code.origins import list_edited_user_code_names
 
 __all__ = [

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from ...models.records import Column
 from ..designs.design import Design
-from ..designs.levels import level_to_label
+from ..designs.level_forms import level_to_label
 from ..designs.parts import Needed, Part
 
 __all__ = ["ARROW", "Growth", "Layout"]

@@ -27,12 +27,13 @@ from ...core.shell import format_shell_command
 from ...models.networks.stored import search_in
 from ...models.records import Column
 from ..designs.design import Design
-from ..designs.levels import has_doubtful_texts
+from ..designs.level_forms import has_doubtful_texts
 from ..designs.parts import Needed, Part
 from ..frames.columns import MODEL, RESULTS_FOLDER
 from ..maintenance.rewriting import check_complete, complete, is_interrupted
+from ..user_code.file_paths import with_absolute_paths, with_relative_paths
 from ..user_code.loading import make_address_absolute, name_model_for_results, relative
-from ..user_code.stored_files import NO_FILES, StoredFiles, with_absolute_paths, with_relative_paths
+from ..user_code.stored_files import NO_FILES, StoredFiles
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .layout import Layout
 from .locking import Lock

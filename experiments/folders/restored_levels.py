@@ -15,7 +15,7 @@ from ...core.errors import InputError
 from ...core.typed_text import format_as_typed
 from ...models.catalogue import models
 from ...models.networks.topologies import Topology, topologies
-from ..designs.levels import restore_level
+from ..designs.level_forms import restore_level
 from ..designs.typed_levels import is_label_ambiguous
 from ..designs.typed_values import read_typed_form
 

@@ -30,9 +30,9 @@ from ..designs.plan import Plan
 from ..executors.packet import Packet
 from ..maintenance.answers import find_lost_answers, packed
 from ..maintenance.growing import grow
+from ..maintenance.mending import mend
 from ..maintenance.retyped_levels import check_levels_mean_the_same
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
-from ..maintenance.verifying import mend
 from ..past_faults.corrections import CORRECTIONS
 from ..past_faults.mixtures import check_same_corrections
 from ..user_code.built_parts import FINGERPRINTS

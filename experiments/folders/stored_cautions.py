@@ -19,7 +19,7 @@ from ..designs.plan import Plan
 from ..designs.plan_cautions import list_plan_cautions
 from ..designs.plan_notes import list_scenario_notes
 from ..executors.packet import CAUTIONS_COLUMN
-from ..user_code.stored_files import without_folders
+from ..user_code.file_paths import without_folders
 from .layout import Layout
 from .sessions import join_into_ranges
 from .shards import read_table

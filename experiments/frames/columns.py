@@ -14,7 +14,7 @@ from ...models.deals.base import DealingModel
 from ...models.deals.party_gains import CHANGES, GROUP_CHANGES
 from ...models.records import Column, choose_unused_column_names
 from ...models.shares import SHARE, has_traitor_share
-from ..designs.levels import level_to_label
+from ..designs.level_forms import level_to_label
 
 __all__ = ["MODEL", "RESULTS_FOLDER", "factor_dtype", "listed", "schema", "without_own_names"]
 

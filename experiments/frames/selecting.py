@@ -20,7 +20,8 @@ from ...models.scenario import Scenario
 from ..designs.attack_levels import expand_attacks
 from ..designs.design import Design
 from ..designs.factors import build_part, find_field_of_factor
-from ..designs.levels import INFINITIES, expand_levels, level_to_label
+from ..designs.level_forms import INFINITIES, level_to_label
+from ..designs.levels import expand_levels
 from ..folders.manifest import get_stored_files
 from ..user_code.loading import find_known_model
 from ..user_code.stored_files import NO_FILES, StoredFiles

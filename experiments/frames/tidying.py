@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...models.records import choose_unused_column_names
 from ...models.verdict import Status
-from ..designs.levels import level_to_label
+from ..designs.level_forms import level_to_label
 from .outcomes import is_property
 
 if TYPE_CHECKING:

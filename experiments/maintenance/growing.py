@@ -41,8 +41,8 @@ from ..folders.shard_tables import Tables
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
 from ..user_code.origins import with_current_code
 from ..user_code.stored_files import StoredFiles
+from .mending import mend
 from .rewriting import rewritten
-from .verifying import mend
 
 __all__ = ["grow", "keeps_run_numbers", "locate_points_in_larger_plan"]
 

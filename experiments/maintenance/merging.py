@@ -43,9 +43,10 @@ from ..user_code.origins import (
     list_edited_user_code_names,
 )
 from .answers import check_same_answers, find_lost_answers, packed
+from .mending import mend
 from .retyped_levels import warn_of_retyped_part
 from .rewriting import NewShards, rewritten
-from .verifying import check_intact, mend
+from .verifying import check_intact
 
 __all__ = ["merge"]
 

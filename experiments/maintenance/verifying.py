@@ -1,11 +1,8 @@
-"""Verifying: find files of a results folder that are damaged, missing or duplicated, and mend the folder.
+"""Verifying: find files of a results folder that are damaged, missing or duplicated.
 
 The file `checksums.txt` in a results folder has one line for each file of a shard, in the format of `sha256sum`. The
 store writes the line before the file. If a file has several lines, the last one counts. Shards of earlier versions have
 no lines, so accord can only check that it can read them.
-
-Before anything is rewritten, `mend` removes faulty shards and damaged entries of journals, so that their runs are
-repeated. All other runs are kept.
 """
 
 # A shard has some runs of a sweep, in one Parquet file for each frame, such as "runs" or "steps". Until these files are
@@ -25,7 +22,6 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
-from ...core.files_in_use import retry_while_in_use
 from ...core.shell import format_shell_command
 from ...models.files import has_checksum
 from ...models.networks.stored import is_network_file_intact
@@ -41,7 +37,7 @@ from ..folders.file_names import (
     shard_files,
     shard_number,
 )
-from ..folders.journal import entry, examined
+from ..folders.journal import examined
 from ..folders.layout import Layout
 from ..folders.manifest import NETWORKS, copy_is_damaged, get_stored_files, read_manifest_and_layout
 from ..folders.other_programs import is_left_over
@@ -55,19 +51,17 @@ from ..folders.shards import (
     read_runs,
     runs_in,
 )
-from ..folders.writing import write_file_atomically
 from ..user_code.model_source import locate_source_copies
 from ..user_code.stored_files import LIMIT
 from .answers import find_lost_answers
-from .rewriting import write_checksums
 
 __all__ = [
     "Fault",
     "check_intact",
     "check_question",
     "check_runs",
+    "examine_journal",
     "faults",
-    "mend",
     "report_lost_runs",
     "report_stray_shard_files",
     "unchecked_files",
@@ -271,57 +265,12 @@ def _refuse_faults(folder: Path, problems: Sequence[Fault]) -> None:
         )
 
 
-def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
-    """Remove faulty shards and damaged entries of journals. Their runs then count as missing, and are repeated.
-
-    The logger "accord" names them. The caller has the lock of the folder.
-    """
-    report_stray_shard_files(folder)
-    problems = faults(folder, manifest, layout)
-    for fault in problems:
-        lost = fault.lost or "the runs of this shard"
-        _LOG.warning("%s is %s; %s must be repeated", folder / fault.file, fault.problem, lost)
-
-    for fault in problems:
-        journal = folder / journal_file(fault.number)
-        if fault.problem == "duplicated":
-            # The journal is deleted even if its shard is the duplicate, because it would bring the same runs back.
-            retry_while_in_use(journal.unlink, missing_ok=True)
-        elif fault.problem == "damaged" and fault.file == journal.name:
-            _remove_damaged_entries(journal)
-
-    # A journal can lose single entries, but a shard with a faulty file is removed as a whole.
-    faulty_shards = {fault.number for fault in problems if fault.file != journal_file(fault.number)}
-    if faulty_shards:
-        _remove(folder, faulty_shards)
-
-
-def _remove_damaged_entries(journal: Path) -> None:
-    """Write a journal again with only its intact entries."""
-    payloads, _ = _read_journal(journal)
-    content = b"".join(entry(payload) for payload in payloads)  # `entry` puts a header before the payload
-    write_file_atomically(journal, lambda file: file.write(content))
-
-
-def _read_journal(journal: Path) -> tuple[list[bytes], list[bytes]]:
+def examine_journal(journal: Path) -> tuple[list[bytes], list[bytes]]:
     """Return the payloads of a journal's intact entries, which contain the runs, and the damaged pieces of the file."""
     pieces = list(examined(journal))
     payloads = [piece for piece, is_intact in pieces if is_intact]
     damaged_pieces = [piece for piece, is_intact in pieces if not is_intact]
     return payloads, damaged_pieces
-
-
-def _remove(folder: Path, numbers: Collection[int]) -> None:
-    """Delete the Parquet files of the shards with these numbers, and their checksums."""
-    shards = [shard_names for number, shard_names in shard_files(folder).items() if number in numbers]
-    names = [name for shard_names in shards for name in shard_names]
-    # a shard without its file of runs is not valid, so delete this file first
-    for name in sorted(names, key=lambda name: not name.startswith("runs-")):
-        if name.endswith(".parquet"):  # if the journal still exists, it has the runs
-            retry_while_in_use((folder / name).unlink)
-    recorded = recorded_checksums(folder)
-    remaining = {name: checksum for name, checksum in recorded.items() if shard_number(name) not in numbers}
-    write_checksums(folder, remaining)
 
 
 def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fault]:
@@ -359,7 +308,7 @@ def _check_journal(
 ) -> tuple[list[Fault], NDArray[np.int64]]:
     """Return the faults of a journal, and the numbers of the runs in its intact entries."""
     name = journal_file(number)
-    payloads, damaged_pieces = _read_journal(folder / name)
+    payloads, damaged_pieces = examine_journal(folder / name)
     problems = []
     if damaged_pieces:
         problems.append(Fault(number, name, "damaged", _describe_lost_runs(damaged_pieces)))

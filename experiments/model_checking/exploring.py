@@ -23,9 +23,9 @@ from ...agents.messages.machine import Value
 from ...agents.messages.protocols import protocols
 from ...agents.party.parts import Agents
 from ...core.calls import count_as_one_call
-from ...core.catalogue import OWN
 from ...core.errors import InputError, NoEffectWarning, UnknownNameError, quote_value
 from ...core.text_form import parse_text_form
+from ...core.user_classes import OWN
 from ...models.catalogue.generals import Generals
 from ...models.exploration.cycles import endless
 from ...models.exploration.graph import event_graph, round_graph

@@ -53,7 +53,6 @@ from ..designs.seats import SEATS
 
 if TYPE_CHECKING:
     from ...models.bargaining.scenario import NegotiationScenario
-    from ...models.catalogue.averaging import AveragingScenario
     from ...models.catalogue.chain import ChainScenario
     from ...models.catalogue.disks import DisksScenario
     from ...models.catalogue.generals import GeneralsScenario
@@ -62,6 +61,7 @@ if TYPE_CHECKING:
     from ...models.catalogue.registers import RegistersScenario
     from ...models.catalogue.treaty import TreatyScenario
     from ...models.market.scenario import MarketScenario
+    from ...models.opinions.scenario import AveragingScenario
     from ...models.stores.ledgers.scenario import ServersScenario
 
 __all__ = [

@@ -11,7 +11,7 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ...models.placements.highest_degree import HighestDegree
 from ..designs.design import Design
-from ..designs.levels import level_to_json
+from ..designs.level_forms import level_to_json
 from ..designs.plan import Plan
 from ..designs.reach import SIZE
 from ..folders.file_names import MANIFEST

@@ -12,7 +12,7 @@ from typing import Any
 from ...core.settings_copies import construct_settings
 from ...core.settings_objects import group_changes, is_settings_object, read_entries, replace_entries
 from ..designs.design import Design
-from ..designs.levels import level_to_json
+from ..designs.level_forms import level_to_json
 from ..folders.identities import level_text
 
 __all__ = ["find_filled_copies"]

@@ -14,7 +14,7 @@ from ...models.networks.changing import ChangingTopology
 from .affected_runs import has_delays
 
 if TYPE_CHECKING:
-    from ...models.catalogue.averaging import AveragingScenario
+    from ...models.opinions.scenario import AveragingScenario
 
 __all__ = ["has_stale_gossip", "has_suspicious_rest", "has_undelayed_quotes", "may_rest_too_early"]
 

@@ -43,10 +43,10 @@ from ..folders.writing import write_file_atomically
 from ..maintenance.verifying import check_question, check_runs
 from ..result import Result
 from ..study import is_folder_name
+from ..user_code.file_paths import HERE, renamed, with_absolute_paths, without_folders
 from ..user_code.given_classes import GivenClass, describe_unlisted_code, read_given_classes
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
-from ..user_code.stored_files import HERE, renamed, with_absolute_paths, without_folders
 from .bundle_study import format_study
 from .bundle_texts import list_omitted_data_files, question_readme, readme
 from .bundle_versions import format_constraints, list_imported_packages

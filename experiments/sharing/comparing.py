@@ -16,7 +16,7 @@ from ...core.generator_states import STATE_COLUMNS
 from ...core.shell import format_shell_command
 from ...models.records import choose_unused_column_names
 from ...models.society.class_gains import CLASSES_COLUMN, list_class_gains
-from ..designs.levels import level_to_label
+from ..designs.level_forms import level_to_label
 from ..folders.identities import common, get_seed_argument
 from ..folders.manifest import get_stored_files
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
@@ -27,8 +27,8 @@ from ..frames.interval_choice import record_padding, use_interval, watch_padding
 from ..frames.populations import describe_observers
 from ..maintenance.verifying import check_question
 from ..result import Result
+from ..user_code.file_paths import renamed
 from ..user_code.loading import find_known_model
-from ..user_code.stored_files import renamed
 from .differences import exact_differences, mean_differences, missing_runs
 from .run_pairs import (
     Places,

@@ -33,22 +33,18 @@ from ...models.networks.wrappers import list_given_networks
 from ...models.parties.table_parts import FromFrame, find_table_parts
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
-from ..designs.levels import level_to_label, make_repr_stable
+from ..designs.level_forms import level_to_label, make_repr_stable
 from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.links import check_destination
 from ..folders.writing import write_file_atomically
 from ..user_code.class_loading import ClassLoader, CodeFiles, register_code
+from ..user_code.file_checksums import collect_file_checksums
+from ..user_code.file_paths import with_absolute_paths, with_relative_paths
 from ..user_code.given_classes import collect_given_classes
 from ..user_code.loading import get_model_address, load_model, make_address_absolute, relative, way_out
 from ..user_code.own_parts import collect_part_origins, import_trusted_parts
-from ..user_code.stored_files import (
-    StoredFiles,
-    collect_file_checksums,
-    contents,
-    with_absolute_paths,
-    with_relative_paths,
-)
+from ..user_code.stored_files import StoredFiles, contents
 from .replaying import replay_and_compare_run
 
 if TYPE_CHECKING:

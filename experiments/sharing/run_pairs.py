@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from ...core.parameters import Parameters
 from ..designs.factors import build_part
-from ..designs.levels import level_to_label
+from ..designs.level_forms import level_to_label
 from ..folders.identities import common, with_former_defaults
 from ..folders.manifest import get_stored_files
 from ..folders.separators import unify_paths

@@ -9,7 +9,7 @@ from enum import Enum
 from typing import Any
 
 from ...core.errors import InputError
-from ..designs.levels import RECORDED_LEVEL, level_to_json
+from ..designs.level_forms import RECORDED_LEVEL, level_to_json
 from .given_classes import GivenClass
 
 __all__ = ["insert_classes", "keep_recorded_members", "remove_checksum", "rename_content", "rename_label"]

@@ -14,17 +14,17 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-from ...core.catalogue import resolve_labels
 from ...core.code_owners import find_installed_package
 from ...core.errors import InputError, SettingWarning
 from ...core.parameters import Parameters
 from ...core.shell import format_shell_command
 from ...core.text_form import parse_text_form
+from ...core.user_classes import resolve_labels
 from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.factors import build_part
-from ..designs.levels import level_to_label
+from ..designs.level_forms import level_to_label
 from ..folders.restored_levels import find_imported_class, restore_typed_level
 from .class_labels import insert_classes, keep_recorded_members, remove_checksum
 from .given_classes import (

@@ -16,7 +16,7 @@ from ...core.errors import InputError
 from ...core.parameters import OWN_NAME, Parameters, get_public_name, is_of_accord
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
-from ..designs.levels import PLAIN, level_to_label
+from ..designs.level_forms import PLAIN, level_to_label
 from ..designs.typed_values import has_recipe, name_value_class
 from .level_contents import code_in
 from .loading import get_model_address, make_address_absolute, relative

@@ -17,7 +17,7 @@ from typing import Any
 import numpy as np
 
 from ...core.errors import InputError, shorten_text
-from ...core.recorded_paths import RecordingPickler, recorded_module
+from ...core.recorded_paths import MOVED_AFTER_0_11, RecordingPickler, recorded_module
 from ...core.signatures import read_members
 
 __all__ = [
@@ -74,11 +74,18 @@ def _pickle_object(thing: Any) -> bytes:
 
     # A pickle names the module of each class and function. If such a module of accord has moved, the checksum must
     # still use the old path, which `recorded_module` returns and `RecordingPickler` writes.
-    if b"accord." in content and any(recorded_module(code) != code.__module__ for code in code_in(thing)):
-        file = io.BytesIO()
-        RecordingPickler(file, _PROTOCOL).dump(thing)
-        return file.getvalue()
-    return content
+    if b"accord." not in content:
+        return content
+    moved_modules = [code.__module__ for code in code_in(thing) if recorded_module(code) != code.__module__]
+    if not moved_modules:
+        return content
+
+    # Stored checksums have the stable form of a `partial`, unless it came with a class that had already moved.
+    had_stable_form = all(module.startswith(MOVED_AFTER_0_11) for module in moved_modules)
+    pickler_class = _StableRecordingPickler if had_stable_form else RecordingPickler
+    file = io.BytesIO()
+    pickler_class(file, _PROTOCOL).dump(thing)
+    return file.getvalue()
 
 
 def _pickle_with_described_code(thing: Any) -> bytes:
@@ -107,8 +114,8 @@ def code_in(thing: Any) -> list[type | FunctionType]:
     return visitor.code
 
 
-class _StablePickler(pickle.Pickler):
-    """A pickler that writes a `partial` with an empty `__dict__` like one that has none.
+class _StablePartials:
+    """Lets a pickler write a `partial` with an empty `__dict__` like one that has none.
 
     Python creates this dict when it is first read, which would otherwise change the checksum.
     """
@@ -120,6 +127,14 @@ class _StablePickler(pickle.Pickler):
         state: Any = thing.__reduce__()[2]
         function, arguments, keywords, attributes = state
         return partial, (function,), (function, arguments, keywords, attributes or None)
+
+
+class _StablePickler(_StablePartials, pickle.Pickler):
+    """The pickler for most checksums."""
+
+
+class _StableRecordingPickler(_StablePartials, RecordingPickler):
+    """The pickler that writes the same bytes after a class has moved."""
 
 
 class _CodeVisitor(_StablePickler):

@@ -23,12 +23,12 @@ from mesa import Agent
 
 from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.party.base import Party
-from ...core.catalogue import GUESTS, OWN
 from ...core.errors import InputError
 from ...core.parameters import OWN_NAME, Parameters
 from ...core.permissions import is_existing_permitted_file
 from ...core.shell import format_shell_command
 from ...core.text_form import DRIVE
+from ...core.user_classes import GUESTS, OWN
 from ..designs.labelled_levels import LabelledLevels, replace_values
 from .loading import file_address, from_here, imported, make_address_absolute, relative
 from .model_source import ModelSource, locate_source_copies

@@ -32,12 +32,12 @@ import numpy as np
 from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.party.dealing import HOOKS
 from ...core.by_party import walk_named_parts
-from ...core.catalogue import GUESTS, OWN
 from ...core.code_owners import extends_framework, is_local_file, is_local_module, is_user_code
 from ...core.lazy_globals import resolve_global
 from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...core.permissions import is_existing_permitted_file
 from ...core.signatures import read_annotations
+from ...core.user_classes import GUESTS, OWN
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
 from ...models.mesa_model.constructor import inspect_constructor

@@ -4,14 +4,11 @@ A run file contains its copies. A folder of results has them as ``files/CHECKSUM
 the SHA-256 checksum of the file, and NAME is the name of the file, changed if Windows does not allow it. Files that
 are larger than `LIMIT` have only a checksum. A text file counts as unchanged if only its line ends differ, because git
 converts them.
-
-Manifests and run files do not contain absolute paths. In these files, `HERE` stands for the folder that contains them.
-Frames and reports show such a path without the folders that all these files share, such as "net.csv".
 """
 
 import os
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -19,51 +16,24 @@ from pathlib import Path, PureWindowsPath
 from typing import Any, Self
 
 from ...core.errors import InputError
-from ...core.parameters import Parameters
-from ...core.text_form import parse_text_form, text_to_value, texts_in_quotes, written
+from ...core.text_form import texts_in_quotes, written
 from ...models.files import as_recorded, has_checksum, line_end_digests
 from ...models.files.safe_names import file_name, with_same_suffix
 from ...models.networks.topologies import topologies
 from ...models.networks.topologies.file import File
 from ..designs.design import Design
-from ..folders.separators import SEPARATOR, unify_path
+from ..folders.separators import unify_path
 from ..folders.writing import write_file_atomically
+from .file_checksums import collect_file_checksums, with_checksums
+from .file_paths import (
+    renamed,
+    replace_paths,
+)
 
-__all__ = [
-    "HERE",
-    "LIMIT",
-    "NO_FILES",
-    "StoredFiles",
-    "collect_file_checksums",
-    "contents",
-    "line_end_variants",
-    "renamed",
-    "with_absolute_paths",
-    "with_relative_paths",
-    "without_folders",
-]
-
-HERE = "$FOLDER/"
-"""The beginning of a path that is relative to the folder of a manifest or run file."""
-
-# In a recorded path, `_PACKAGED` stands for the folder `_STUDIES` of any installation of accord.
-_PACKAGED = "$ACCORD/studies/"
-_STUDIES = Path(__file__).parents[1] / "studies"
+__all__ = ["LIMIT", "NO_FILES", "StoredFiles", "contents"]
 
 LIMIT = 16 * 2**20
 """Largest size of a copy, in bytes. It suffices for any file of a bargain or a market, and for a million edges."""
-
-
-_ROOT = rf"(?:[A-Za-z]:{SEPARATOR}|/)"  # a drive of Windows, or the "/" of Unix
-_APOSTROPHE = r"(?<=\w)'(?=\w)"  # inside a word, as in "Ann's", it is not a quote
-_QUOTED_FOLDER = rf"""(?:[^/\\'"\n]|{_APOSTROPHE})+{SEPARATOR}"""  # its name can have blanks and brackets
-_UNQUOTED_FOLDER = rf"""(?:[^\s/\\'"=(),<>]|{_APOSTROPHE})+{SEPARATOR}"""
-
-_FOLDERS = re.compile(
-    rf"""(?<=['"]){_ROOT}(?:{_QUOTED_FOLDER})+"""  # a path after a quote
-    rf"|(?<![\w:/.<]){_ROOT}(?:{_UNQUOTED_FOLDER})+"  # any other, unless it continues a URL or a relative path
-)
-"""The folders of an absolute path."""
 
 _ABSOLUTE = re.compile(r"(?:[A-Za-z]:[/\\]|/)[^\n]+")
 """An absolute path of Windows or Unix."""
@@ -165,7 +135,7 @@ class StoredFiles:
         def locate(name: str) -> str:
             return self._choose_file_or_copy(path_by_name[name], exact) if name in path_by_name else name
 
-        located = _replace_paths(settings, locate)
+        located = replace_paths(settings, locate)
         return _treat_arcs_as_edges(located) if self.arcs_are_edges else located
 
     def restore_original_paths(self, settings: Any) -> Any:
@@ -176,12 +146,12 @@ class StoredFiles:
         path_by_copy = {str(self.copy(path)): path for path in self.checksums}
         if not path_by_copy:
             return settings
-        restored = _replace_paths(settings, lambda path: path_by_copy.get(path, path))
+        restored = replace_paths(settings, lambda path: path_by_copy.get(path, path))
         return self.with_recorded_checksums(restored)
 
     def with_recorded_checksums(self, settings: Any) -> Any:
         """Return canonical settings with the recorded checksums of those files that only have other line ends."""
-        return _with_checksums(settings, self.recorded_checksum) if self.checksums else settings
+        return with_checksums(settings, self.recorded_checksum) if self.checksums else settings
 
     def find_recorded_path(self, path: str) -> str:
         """Return a path with the separators with which it was recorded; unchanged if it was not recorded."""
@@ -208,7 +178,7 @@ class StoredFiles:
                 unix_by_recorded[recorded] = unix_checksum
         if not unix_by_recorded:
             return settings
-        return _with_checksums(settings, lambda _, checksum: unix_by_recorded.get(checksum, checksum))
+        return with_checksums(settings, lambda _, checksum: unix_by_recorded.get(checksum, checksum))
 
     def intact(self, path: str) -> Path | None:
         """Return the copy of a file, or else the file itself, if it has the recorded content."""
@@ -297,142 +267,6 @@ def contents(paths: Iterable[str]) -> dict[str, bytes]:
     return {path: file.read_bytes() for path, file in files.items() if file.stat().st_size <= LIMIT}
 
 
-def collect_file_checksums(settings: Any) -> dict[str, str]:
-    """Return the checksums of the files in canonical settings, by path.
-
-    An object that reads a file has the keys `path` and `sha256` in its canonical form.
-
-    >>> collect_file_checksums({"network": [{"name": "file", "path": "a.csv", "sha256": "3fa9"}]})
-    {'a.csv': '3fa9'}
-    """
-    checksums: dict[str, str] = {}
-    values: Iterable[Any] = ()
-    if isinstance(settings, Mapping):
-        if "sha256" in settings:
-            checksums.update(_list_own_files(settings))
-        values = settings.values()
-    elif isinstance(settings, list | tuple):
-        values = settings
-    for value in values:
-        if not isinstance(value, str):  # most values are texts, and this test saves a call for each
-            checksums |= collect_file_checksums(value)
-    return checksums
-
-
-def line_end_variants(settings: Any) -> list[Any]:
-    """Return canonical settings as they are, and as they were if all files had the line ends of Unix or of Windows."""
-    unix_checksums: dict[str, str] = {}
-    windows_checksums: dict[str, str] = {}
-    for path in collect_file_checksums(settings):
-        unix_checksums[path], windows_checksums[path] = line_end_digests(Path(path).expanduser())
-    with_unix_line_ends = _with_checksums(settings, lambda path, _: unix_checksums[path])
-    with_windows_line_ends = _with_checksums(settings, lambda path, _: windows_checksums[path])
-    return [settings, with_unix_line_ends, with_windows_line_ends]
-
-
-def _with_checksums(settings: Any, replace: Callable[[str, str], str]) -> Any:
-    """Return canonical settings with other checksums. `replace` gets the path and the checksum of each file."""
-    if isinstance(settings, list):
-        return [_with_checksums(value, replace) for value in settings]
-    if not isinstance(settings, Mapping):
-        return settings
-    new = {key: _with_checksums(value, replace) for key, value in settings.items()}
-    checksums = [replace(path, checksum) for path, checksum in _list_own_files(settings)]
-    if checksums:
-        is_single_checksum = isinstance(settings["sha256"], str)
-        new["sha256"] = checksums[0] if is_single_checksum else checksums
-    return new
-
-
-def _list_own_files(part: Mapping[str, Any]) -> list[tuple[str, str]]:
-    """Return the path and the checksum of each file that an object reads itself, from its canonical form.
-
-    The main file is under "path", or under "prompts" for a language model. A domain can have more files, under
-    "profiles". The entry "sha256" is one checksum, or a list in the order of these files.
-    """
-    checksums: Any = part.get("sha256") or ()
-    if isinstance(checksums, str):
-        checksums = [checksums]
-    main_path = part.get("path", part.get("prompts"))
-    profile_paths = part.get("profiles") or ()
-    pairs = zip([main_path, *profile_paths], checksums, strict=False)
-    return [(path, checksum) for path, checksum in pairs if isinstance(path, str)]
-
-
-def with_relative_paths(content: Mapping[str, Any], folder: Path) -> Any:
-    """Return the content of a manifest or run file without the absolute paths of the user's files.
-
-    >>> with_relative_paths({"files": {"/data/mine.csv": "3fa9"}}, Path("/data/results"))
-    {'files': {'$FOLDER/../mine.csv': '3fa9'}}
-    >>> with_relative_paths({"files": {"/b/c.csv": "3fa9"}, "network": "file(path='/b/c.csv')"}, Path("/a"))["network"]
-    "file(path='$FOLDER/../b/c.csv')"
-    """
-    new_paths = {}
-    for path in _collect_paths(content):
-        if Path(path).parent == _STUDIES:
-            new_paths[path] = _PACKAGED + Path(path).name
-        elif Path(path).is_absolute() and os.path.normpath(path) == path:
-            with suppress(ValueError):  # on Windows, the file and the folder can be on different drives
-                new_paths[path] = HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
-    return renamed(content, new_paths)
-
-
-def with_absolute_paths(content: Mapping[str, Any], folder: Path) -> Any:
-    """Return the content of a manifest or run file with absolute paths. This reverses `with_relative_paths`."""
-    new_paths = {
-        path: os.path.normpath(folder.resolve() / path.removeprefix(HERE))
-        for path in _collect_paths(content)
-        if path.startswith(HERE)
-    }
-
-    # The files of accord's studies are taken from this installation. Earlier versions recorded them like the user's
-    # files, with a relative path into their own installation.
-    checksums = collect_file_checksums(content)
-    for path in _collect_paths(content):
-        packaged = str(_STUDIES / Path(path).name)
-        is_in_old_installation = path in new_paths and Path(path).parent.match("experiments/studies")
-        is_same_file = is_in_old_installation and has_checksum(packaged, checksums.get(path, ""))
-        if path.startswith(_PACKAGED) or is_same_file:
-            new_paths[path] = packaged
-    return renamed(content, new_paths)
-
-
-def _collect_paths(content: Mapping[str, Any]) -> set[str]:
-    """Return the paths of all files in the content of a manifest or run file."""
-    paths = [*collect_file_checksums(content), *content.get("files", ())]
-    return {path for path in paths if isinstance(path, str)}
-
-
-def renamed(content: Any, names: Mapping[str, str]) -> Any:
-    """Return JSON values in which new names replace old names in all texts."""
-    if not names:
-        return content
-    # A name can also occur in quotes, as `written` puts it into the text of a level.
-    new_by_old = {written(old): written(new) for old, new in names.items()}
-    new_by_old.update(names)
-    # Replace all names at once, because a new name can contain an old one. Longer names have priority.
-    longest_first = sorted(new_by_old, key=len, reverse=True)
-    pattern = re.compile("|".join(map(re.escape, longest_first)))
-
-    def rename_value(value: Any) -> Any:
-        if isinstance(value, str):
-            return pattern.sub(lambda match: new_by_old[match[0]], value)
-        if isinstance(value, Mapping):
-            return {rename_value(key): rename_value(entry) for key, entry in value.items()}
-        return [*map(rename_value, value)] if isinstance(value, list | tuple) else value
-
-    return rename_value(content)
-
-
-def without_folders(text: str) -> str:
-    """Return a text in which absolute paths have no folders.
-
-    >>> without_folders('File "/data/mine.py", line 3')
-    'File "mine.py", line 3'
-    """
-    return _FOLDERS.sub("", text)
-
-
 def _lacks_directions(settings: Any) -> bool:
     """Return whether canonical settings have a network file from a version that treated all arcs as edges.
 
@@ -443,49 +277,3 @@ def _lacks_directions(settings: Any) -> bool:
             return True
         settings = list(settings.values())
     return isinstance(settings, list | tuple) and any(map(_lacks_directions, settings))
-
-
-def _replace_paths(settings: Any, replace: Callable[[str], str]) -> Any:
-    """Return settings in which `replace` has been applied to each text that could be a path.
-
-    If nothing changes, the result is the same object, so that callers can test for a change with `is`.
-    """
-    if isinstance(settings, str):
-        return _replace_paths_in_text(settings, replace)
-    if isinstance(settings, Parameters):
-        fields = {field: getattr(settings, field) for field in type(settings).model_fields}
-        new_fields = _replace_paths(fields, replace)
-        changes = {field: value for field, value in new_fields.items() if value is not fields[field]}
-        return settings.but(**changes) if changes else settings
-    if isinstance(settings, Mapping):
-        entries = {key: _replace_paths(value, replace) for key, value in settings.items()}
-        return settings if all(entries[key] is settings[key] for key in settings) else entries
-    if isinstance(settings, list | tuple):
-        items = [_replace_paths(value, replace) for value in settings]
-        is_unchanged = all(new is old for new, old in zip(items, settings, strict=True))
-        return settings if is_unchanged else type(settings)(items)
-    return settings
-
-
-def _replace_paths_in_text(text: str, replace: Callable[[str], str]) -> Any:
-    """Replace a text that is a path, or the paths in a text such as "file(path=a.csv)" or "{0: file(path=a.csv)}".
-
-    A path becomes the new path. If a path inside the text changes, the result is the parsed text, as a mapping such as
-    {"name": "file", "path": "b.csv"}, which settings also accept. Texts with positional parameters stay unchanged.
-    """
-    new_text = replace(text)
-    if new_text != text or "(" not in text:
-        return new_text
-    try:
-        # a text in braces has a setting for each party
-        by_party = text_to_value(text) if text.startswith("{") else None
-        if isinstance(by_party, Mapping):
-            new_by_party = _replace_paths(by_party, replace)
-            return text if new_by_party is by_party else new_by_party
-        name, positional, keywords = parse_text_form(text)
-    except InputError:  # not the text form of an object
-        return text
-    new_keywords = _replace_paths(keywords, replace)
-    if positional or new_keywords is keywords:
-        return text
-    return {"name": name, **new_keywords}

@@ -10,7 +10,7 @@ from ...core.errors import shorten_text
 from ...models.deals.party_gains import GAINS_COLUMN, decode_gains
 from ...models.records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN
 from ...models.society.class_gains import is_class_column
-from ..designs.levels import make_repr_stable
+from ..designs.level_forms import make_repr_stable
 from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
 

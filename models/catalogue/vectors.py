@@ -31,13 +31,13 @@ from ..opinions.finality import has_own_steps
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.padding import Padding
+from ..opinions.scenario import AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
 from ..placements._search import find_worst_placement
 from ..records import PARTY_POSITION, TRAITOR_NODES, Column
 from ..seeds import Purpose
 from ..verdict import Judgement, Property, Status
-from .averaging import AveragingScenario
 
 __all__ = ["Vectors"]
 

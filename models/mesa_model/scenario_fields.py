@@ -14,10 +14,10 @@ from pydantic import AfterValidator, ConfigDict, TypeAdapter, ValidationError, W
 from pydantic.errors import PydanticUserError
 from typing_extensions import is_typeddict
 
-from ...core.catalogue import OWN
 from ...core.copies import make_field_with_default
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form, written
+from ...core.user_classes import OWN
 from ..scenario import Scenario
 from .constructor import ClassAddress
 

@@ -9,7 +9,7 @@ from ..declarations import Assumptions
 from ..parties.robustness import has_unequal_degrees
 
 if TYPE_CHECKING:
-    from ..catalogue.averaging import AveragingScenario
+    from .scenario import AveragingScenario
 
 __all__ = ["OpinionAssumptions"]
 

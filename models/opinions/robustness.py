@@ -10,7 +10,7 @@ from ..scenario import Scenario
 if TYPE_CHECKING:
     import pandas as pd
 
-    from ..catalogue.averaging import AveragingScenario
+    from .scenario import AveragingScenario
 
 __all__ = ["ALTERNATIVES"]
 

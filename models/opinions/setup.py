@@ -17,7 +17,7 @@ from ..seeds import UNUSED, Purpose, Seed, seed_global_numbers
 from .equal_weights import Weights, weights_of
 
 if TYPE_CHECKING:
-    from ..catalogue.averaging import AveragingScenario
+    from .scenario import AveragingScenario
 
 __all__ = ["Setting", "build_fixed_network_and_weights", "change_links", "draw_initial_settings"]
 

@@ -18,15 +18,12 @@ from typing import TYPE_CHECKING, Any, Final, NoReturn
 
 import numpy as np
 
-from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from .. import files
 from .choice import choose
-from .column_types import TYPES_LEFT_OUT, count_type_rows
-from .decimals import currency_of, has_two_readings, is_amount, is_error, with_points
+from .decimals import is_error
 from .decimals import is_number as is_number
 from .footnotes import LAST_ROWS, footnotes
-from .header import Known, format_row, further_headers, is_data, place_of_header
 from .separators import (
     COMMAS_IN_NAMES,
     DOUBTFUL_COMMAS,
@@ -38,19 +35,17 @@ from .separators import (
     stray_separator,
 )
 from .sources import refuse_other_formats, refuse_sheet, text_of
-from .thousands import columns_with_thousands, could_have_thousands, has_names, without_points
-from .totals import MOST_TOTALS, could_be_total, totals
 from .workbook import is_workbook, workbook_text
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["Sheet", "is_number"]
+__all__ = ["BLOCK", "LINE", "SAMPLE", "Sheet", "count_line_breaks", "is_number"]
 
-_SAMPLE: Final = 50  # number of lines that show the form of a file
+SAMPLE: Final = 50  # number of lines that show the form of a file
 # A large text is examined in pieces of this size, which fit into the processor's cache.
-_BLOCK: Final = 2**16
-_LINE: Final = re.compile(r"^[^\S\n]*+\S.*", re.MULTILINE)  # a line that is not blank
+BLOCK: Final = 2**16
+LINE: Final = re.compile(r"^[^\S\n]*+\S.*", re.MULTILINE)  # a line that is not blank
 # a line such as sep=; with which a file tells Excel its separator
 _NAMED_SEPARATOR: Final = re.compile(r'(?i)"?sep=([^\w"])"?[,;]*')
 
@@ -141,7 +136,7 @@ class Sheet:
 
     def _drop_footnotes(self) -> "Sheet":
         """Return the sheet without the footnotes below its table."""
-        last_lines = self.text[-_BLOCK:].rstrip().split("\n")[-LAST_ROWS:]
+        last_lines = self.text[-BLOCK:].rstrip().split("\n")[-LAST_ROWS:]
         n_footnotes, notes = footnotes([split(line, self.separator) for line in last_lines])
         footnote_text = "\n".join(last_lines[len(last_lines) - n_footnotes :])
         if not notes or _has_unpaired_quote(footnote_text):  # the lines can be the end of a long quoted entry
@@ -157,183 +152,8 @@ class Sheet:
         # mark, the lines are split one by one.
         if self.separator is not None and any(map(_has_unpaired_quote, lines)):
             with suppress(InputError):
-                return [[entry.strip() for entry in row] for _, row in islice(self.numbered_rows(), _SAMPLE)]
+                return [[entry.strip() for entry in row] for _, row in islice(self.numbered_rows(), SAMPLE)]
         return [split(line, self.separator) for line in lines]
-
-    def tidied(self, known: Known, *, has_header: bool = False) -> "Sheet":
-        """Return the sheet with only its header and its data. The notes name all rows that were left out.
-
-        These are titles, further header rows, and totals at the end. A header behind # becomes the first row. `known`
-        counts the usual names of columns in a row. With `has_header`, the table must have a header. Otherwise, only
-        usual names show a header behind #.
-        """
-        sheet = self._restore_commented_header(known, has_header)
-        first_rows = list(islice(sheet.numbered_rows(), _SAMPLE))
-        rows = _strip_entries(first_rows)
-        if not rows:
-            return replace(sheet, text="")
-
-        # A row spans several lines if an entry has line breaks. `numbered_rows` gives the number of the last one.
-        end_lines = [line for line, _ in first_rows]
-        start_lines = [line - _count_line_breaks(row) for line, row in first_rows]
-        if not any(sheet.rows[0]):  # rows of empty cells above the table are left out without a note
-            sheet = sheet._blank_lines(1, start_lines[0] - 1)
-        n_titles = place_of_header(rows, known)
-        if n_titles:
-            note = Caution(f"title left out: {format_row(rows[0])}", CautionKind.OMITTED_DATA)
-            sheet = sheet._blank_lines(1, start_lines[n_titles] - 1, note)
-
-        is_header_known = has_header or bool(known(rows[n_titles]))
-        below_header = rows[n_titles + 1 :]
-        line_after_header = end_lines[n_titles] + 1
-        n_further = further_headers(below_header) if is_header_known else 0  # rows with units or questions
-        n_type_rows = count_type_rows(below_header)  # rows that state the data type of each column
-        if n_type_rows > n_further:
-            note = Caution(f"{TYPES_LEFT_OUT}: {format_row(below_header[0])}", CautionKind.OMITTED_DATA)
-            first_data_line = start_lines[n_titles + 1 + n_type_rows]
-            sheet = sheet._blank_lines(line_after_header, first_data_line - 1, note)
-        elif n_further:
-            row_noun = "rows" if n_further > 1 else "row"
-            note = Caution(
-                f"{n_further} further header {row_noun} left out: {format_row(below_header[0])}",
-                CautionKind.OMITTED_DATA,
-            )
-            sheet = sheet._blank_lines(line_after_header, end_lines[n_titles + n_further], note)
-
-        # The points between thousands are removed twice. The first pass lets a total be compared with the right
-        # numbers. The second is needed because a row of means can have had the only decimal comma in its column.
-        sheet = sheet._remove_thousands_points(known, has_header)
-        sheet = sheet._drop_totals(is_header_known)
-        sheet = sheet._remove_thousands_points(known, has_header)
-        return sheet._note_doubtful_points()
-
-    def _restore_commented_header(self, count_usual_names: Known, has_header: bool) -> "Sheet":
-        """Return the sheet with its last comment as the first row, if this comment names the columns."""
-        if not self.comments or not self.rows:
-            return self
-        comment = self.comments[-1]
-        if not has_header and not comment.startswith("#"):
-            return self
-
-        first_row, *below = self.rows
-        if self.separator and comment.lstrip("# ").startswith(self.separator):
-            header_line = comment  # the first column has the name #
-        elif self.separator or comment[0] == "#":
-            header_line = comment.lstrip("#").strip()
-        else:
-            header_line = comment.lstrip("% ")
-        names = split(header_line, self.separator)
-        if len(names) != len(first_row) or is_data(names, self.rows):
-            return self
-
-        # The comment is the header if it has more usual names than the first row, or if a header is required and the
-        # first row is data.
-        first_is_data = (
-            has_header and below and is_data(first_row, below) and not count_usual_names(first_row)
-        )
-        if count_usual_names(names) <= count_usual_names(first_row) and not first_is_data:
-            return self
-
-        # The header goes into the blank line just above the first row.
-        first_line = _LINE.search(self.text)
-        offset = first_line.start() - 1 if first_line else 0
-        text = f"{self.text[:offset]}{header_line}{self.text[offset:]}"
-        return replace(self, text=text, had_comment_sign=True)
-
-    def _drop_totals(self, has_header: bool) -> "Sheet":
-        """Return the sheet without totals. A large table is read only if one of its last rows looks like one."""
-        if len(self.text) > _BLOCK:
-            last_lines = _LINE.findall(self.text[-_BLOCK:])[-MOST_TOTALS:]
-            last_rows = [split(line, self.separator) for line in last_lines]
-            if not any(row and could_be_total(row) for row in last_rows):
-                return self
-
-        numbered = list(self.numbered_rows())
-        rows = _strip_entries(numbered)
-        header_height = 1 if has_header or not is_data(rows[0], rows[1:_SAMPLE]) else 0
-        # With `sums_alone`, a last row of sums gets a note even if it has no name such as "total".
-        n_totals, note = totals(rows[header_height:], sums_alone=has_header)
-        if not n_totals:
-            return replace(self, notes=(*self.notes, note)) if note else self
-        last_data_line, _ = numbered[-1 - n_totals]
-        last_line, _ = numbered[-1]
-        return self._blank_lines(last_data_line + 1, last_line, note)
-
-    def _remove_thousands_points(self, count_usual_names: Known, has_header: bool) -> "Sheet":
-        """Return the sheet with 1500 in place of 1.500, if other columns show that decimals have commas."""
-        if not self.is_typed or len(self.rows) < 2:
-            return self
-        if not could_have_thousands(self.text, self.rows, self.separator):
-            return self
-
-        first_row, *below = self.rows
-        header_height = 1 if has_header or not is_data(first_row, below) else 0
-        if header_height:
-            n_unnamed = len(below[0]) - len(first_row)  # R writes no name above the names of the rows
-            header = [""] * n_unnamed + first_row
-        else:
-            header = [""] * len(first_row)
-
-        # Find the columns with names, whose points must stay. The first column usually has names, and an edge list has
-        # two such columns. In a matrix, the first row of data has the name of the second column.
-        first_name = below[0][0]
-        is_matrix = bool(first_name) and len(header) > 1 and header[1] == first_name
-        n_leading_names = 1 if has_header or is_matrix else 2
-        name_columns = []
-        for column, name in enumerate(header):
-            if has_names(name) or (column < n_leading_names and not count_usual_names([name])):
-                name_columns.append(column)
-        if len(header) - len(name_columns) < 2:  # one column must have the points, and another the commas
-            return self
-
-        numbered = list(self.numbered_rows())[header_height:]
-        rows = _strip_entries(numbered)
-        thousands_columns = columns_with_thousands(rows, name_columns, self.separator)
-        if not thousands_columns:
-            return self
-
-        lines = self.text.split("\n")
-        for end, row in numbered:
-            start = end - 1 - _count_line_breaks(row)  # `end` counts from 1, so the row is lines[start:end]
-            row_text = "\n".join(lines[start:end])
-            lines[start:end] = without_points(row_text, row, thousands_columns).split("\n")
-        entries = (row[thousands_columns[0]] for row in rows)
-        example = next(filter(has_two_readings, entries))  # an entry such as 1.500
-        note = f"{example} read as {example.replace('.', '')}, because other columns have decimal commas"
-        return replace(self, text="\n".join(lines), notes=(*self.notes, note))
-
-    def _note_doubtful_points(self) -> "Sheet":
-        """Add a note if a point could separate thousands.
-
-        Only files with semicolons get it, because they mostly come from countries that write thousands in this way.
-        """
-        if self.separator != ";":
-            return self
-        for column in range(min(map(len, self.rows), default=0)):
-            # A number has two readings if its point could separate decimals or thousands, as in 1.500.
-            amounts = filter(is_amount, (row[column] for row in self.rows))
-            punctuated = [amount for amount in amounts if "." in amount or "," in amount]
-            has_commas = any("," in amount for amount in punctuated)
-            if not punctuated or has_commas or not all(map(has_two_readings, punctuated)):
-                continue
-
-            # The first rows leave a doubt, so look at the whole column.
-            all_entries = {row[column] for _, row in self.numbered_rows() if column < len(row)}
-            with_point = (entry for entry in all_entries if "." in entry)
-            if all(map(has_two_readings, filter(is_amount, with_point))):
-                # `with_points` rewrites the numbers of a column as Python writes them. See what becomes of one.
-                example = punctuated[0]
-                number, *_ = with_points([example, *all_entries])
-                if "." in number and not currency_of(number):
-                    note = f"{example} read as {float(number):g}; remove points that separate thousands"
-                    return replace(self, notes=(*self.notes, note))
-        return self
-
-    def _blank_lines(self, first: int, last: int, *notes: str) -> "Sheet":
-        """Return the sheet in which the lines `first` to `last`, counted from 1, are blank, with further notes."""
-        lines = self.text.split("\n", last)
-        lines[first - 1 : last] = [""] * (last - first + 1)
-        return replace(self, text="\n".join(lines), notes=(*self.notes, *notes))
 
     def chosen(self, where: str, header: list[str] | None, *, drop: bool = False) -> "Sheet":
         """Return the sheet with the rows for which a condition is true. With `drop`, it lacks the condition's columns.
@@ -355,7 +175,7 @@ class Sheet:
         lines = [""] * len(old_lines)
         for index, row in kept_rows.items():
             end, original_row = numbered[index]
-            start = end - 1 - _count_line_breaks(original_row)
+            start = end - 1 - count_line_breaks(original_row)
             lines[start:end] = old_lines[start:end]
             if drop or row != original_row:
                 entries = [entry for column, entry in enumerate(row) if column not in dropped_columns]
@@ -388,12 +208,12 @@ class Sheet:
     @cached_property
     def height(self) -> int:
         """Number of rows that are not blank."""
-        return sum(1 for _ in _LINE.finditer(self.text))
+        return sum(1 for _ in LINE.finditer(self.text))
 
     @property
     def _second_row_offset(self) -> int:
         """The index of the first character after the line of the first row."""
-        first = _LINE.search(self.text)
+        first = LINE.search(self.text)
         return first.end() + 1 if first else 0
 
     def numbered_rows(self) -> Iterator[tuple[int, list[str]]]:
@@ -506,7 +326,7 @@ def _read_comments(text: str, separator: str) -> tuple[list[str], str, int]:
     """
     comments = []
     end = 0
-    for match in _LINE.finditer(text):
+    for match in LINE.finditer(text):
         line = match.group().strip()
         separator_line = None if separator else _NAMED_SEPARATOR.fullmatch(match.group().strip(" "))
         first_entry, *_ = re.split("[,;|\t]", line, maxsplit=1)
@@ -563,7 +383,8 @@ def _has_unpaired_quote(text: str) -> bool:
     return text.count('"') % 2 == 1
 
 
-def _count_line_breaks(row: list[str]) -> int:
+def count_line_breaks(row: list[str]) -> int:
+    """Return the number of line breaks inside the entries of a row."""
     return "".join(row).count("\n")
 
 
@@ -573,17 +394,12 @@ def _cut_ending(line: str, reversed_ending: re.Pattern[str]) -> str:
     return line[: len(line) - match.end()] if match else line
 
 
-def _strip_entries(numbered: list[tuple[int, list[str]]]) -> list[list[str]]:
-    """Return numbered rows without their numbers, and without blanks around their entries."""
-    return [[entry.strip() for entry in row] for _, row in numbered]
-
-
 def _count_empty_last_entries(row: list[str]) -> int:
     return next(count for count, entry in enumerate(reversed(row)) if entry)
 
 
 def _list_first_lines(text: str) -> list[str]:
-    return [match.group() for match in islice(_LINE.finditer(text), _SAMPLE)]
+    return [match.group() for match in islice(LINE.finditer(text), SAMPLE)]
 
 
 def _has_content(file: Path, data: bytes) -> bool:
@@ -602,9 +418,9 @@ def _has_signs(data: bytes) -> bool:
     if b"+" in data or re.match(rb"0\d", data):
         return True
     codes = np.frombuffer(data, dtype=np.uint8)
-    for start in range(0, len(data), _BLOCK):
+    for start in range(0, len(data), BLOCK):
         # The three arrays are shifted against each other, so equal indices give three consecutive characters.
-        before, here, after = (codes[start + shift :][:_BLOCK] for shift in range(3))
+        before, here, after = (codes[start + shift :][:BLOCK] for shift in range(3))
         # A zero is unneeded if a digit follows it, and no digit, point or slash precedes it. In ASCII, these are the
         # characters from . to 9. Subtraction of bytes wraps around, so one comparison tests both ends of a range.
         could_begin_number = (before[: len(after)] - np.uint8(ord("."))) > (ord("9") - ord("."))

@@ -18,6 +18,7 @@ from .header import format_row, further_headers, has_words_above_numbers, is_dat
 from .sheet import Sheet
 from .sources import SUFFIXES
 from .spelling import notes_on_spelling
+from .tidying import tidy_sheet
 from .totals import totals
 
 if TYPE_CHECKING:
@@ -95,8 +96,9 @@ class Spreadsheet:
         def count_known(row: Sequence[str]) -> int:
             return sum(_cut_suffix(name).lower() in known_in_lower_case for name in row)
 
-        # `Sheet` splits the file into entries, and `tidied` leaves out titles, further header rows and totals.
-        content = Sheet.of(file, sheet, has_header=True, most=most).tidied(count_known, has_header=True)
+        # `Sheet` splits the file into entries, and `tidy_sheet` leaves out titles, further header rows and totals.
+        content = Sheet.of(file, sheet, has_header=True, most=most)
+        content = tidy_sheet(content, count_known, has_header=True)
         numbered_rows = [(line, [entry.strip() for entry in row]) for line, row in content.numbered_rows()]
         header_line, names = numbered_rows.pop(0) if numbered_rows else (1, [])
         lines = [line for line, _ in numbered_rows]

@@ -5,7 +5,7 @@ import mesa
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.questions.response import mark_refuted_runs
+from accord.analysis.questions.conditions import mark_refuted_runs
 from accord.analysis.runs.cautions import list_caption_cautions
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")

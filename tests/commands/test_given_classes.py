@@ -21,8 +21,8 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.python_line import write_python
 from accord.analysis.browser.reopening import reopened
 from accord.analysis.browser.small_sweep import SmallSweep
-from accord.core.catalogue import OWN
 from accord.core.errors import InputError
+from accord.core.user_classes import OWN
 from accord.experiments import bundle, compare, read_run, resume, write_run
 from accord.experiments.folders.store import Store
 from accord.experiments.user_code.loading import load_model

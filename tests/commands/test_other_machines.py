@@ -18,7 +18,7 @@ import pytest
 from accord import sweep
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.reports.explaining import Text
-from accord.core.catalogue import OWN
+from accord.core.user_classes import OWN
 from accord.experiments import Result, bundle, compare, merge, read_run, resume, verify, write_run
 from accord.experiments.folders.manifest import manifest_text
 from accord.experiments.maintenance.contents import besides_results

@@ -5,11 +5,11 @@ from pathlib import Path
 import numpy as np
 import pytest
 from accord.experiments import sweep
-from accord.experiments.designs.levels import compute_object_checksum
 from accord.experiments.folders import shards
 from accord.experiments.folders.identities import difference
 from accord.experiments.folders.manifest import read_manifest_and_layout
 from accord.experiments.maintenance import verifying
+from accord.experiments.user_code.level_contents import compute_object_checksum
 from accord.models import Averaging
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")

@@ -9,8 +9,8 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.agents import Rule
-from accord.core.catalogue import OWN
 from accord.core.parameters import has_own_code
+from accord.core.user_classes import OWN
 from accord.experiments import sweep
 from accord.experiments.user_code.loading import load_model
 from accord.experiments.user_code.own_parts import import_classes_and_rename_levels

@@ -16,9 +16,9 @@ from typing import Any, ClassVar, Self
 
 from pydantic import Field, field_validator, model_validator
 
-from ....core.catalogue import GUESTS, OWN
 from ....core.errors import InputError, UnknownNameError, optional, shorten_text
 from ....core.parameters import list_changed_parameters
+from ....core.user_classes import GUESTS, OWN
 from ..view import Act, SessionResult, View
 from . import Tactic
 

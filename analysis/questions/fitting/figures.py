@@ -14,7 +14,7 @@ from matplotlib.patches import Patch
 from matplotlib.ticker import LogLocator, MaxNLocator, NullFormatter, StrMethodFormatter
 from numpy.typing import NDArray
 
-from ....experiments.designs.levels import level_to_label
+from ....experiments.designs.level_forms import level_to_label
 from ...labels import heading, number, shortened
 from ...styles.lettering import keep_as_text
 from ...styles.style import BLACK, BLUE, COLUMN, GREY, PAGE, VERMILION, Page, style

@@ -19,7 +19,7 @@ import pandas as pd
 
 from ....core.cautions import Caution, CautionKind
 from ....core.errors import InputError, UnknownNameError, quote_value, shorten_text
-from ....experiments.designs.levels import level_to_label
+from ....experiments.designs.level_forms import level_to_label
 from ....experiments.designs.tables import parts_of_table
 from ....models.files import use_encoding
 from ....models.spreadsheets import checked_table

@@ -9,7 +9,7 @@ import numpy as np
 from ....core.errors import InputError, quote_value
 from ....core.shell import format_shell_command
 from ....experiments.designs.design import Design, paired
-from ....experiments.designs.levels import level_to_label
+from ....experiments.designs.level_forms import level_to_label
 from ....experiments.designs.rounding import round_sample
 from ....models.agreement import AgreementModel
 from ..ranges import Range, ranges_of

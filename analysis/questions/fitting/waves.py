@@ -25,8 +25,8 @@ from ....experiments.folders.identities import describe_identity_difference
 from ....experiments.folders.manifest import read_manifest_and_layout
 from ....experiments.folders.separators import unify_paths
 from ....experiments.result import Result
+from ....experiments.user_code.file_checksums import line_end_variants
 from ....experiments.user_code.origins import list_edited_user_code_names
-from ....experiments.user_code.stored_files import line_end_variants
 from ....models.agreement import AgreementModel
 from ..repeated_sweeps import round_seed
 from ..tally import describe_tally, has_gaps

@@ -10,6 +10,7 @@ from ....core.errors import InputError
 from ...spreadsheets.decimals import is_amount
 from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet
+from ...spreadsheets.tidying import tidy_sheet
 from .header import could_be_link, usual_names
 from .matrix_gaps import fill_diagonal
 
@@ -41,7 +42,7 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
         tidy = whole
     else:
         whole = _pad_header(fill_diagonal(whole))
-        tidy = _restore_last_links(whole.tidied(count_column_names), whole)
+        tidy = _restore_last_links(tidy_sheet(whole, count_column_names), whole)
     if not tidy.rows:
         raise InputError(f"{file}: the file has no edges; add at least one")
     return tidy

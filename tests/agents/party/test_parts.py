@@ -13,7 +13,7 @@ from accord.__main__ import main
 from accord.agents import InputError
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.model_page import ModelPage
-from accord.core.catalogue import OWN
+from accord.core.user_classes import OWN
 from accord.models import Averaging, Generals, Market, Servers, Treaty, Vectors
 from accord.models.catalogue import models
 

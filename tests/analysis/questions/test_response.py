@@ -4,13 +4,12 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import sweep
+from accord.analysis.questions.conditions import success_of, successes
 from accord.analysis.questions.response import (
     Response,
     check_response,
     needed_record,
     statistic_values,
-    success_of,
-    successes,
     with_steps,
 )
 from accord.core.errors import InputError

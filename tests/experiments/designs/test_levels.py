@@ -8,7 +8,8 @@ import pandas as pd
 import pytest
 from accord.agents.opinions.rules.w_msr import WMSR
 from accord.core.errors import InputError
-from accord.experiments.designs.levels import expand_levels, level_to_label, read_levels
+from accord.experiments.designs.level_forms import level_to_label
+from accord.experiments.designs.levels import expand_levels, read_levels
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,8 @@
 
 import accord
 import pytest
-from accord.analysis.questions.response import Response, successes
+from accord.analysis.questions.conditions import successes
+from accord.analysis.questions.response import Response
 from accord.experiments.frames.estimates import estimates
 from accord.models import Negotiation
 

@@ -14,7 +14,7 @@ from accord.experiments import Result, bundle, merge, resume, sweep, verify
 from accord.experiments.folders import store
 from accord.experiments.folders.journal import read_journal
 from accord.experiments.folders.manifest import read_manifest_and_layout, write_manifest
-from accord.experiments.maintenance import verifying
+from accord.experiments.maintenance import mending, verifying
 
 from ...systems import abandon_store
 
@@ -299,7 +299,7 @@ def test_intact_shards_and_entries_remain(walk: Any, tmp_path: Path, monkeypatch
     journal.write_bytes(content)
     kept = (tmp_path / "runs-00001.parquet").read_bytes()
     assert [each.file for each in verify(tmp_path)] == ["steps-00000.parquet", "journal-00002"]
-    verifying.mend(tmp_path, *read_manifest_and_layout(tmp_path))
+    mending.mend(tmp_path, *read_manifest_and_layout(tmp_path))
     assert verify(tmp_path) == []
     assert (tmp_path / "runs-00001.parquet").read_bytes() == kept
     assert len(list(read_journal(journal))) == 1
@@ -317,5 +317,5 @@ def test_a_journal_replaces_a_damaged_shard_that_was_made_from_it(
     runs = sweep(walk, {"drift": range(3)}, out=tmp_path).runs
     (tmp_path / "journal-00000").write_bytes(journal)
     (tmp_path / "runs-00000.parquet").write_bytes(b"")
-    verifying.mend(tmp_path, *read_manifest_and_layout(tmp_path))
+    mending.mend(tmp_path, *read_manifest_and_layout(tmp_path))
     assert Result.open(tmp_path).runs.equals(runs)

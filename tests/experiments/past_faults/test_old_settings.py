@@ -13,7 +13,7 @@ from pathlib import Path
 import mesa
 import pytest
 from accord import InputError, Result, sweep
-from accord.experiments.designs.levels import level_to_json
+from accord.experiments.designs.level_forms import level_to_json
 from accord.experiments.past_faults.corrections import CORRECTIONS
 from accord.models.mesa_bridge.versions import MesaScenario
 

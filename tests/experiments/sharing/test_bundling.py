@@ -10,8 +10,8 @@ from zipfile import ZipFile
 
 import pyarrow.parquet as pq
 import pytest
-from accord.core.catalogue import OWN
 from accord.core.errors import InputError
+from accord.core.user_classes import OWN
 from accord.experiments import Result, bundle, read_run, resume, sweep, verify, write_run
 from accord.experiments.folders.store import Store
 from accord.experiments.sharing import bundling as module

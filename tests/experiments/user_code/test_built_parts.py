@@ -7,8 +7,8 @@ from accord import Result, resume, sweep
 from accord.analysis.browser.reopening import reopened
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
-from accord.core.catalogue import OWN
 from accord.core.errors import SettingWarning
+from accord.core.user_classes import OWN
 from accord.experiments import VersionWarning
 from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models import Averaging

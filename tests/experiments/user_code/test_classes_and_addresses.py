@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from accord import explore, resume, sweep
-from accord.core.catalogue import OWN
+from accord.core.user_classes import OWN
 from accord.experiments.user_code.loading import imported
 from accord.models import Averaging, Market
 

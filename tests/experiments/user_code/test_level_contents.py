@@ -18,7 +18,8 @@ import numpy as np
 import pytest
 from accord.agents import InputError, Integer, Profile, SettingWarning, Space
 from accord.experiments import Result, sweep
-from accord.experiments.designs.levels import expand_levels, level_to_json, levels_to_labels
+from accord.experiments.designs.level_forms import level_to_json, levels_to_labels
+from accord.experiments.designs.levels import expand_levels
 from accord.experiments.user_code.level_contents import compute_object_checksum
 from accord.experiments.user_code.read_values import ReadValues
 from accord.models import Averaging, Bargain

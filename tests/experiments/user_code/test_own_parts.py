@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from accord.__main__ import main
 from accord.agents.opinions.rules import rules
-from accord.core.catalogue import OWN
 from accord.core.errors import InputError
+from accord.core.user_classes import OWN
 from accord.experiments import Result, read_run, read_study, resume, sweep, write_run
 from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models import Averaging, Generals

@@ -17,7 +17,8 @@ from accord.core.errors import InputError
 from accord.experiments import Result, read_run, resume, sweep, write_run
 from accord.experiments.folders.store import Store
 from accord.experiments.user_code import stored_files as module
-from accord.experiments.user_code.stored_files import StoredFiles, collect_file_checksums
+from accord.experiments.user_code.file_checksums import collect_file_checksums
+from accord.experiments.user_code.stored_files import StoredFiles
 from accord.models import Generals
 
 RING = "source,target\n" + "".join(f"{node},{(node + 1) % 8}\n" for node in range(8))

@@ -2,7 +2,7 @@ from pathlib import Path
 
 import pytest
 from accord.core.errors import InputError
-from accord.models.spreadsheets.sheet import _BLOCK, Sheet, _has_signs, is_number
+from accord.models.spreadsheets.sheet import BLOCK, Sheet, _has_signs, is_number
 
 
 def sheet(folder: Path, text: str) -> Sheet:
@@ -46,7 +46,7 @@ def test_one_line_with_other_blanks(tmp_path: Path, odd: str) -> None:
 
 
 def test_an_unneeded_zero_is_found_everywhere() -> None:
-    for length in range(_BLOCK - 4, _BLOCK + 4):
+    for length in range(BLOCK - 4, BLOCK + 4):
         assert _has_signs(b"1" * length + b" 07")
         assert not _has_signs(b"1" * length + b" 0 70 7.05")
     assert _has_signs(b"07 1")

@@ -1,0 +1,41 @@
+"""Folders of version 0.11.0 continue, although the classes of their levels are now in other modules."""
+
+import tarfile
+from functools import partial
+from pathlib import Path
+
+import pytest
+from accord import Result, Says, Society, sweep
+from accord.core.parameters import get_public_name
+from accord.models import Averaging
+
+LEVELS = {
+    "says": [Says(price=(0, 7)), Says(price=(1, 3), vote=["yes", "no"])],
+    "scenarios": [Averaging.Scenario(traitors=1), partial(Averaging.Scenario, traitors=2)],
+    "classes": [Says, Society, Averaging.Scenario],
+}
+
+
+def run_sweep(name, replicates):
+    return sweep("gossip.py:Gossip", setting=LEVELS[name], max_steps=2, replicates=replicates, out=name)
+
+
+@pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
+@pytest.mark.parametrize("name", LEVELS)
+def test_a_released_folder_grows(name, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with tarfile.open(Path(__file__).with_name("released_0110_moved.tar.xz")) as archive:
+        for member in filter(tarfile.TarInfo.isfile, archive):
+            Path(member.name).parent.mkdir(exist_ok=True, parents=True)
+            Path(member.name).write_bytes(archive.extractfile(member).read())
+    labels = Result(name).runs["setting"].tolist()
+
+    grown = run_sweep(name, replicates=2)
+
+    assert sorted(grown.runs["setting"]) == sorted(labels * 2)
+    assert not grown.cautions
+
+
+def test_moved_classes_keep_their_public_names():
+    assert get_public_name(Society) == "society"
+    assert get_public_name(Averaging.Scenario) == "averaging-scenario"
