@@ -99,6 +99,8 @@ def _require_edges(sheet: Sheet, header: list[str] | None) -> None:
 def _columns(sheet: Sheet, header: list[str] | None, guess: tuple[int, int], asked: Asked) -> Columns:
     """Return the columns of a table. Those that could have the ends keep names such as 007."""
     width = len(header or sheet.rows[0])
+    if max(guess) >= width and not asked.ends:
+        raise InputError(f"{sheet.file}: only one column has nodes; write each edge as 'source,target'")
     padded = {
         place for row in sheet.rows for place, entry in enumerate(row[:width]) if entry[:1] == "0" != entry
     }

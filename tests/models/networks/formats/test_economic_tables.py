@@ -4,6 +4,7 @@ import networkx as nx
 import pandas as pd
 import pytest
 from accord import InputError
+from accord.core.errors import SettingWarning
 from accord.models.networks import network
 
 LOANS = [[0, 5, 2, 2, 3], [4, 0, 1, 2, 2], [5, 4, 0, 3, 1], [2, 4, 3, 0, 5], [1, 2, 2, 4, 0]]
@@ -62,3 +63,18 @@ def test_nodes_can_be_called_buyer_and_seller(tmp_path, text):
     path = tmp_path / "roles.csv"
     path.write_text(text.replace("|", "\n"))
     assert sorted(network(path).labels) == ["bank", "buyer", "seller"]
+
+
+def test_a_matrix_whose_first_row_pandas_took_for_the_header_warns(tmp_path):
+    path = tmp_path / "links.csv"
+    path.write_text("0,1,1,1\n1,0,1,1\n1,0,0,1\n1,1,1,0\n")
+    with pytest.warns(SettingWarning, match="header=None"):
+        network(pd.read_csv(path))
+    assert len(network(pd.read_csv(path, header=None)).to_networkx()) == 4
+
+
+def test_an_index_with_one_column_is_refused(tmp_path):
+    path = tmp_path / "links.csv"
+    path.write_text(",0\n0,\n")
+    with pytest.raises(InputError, match="only one column has nodes"):
+        network(path)
