@@ -40,7 +40,8 @@ class Server(Host):
     opinion : float
         Its input, until it decides. In a mechanism, this is the observed price for a witness, and otherwise a guess.
     decision : number or None
-        The value that it has decided, if any.
+        The value that it has decided, if any. For a built-in server of `PriceLedger`, this is the price that it has
+        recorded for the first deal.
     f : int
         The number of traitors that it should tolerate.
     is_witness : bool

@@ -22,7 +22,7 @@ from .model_types import PartyModel
 if TYPE_CHECKING:
     from .stage import Stage
 
-__all__ = ["Acting", "Mail", "Said", "Shown"]
+__all__ = ["Acting", "Mail", "Said", "Shown", "ShownUnlessSet"]
 
 _T = TypeVar("_T")
 
@@ -66,6 +66,13 @@ class Shown(property, Generic[_T]):
     def __set__(self, party: "Acting", value: object) -> None:
         if not (party._acts or party._is_plain):
             raise AttributeError(f"{self._name} shows the state of the model, and cannot be changed")
+        party.__dict__[self._name] = value
+
+
+class ShownUnlessSet(Shown[_T]):
+    """A property that reads the model, until any code gives the party its own attribute with this name."""
+
+    def __set__(self, party: "Acting", value: object) -> None:
         party.__dict__[self._name] = value
 
 
