@@ -80,7 +80,8 @@ def draw_plot(ax: Axes, plot: Plot) -> None:
         else:
             columns = 1
         place: dict[str, Any] = {"loc": "upper center", "bbox_to_anchor": (0.5, 0), "borderaxespad": below}
-        smaller = min(1, 1.5 / max(mark.size for mark in marks))
+        largest = max((mark.size for mark in marks if mark.kind not in _DASHES), default=1)
+        smaller = min(1, 1.5 / largest)
         ax.legend(key.values(), key, ncols=columns, columnspacing=1, markerscale=smaller, **place)
 
 
@@ -90,7 +91,8 @@ def _draw(ax: Axes, mark: Mark) -> None:
     if kind in _DASHES:
         look |= {"linestyle": _DASHES[kind], "linewidth": 1.4 * mark.size}
         if mark.arrows_to is None:
-            ax.plot(x, y, **look)
+            # by default, a line juts out by half of its width, which would close the gap between two wide ones
+            ax.plot(x, y, solid_capstyle="butt", **look)
         else:
             _arrows(ax, mark.xy.reshape(-1, 3, 2)[:, :2], mark.arrows_to, look)
     elif kind in ("band", "box"):

@@ -14,6 +14,7 @@ PICTURES = {  # by file name: the page, and the title of the only view to show, 
     "browser-generals": (str(named("three-generals").side.address.at(6)), ""),
     "browser-sender": (str(named("two-faced-sender").side.address.at(0)), ""),
     "browser-disks": ("/?model=disks&keys=1000&traitors=2&conduct=stale&step=36", "Merkle proof"),
+    "haggling": (str(named("bluffing-neighbours").side.address.at(12)), "Who deals with whom"),
 }
 MOST = 300_000  # largest size of a picture in bytes
 

@@ -20,7 +20,8 @@ if TYPE_CHECKING:
 __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "diagrams", "is_model", "main_diagrams"]
 
 
-_SHARED = ("dealings", "incidents", "plots", "shares", "sketch", "traced_run")  # files without a diagram
+# the files without a diagram
+_SHARED = ("concession_bars", "dealings", "incidents", "plots", "shares", "sketch", "traced_run")
 diagrams: Catalogue[Diagram] = Catalogue(__name__, "diagram", unlisted=_SHARED)
 
 

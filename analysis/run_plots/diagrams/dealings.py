@@ -1,5 +1,6 @@
 """What the diagrams of deals on a network share: the parties, their links, and the terms on the links."""
 
+from collections.abc import Mapping
 from itertools import cycle
 from typing import TYPE_CHECKING, Any
 
@@ -14,7 +15,16 @@ if TYPE_CHECKING:
     from ....models.catalogue.matching import Matching
     from ....models.catalogue.negotiation import Negotiation
 
-__all__ = ["KINDS", "PARTIES", "TERMS", "UNUSED", "has_sessions_on_links", "is_small", "on_network"]
+__all__ = [
+    "KINDS",
+    "PARTIES",
+    "TERMS",
+    "UNUSED",
+    "find_acceptable_outcomes",
+    "has_sessions_on_links",
+    "is_small",
+    "on_network",
+]
 
 _NODES, _EDGES = 500, 3_000  # largest network that is drawn
 TERMS = 40  # largest number of lines for the terms of all deals
@@ -42,6 +52,11 @@ def has_sessions_on_links(model: "Negotiation") -> bool:
     return model.network.n > 2 and all(len(table.nodes) == 2 for table in model.tables)
 
 
+def find_acceptable_outcomes(profiles: Any) -> Any:
+    """Return whether each outcome is at least as good as no deal for all these parties."""
+    return np.all([profile.utilities >= profile.reservation - 1e-9 for profile in profiles], axis=0)
+
+
 def on_network(
     model: "Market | Matching | Negotiation",
     title: str,
@@ -64,17 +79,39 @@ def on_network(
     ]
     roles = np.array(model.node_roles or [""] * n)
     names = [shortened(model.label(node), 16) for node in range(n) if n <= NAMED]
-    names = [f"{name}\n{text}" for name, text in zip(names, below, strict=True)] if below else names
+    if names and below:
+        names = [f"{name}\n{text}" if text else name for name, text in zip(names, below, strict=True)]
     for role, shape in zip(sorted({*roles.tolist()}), cycle(_SHAPES)):
         nodes = np.flatnonzero(roles == role).tolist()
         own = [names[node] for node in nodes if names]
         marks.append(Mark(shape, role.capitalize(), GREY, where[nodes], own, size, "around"))
     marks += [
-        mark_traitors(where[model.traitors], size),
+        *_mark_lies(model, where, size, notes),
         Mark("text", "", "", [place for place, _ in terms], [text for _, text in terms], side="on"),
     ]
-    if len(notes) <= _LIARS:
-        for node, note in notes.items():
-            marks.append(mark_traitors(where[node], size, f"{name_in_role(model, node)} {note}"))
     x, y = Axis.around("", where[:, 0], 0.16, 0.16), Axis.around("", where[:, 1], 0.1)
     return Plot(title, x, y, marks, nodes=where)
+
+
+def _mark_lies(
+    model: "Market | Matching | Negotiation", where: Any, size: float, notes: Mapping[int, str]
+) -> list[Mark]:
+    """Return the rings of the traitors. Those with the same note share one entry in the key."""
+    liars_by_note: dict[str, list[int]] = {}
+    for node, note in sorted(notes.items()):
+        liars_by_note.setdefault(note, []).append(node)
+    if len(liars_by_note) > _LIARS:
+        return [mark_traitors(where[model.traitors], size)]
+
+    others = [node for node in model.traitors.tolist() if node not in notes]
+    marks = [mark_traitors(where[others], size)]
+    for note, nodes in liars_by_note.items():
+        if len(nodes) == len(model.traitors):
+            who = "Traitor"
+        elif len(nodes) == 1:
+            who = name_in_role(model, nodes[0])
+        else:
+            labels = ", ".join(model.label(node) for node in nodes)
+            who = f"Each of {shortened(labels, 20)}"
+        marks.append(mark_traitors(where[nodes], size, f"{who} {note}"))
+    return marks

@@ -18,7 +18,7 @@ from ....models.deals.deal import Ending
 from ...labels import number, shortened
 from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import diagram
-from .dealings import has_sessions_on_links
+from .dealings import find_acceptable_outcomes, has_sessions_on_links
 from .plots import Axis, Mark, Plot, name_in_role, names_of, some
 
 if TYPE_CHECKING:
@@ -111,7 +111,7 @@ def offers(model: "Negotiation") -> list[Plot]:
         value = float(scale[table.deal.outcome])
         marks.append(_mark_deal(table, [(table.deal.round + 1, value)]))
         detail = f" at {number(value, short=True)}" if is_one_number else ""
-    elif not _find_acceptable_outcomes(table.bargain.profiles).any():
+    elif not find_acceptable_outcomes(table.bargain.profiles).any():
         detail = ". No offer could suit all"
 
     offers_plot = Plot(
@@ -169,17 +169,12 @@ def _mark_deal(table: Table, points: Any) -> Mark:
     return Mark("star", "Deal", YELLOW, points)
 
 
-def _find_acceptable_outcomes(profiles: Any) -> Any:
-    """Return whether each outcome is at least as good as no deal for all these parties."""
-    return np.all([profile.utilities >= profile.reservation - 1e-9 for profile in profiles], axis=0)
-
-
 def _mark_zone(
     table: Table, scale: Any, step_range: tuple[float, float], *, is_one_number: bool
 ) -> Iterator[Mark]:
     """Yield the bands of the zone of agreement in the latest round."""
     profiles = [table.in_round(profile, table.latest) for profile in table.bargain.profiles]
-    is_in_zone = _find_acceptable_outcomes(profiles)
+    is_in_zone = find_acceptable_outcomes(profiles)
     name = "Zone of agreement"
     reservations = [profile.reservation for profile in profiles]
     if reservations != table.bargain.disagreement.tolist():  # the zone has moved since the start

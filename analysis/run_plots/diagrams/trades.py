@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from ....models.deals.deal import Ending
-from ...labels import plural
+from ...labels import number, plural
 from ...styles.node_link import layout
 from . import diagram
 from .dealings import KINDS, UNUSED, is_small, on_network
@@ -23,7 +23,7 @@ def _fits(model: "Market") -> bool:
 
 @diagram("Who trades with whom", model="market", fits=_fits, place=1)
 def trades(model: "Market") -> Plot:
-    """Thick links show all deals so far. A link is dashed if at least one of its deals was broken."""
+    """Thick links show all deals so far, dashed if one was broken. Signed numbers are losses, and traitors' gains."""
     links = np.column_stack(model.network.edge_list[:2]).tolist()
     kinds = {tuple(sorted(link)): UNUSED for link in links}
     for ending in (Ending.AGREED, Ending.BREACHED):
@@ -31,5 +31,20 @@ def trades(model: "Market") -> Plot:
 
     ends = np.array(list(kinds), dtype=np.intp).reshape(-1, 2)
     kept = len(model.deals) - model.breached
-    title = f"Period {model.clock}: {plural(kept, 'deal')} kept, {model.breached:,} broken"
-    return on_network(model, title, layout(model.network), ends, list(kinds.values()), terms=[], notes={})
+    title = f"After {plural(model.clock, 'period')}: {plural(kept, 'deal')} kept, {model.breached:,} broken"
+    where = layout(model.network)
+    gains = _describe_gains(model)
+    return on_network(model, title, where, ends, list(kinds.values()), terms=[], notes={}, below=gains)
+
+
+def _describe_gains(model: "Market") -> list[str]:
+    """Return a text for each trader. It is empty unless the trader has made a loss, or is a traitor with a gain."""
+    texts = []
+    for node, gain in enumerate(model.gains().round(9).tolist()):
+        if gain < 0:
+            texts.append(f"\N{MINUS SIGN}{number(-gain, short=True)}")
+        elif gain > 0 and node in model.traitors:
+            texts.append(f"+{number(gain, short=True)}")
+        else:
+            texts.append("")
+    return texts

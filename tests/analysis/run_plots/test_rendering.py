@@ -49,3 +49,11 @@ def test_the_tip_of_an_arrow_is_at_the_edge_of_its_dot() -> None:
     ax = Figure().add_subplot()
     draw_plot(ax, Plot("", Axis(""), Axis(""), marks))
     assert ax.patches[0].shrinkB == ax.collections[0].get_sizes()[0] ** 0.5 / 2
+
+
+def test_a_wide_line_ends_at_its_point_and_does_not_shrink_the_symbols_of_the_key() -> None:
+    marks = [Mark("line", "Bar", "red", [(0, 0), (1, 1)], size=5), Mark("dot", "Party", "red", (1, 1))]
+    ax = Figure().add_subplot()
+    draw_plot(ax, Plot("", Axis(""), Axis(""), marks))
+    assert ax.lines[0].get_solid_capstyle() == "butt"
+    assert ax.get_legend().markerscale == 1

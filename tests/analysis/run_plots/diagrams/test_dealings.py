@@ -99,3 +99,13 @@ def test_roles_have_shapes_and_columns_and_no_honest_party_is_called_a_liar() ->
     }
     assert nodes == {"Candidate": ("dot", ["2", "3", "4", "5"], {0}), "Employer": ("square", ["0", "1"], {1})}
     assert not [mark.name for mark in sessions(model).marks if "claims" in mark.name]
+
+
+def test_a_market_shows_its_totals_and_who_pays_for_thefts() -> None:
+    model = Market(network="ring(n=22)", traitors=4, conduct="breach", escrow=False, periods=3, rng=1).run()
+    plot, gains = trades(model), model.gains()
+    assert plot.title.startswith("After 3 periods: ")
+    labels = [text for mark in plot.marks for text in mark.texts]
+    assert f"{gains.argmin()}\n\N{MINUS SIGN}{-gains.min():.3g}" in labels
+    winners = {int(label.split()[0]) for label in labels if "+" in label}
+    assert winners == {node for node in model.traitors if gains[node] > 0} != set()
