@@ -4,10 +4,13 @@ from unittest.mock import patch
 
 import accord
 import networkx as nx
+import pytest
 
 from ..tiers import TESTS
+from .outputs import outputs_of
 
 README = (TESTS.parent / "README.md").read_text(encoding="utf-8")
+HUBS = "barabasi-albert(n=36, m=2)"
 
 
 def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, caplog, recwarn):
@@ -20,6 +23,35 @@ def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, c
     assert "0.46" in (tmp_path / "table.tex").read_text()
     # One liar misleads averaging, and two mislead a quorum of two. Proofs stay safe with all four.
     assert names["limits"]["safe"].tolist() == [0, 1, 4] * 2
+    changes = (
+        names["bluffs"].to_pandas().groupby(["network", "traitors"], observed=True)["traitor_change"].mean()
+    )
+    assert f"hubs gain about {round(changes['hubs', 3], -1):.0f} each" in README
+    assert f"Eighteen lose about {-changes['hubs', 18]:.0f} each" in README
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize(("network", "deadline"), [(f"shuffled(of={HUBS})", 100), (HUBS, 20)])
+def test_the_lesson_of_the_bluffers_holds_with_shuffled_nodes_and_an_early_deadline(network, deadline):
+    settings = {
+        "domain": "trade(value=80, cost=30)",
+        "tactic": "time-dependent(beta=1)",
+        "rivals": "time-dependent(beta=1)",
+        "conduct": "bluff(share=0.4)",
+        "placement": "highest-degree(ties=random)",
+    }
+    assert all(value in README for value in (HUBS, *settings.values()))
+    factors = {"network": network, "deadline": deadline, "traitors": [0, 3, 18]}
+    runs = accord.sweep("negotiation", settings | factors, replicates=10, seed=1).runs
+    changes = runs.groupby("traitors")["traitor_change"].mean()
+    assert [changes[3], changes[18]] == pytest.approx([90, -63], rel=0.1)
+
+
+def test_the_command_in_the_readme_runs(tmp_path):
+    (command,) = [line for line in README.splitlines() if line.startswith("accord sweep")]
+    page = tmp_path / "command.md"
+    page.write_text(f"```console\n$ {command}\n```\n")
+    assert "runs     50 ok" in outputs_of(page, tmp_path).page
 
 
 def test_the_tolerances_of_merkle_proofs_in_the_readme_follow_from_mengers_theorem():
