@@ -4,6 +4,7 @@
 - `old_names.py` keeps the old names inside modules. `tables/` lists them, with one file for each layer, and
   `entries.py` explains the kinds of entries. `wrappers/` has the code of the names that need more than an alias.
 - `modules.py`, `members.py` and `calls.py` add the placeholders to modules, classes and functions.
+- `pickles/` lets the pickled models of earlier versions continue.
 
 The import of this package installs both import hooks. Only `core` imports from it, and only the paths in `moved.py`.
 """

@@ -44,11 +44,14 @@ class _Restoring(Loader):
     def exec_module(self, module: ModuleType) -> None:
         """Execute the module, and add its old names."""
         from .modules import add_old_names
+        from .pickles import accept_old_pickles
 
         assert module.__spec__ is not None
         module.__loader__ = module.__spec__.loader = self._loader
         self._loader.exec_module(module)
         add_old_names(module, table(module.__name__))
+        if module.__name__ == "accord.models.agreement":  # the hook finds it because it has a table
+            accept_old_pickles(module.AgreementModel)
 
 
 class _Finder(MetaPathFinder):

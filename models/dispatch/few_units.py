@@ -5,8 +5,7 @@ nearly all of the time on starting its functions. The rounds here have the same 
 last bit, because they add the same numbers in the same order.
 """
 
-from collections.abc import Iterator
-from itertools import count
+from collections import deque
 
 import numpy as np
 from numpy.typing import NDArray
@@ -44,7 +43,7 @@ class FewUnits:
     ) -> None:
         self._lies = quotes.lies
         self._feedback = feedback
-        self._future_quotes = _generate_quotes(quotes, opening, step)
+        self._future_quotes = _FutureQuotes(quotes, opening, step)
 
         # `_units` has a tuple for each unit, with the plain numbers that the method `after` needs.
         self._units: list[_UnitData] = []
@@ -121,10 +120,21 @@ def _list_heard_quotes(quotes: Quotes, weights: Values, node: int) -> _Row:
     return heard
 
 
-def _generate_quotes(quotes: Quotes, opening: Values, step: int) -> Iterator[Values]:
-    """Yield the false quotes of each step from `step` on, with one quote for each traitor and neighbour."""
-    for first in count(step, _AT_ONCE):
-        yield from quotes.in_advance(np.arange(first, first + _AT_ONCE), opening)
+class _FutureQuotes:
+    """The false quotes of each step from `step` on. Unlike a generator, this object can be copied and pickled."""
+
+    def __init__(self, quotes: Quotes, opening: Values, step: int) -> None:
+        self._quotes = quotes
+        self._opening = opening
+        self._next_steps = np.arange(step, step + _AT_ONCE)
+        self._ready: deque[Values] = deque()
+
+    def __next__(self) -> Values:
+        """Return one quote for each traitor and neighbour."""
+        if not self._ready:
+            self._ready.extend(self._quotes.in_advance(self._next_steps, self._opening))
+            self._next_steps = self._next_steps + _AT_ONCE
+        return self._ready.popleft()
 
 
 def _list_sparse_rows(matrix: csr_array) -> list[_Row]:

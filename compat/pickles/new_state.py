@@ -1,0 +1,97 @@
+"""The state that the pickles of version 0.10.0 lack, derived from the state that they have.
+
+Each function gets a part and its model. It writes down what 0.10.0 did implicitly, so the run goes on as it began.
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+import numpy as np
+
+from ...agents.conducts._several import map_nodes_to_conducts
+from ...agents.opinions.rules import Rule
+from ...core.calls import identify_call
+from ...core.parameters import has_own_code
+from ...models.market.minds import list_needed_loops
+from ...models.opinions.padding import NeighbourTable, Padding
+from ...models.opinions.pending_faults import PendingFaults
+
+__all__ = ["ADDITIONS"]
+
+
+def _keep_padding(rule: Rule) -> Padding:
+    """Return the padding of 0.10.0, which every rule heard."""
+    padding = Padding(rule)
+    padding.is_used = True
+    return padding
+
+
+def _complete_averaging(model: Any, _: Any) -> None:
+    model._padding = _keep_padding(model.scenario.rule)
+    if "_simulation" not in vars(model) and has_own_code(model.scenario.conduct):
+        _begin_all_faults(model._simulation.opinions)  # the first step would create an engine of today
+
+
+def _complete_opinions(engine: Any, _: Any) -> None:
+    engine.padding = _keep_padding(engine._rule)
+    engine._generators = [setting.chance for setting in engine._settings if setting.chance is not None]
+    engine._quote_pattern = engine._conduct._find_quote_pattern()  # missing before 0.10.0
+    _begin_all_faults(engine)
+    if engine._neighbours is not None:
+        engine._neighbours._padding = engine.padding
+
+    contacts, links = engine._contacts, engine._replaced
+    if contacts is not None:
+        contacts._is_quote = ~contacts._honest[links.said_by] & contacts._honest[links.said_to]
+        if contacts._delays is None:
+            contacts._delays = np.zeros_like(links.said_by)
+
+
+def _begin_all_faults(engine: Any) -> None:
+    """Treat every quote of a traitor as a lie, as 0.10.0 did."""
+    engine.faults = PendingFaults(engine.honest.shape, has_own_code=has_own_code(engine._conduct))
+    for node, run in np.argwhere(~engine.honest):
+        engine.faults.begin_fault(node, run)
+
+
+def _complete_dispatch(model: Any, _: Any) -> None:
+    model._padding = _keep_padding(model._rule)
+    model._averaging = NeighbourTable(model._rule, model._quotes.silent, model._padding)
+
+
+def _complete_gradient_exchange(exchange: Any, model: Any) -> None:
+    model._padding = _keep_padding(exchange._rule)
+    exchange._table = NeighbourTable(exchange._rule, exchange._quotes.silent, model._padding)
+
+
+def _complete_price_search(search: Any, model: Any) -> None:
+    model._padding = _keep_padding(model._rule)
+    search._table = NeighbourTable(model._rule, np.eye(model.network.n, dtype=np.bool_), model._padding)
+
+    forwarding = search._forwarding
+    traitors = np.delete(np.arange(model.network.n), forwarding._honest)
+    forwarding._network = model.network
+    forwarding._conducts = map_nodes_to_conducts(forwarding._conduct, traitors)
+
+
+def _complete_session(session: Any, model: Any) -> None:
+    is_always_public = session.public and not (session._traitors and session._conduct.quotes)
+    session._everybody = slice(None) if is_always_public else np.arange(len(session.buys))
+    session._note_liars()
+    session.population.needed_loops = list_needed_loops(model.scenario.used_strategies)
+
+
+ADDITIONS: dict[str, Callable[[Any, Any], None]] = {
+    "models.agreement:AgreementModel": lambda model, _: vars(model).update(_call_id=identify_call()),
+    "models.catalogue.averaging:Averaging": _complete_averaging,
+    "models.catalogue.dispatch:Dispatch": _complete_dispatch,
+    "models.dissemination.own_servers.rounds:ServerRounds": lambda rounds, _: vars(rounds).update(
+        _watch=None
+    ),
+    "models.market.session:Session": _complete_session,
+    "models.messages.pool:Pool": lambda pool, _: vars(pool).update(_faults=[], _chosen=None),
+    "models.opinions.engine:Opinions": _complete_opinions,
+    "models.optimisation.exchange:Exchange": _complete_gradient_exchange,
+    "models.settlement.price_search:PriceSearch": _complete_price_search,
+}
+"""The function that completes a part, by the address of the part's class or of a base class."""

@@ -1,0 +1,82 @@
+"""The attributes that have other names in the pickles of version 0.10.0. Mere caches need no entry."""
+
+RENAMED: dict[str, dict[str, str]] = {
+    "agents.reputation.tally:Tally": {"_made": "_standing_counts", "_reached": "_newly_at_quorum"},
+    "models.catalogue.coalition:Coalition": {"_luck": "_mover_rng", "_movers": "_movers_by_membership"},
+    "models.catalogue.deadlock:Deadlock": {
+        "_latest": "_latest_round",
+        "_luck": "_recovery_rng",
+        "_ended": "_ending",
+        "_recovered": "_recovery_time",
+    },
+    "models.catalogue.dispatch:Dispatch": {
+        "_fate": "_delivery_draws",
+        "_coming": "_situations_by_start",
+        "_claims": "_cost_claims",
+        "_limit": "_step_limit",
+        "_long": "_shortcut_round",
+        "_opening": "_first_prices",
+        "_heeded": "_quote_weights",
+        "_exposed": "_exposed_earlier",
+        "_spoken": "_spoke_earlier",
+        "_kept": "_delivers",
+        "_earlier": "_units_by_round",
+    },
+    "models.catalogue.exchange:Exchange": {
+        "_quoted": "_latest_quotes",
+        "_past": "_snapshots",
+        "_lots": "_meeting_rng",
+        "_draws": "_traitor_rng",
+    },
+    "models.catalogue.legislature:Legislature": {"_lots": "_proposer_rng"},
+    "models.catalogue.matching:Matching": {
+        "_lying": "_links_of_liars",
+        "_hidden": "_hidden_values",
+        "_quoting": "_links_of_speakers",
+    },
+    "models.catalogue.registers:Registers": {"_current": "_up_to_date_keys", "_seen": "_entries_read"},
+    "models.catalogue.sampling:Sampling": {
+        "_ones": "_holds_one",
+        "_stated": "_mean_lie",
+        "_first": "_initial_opinions",
+        "_last": "_last_success_opinion",
+        "_row": "_streak",
+        "_at": "_decision_step",
+    },
+    "models.catalogue.settlement:Settlement": {
+        "_due": "_dues_per_period",
+        "_sellers": "_sellers_by_buyer",
+        "_gained": "_gains_by_period",
+    },
+    "models.catalogue.swarm:Swarm": {
+        "_first": "_initial_goal_vectors",
+        "_apart": "_last_step_apart",
+        "_noise": "_noise_rng",
+    },
+    "models.dispatch.supply:Supply": {"_flat": "_is_flat", "_is_needed": "_has_flat_units"},
+    "models.exchange.encounters:Terms": {
+        "_quotes": "_has_false_quotes",
+        "_quoting": "_is_quoter",
+        "_hull": "_initial_rate_range",
+    },
+    "models.mesa_bridge.habits:HabitChecks": {"_uncalled": "_uncalled_since"},
+    "models.mesa_model.collected:Collected": {
+        "_ends": "_step_end_times",
+        "_seen": "_latest_collector",
+        "_noted": "_noted_times",
+        "_agents": "_agent_records_by_time",
+        "_kinds": "_type_records_by_time",
+    },
+    "models.mesa_model.model:MesaModel": {"_standing": "_unchanging_networks"},
+    "models.settlement.book:Book": {"_latest": "_latest_draft", "_checked": "_last_check"},
+    "models.settlement.clearing:Clearing": {"_numbers": "_settled_numbers", "_traitors": "traitors"},
+    "models.settlement.forwarding:Forwarding": {"_speakers": "_origins"},
+    "models.settlement.price_search:PriceSearch": {
+        "_owners": "_bid_owners",
+        "_units": "_bid_units",
+        "_rounds": "rounds",
+        "_heard": "_liar_prices",
+        "_ends": "_price_range",
+    },
+}
+"""Today's name of each old attribute, by the address of its class. An entry also applies to subclasses."""
