@@ -5,8 +5,8 @@ plain model then repeats it, with `draw_` methods that return the random inputs 
 """
 
 import sys
+from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
-from types import ModuleType
 from typing import NamedTuple
 
 import accord
@@ -44,7 +44,7 @@ def load_plain_model(name, fault=None):
         assert source.count(correct) == 1
         source = source.replace(correct, faulty)
 
-    module = ModuleType(f"plain_{name}")
+    module = module_from_spec(spec_from_file_location(f"plain_{name}", path))
     with pytest.MonkeyPatch.context() as patch:
         patch.setitem(sys.modules, module.__name__, module)  # a dataclass looks up its module
         exec(compile(source, path, "exec"), vars(module))
