@@ -17,6 +17,7 @@ from ...models.networks.topologies.given import Given
 from ..labels import heading
 from .address import Address
 from .allegiance import can_turn_nodes, turn_node
+from .deadlocks import explain_deadlocks
 from .differences import describe_pinned
 from .error_messages import message_of
 from .game import has_person
@@ -137,6 +138,8 @@ def Run(
     player = use_player(playback, pinned, scene, habits, bench.load_edits)
     frame = player.frame
     to = player.go_to
+    with playback.lock:
+        deadlocks = solara.use_memo(lambda: explain_deadlocks(playback), [playback, playback.running])
 
     compared = [playback, *filter(None, [pinned])] if has_settings else []
     last, set_last = use_state_of(playback, 0)
@@ -234,6 +237,8 @@ def Run(
                     with solara.Div(classes=["accord-beside"]):
                         is_told = told is not None and not playback.running
                         Treachery(playback, frame)
+                        for sentence in deadlocks:
+                            solara.Warning(f"{sentence}.", dense=True).key(sentence)
                         Cost(playback, frame)
                         Happened(playback, frame, is_playing=player.is_playing, is_told=is_told)
                         if scene and scene.puzzle:
