@@ -1,5 +1,6 @@
 """The texts in the cells of heat maps, and in the lists of their runs. They show which runs did not end normally."""
 
+import math
 from collections.abc import Mapping
 
 import pandas as pd
@@ -16,6 +17,7 @@ __all__ = [
     "NO_VALUE",
     "cell_label",
     "describe_tally_of_cells",
+    "format_estimate",
     "format_mean",
     "is_fraction",
     "is_share",
@@ -27,6 +29,7 @@ AT_LEAST = "≥ "
 NO_VALUE = "#d4d4d4"
 """The colour of a cell in which no run has a result."""
 
+_MAX_DECIMALS = 4
 _REASONS = {
     "failed": "failed",
     "untested": "not tested",
@@ -63,6 +66,26 @@ def format_mean(value: float) -> str:
     if abs(value) >= 100:
         return number(value, short=True)
     return f"{value:.1g}" if 0 < abs(value) < 0.005 else f"{value:.2f}"
+
+
+def format_estimate(value: float, margin_of_error: float) -> str:
+    """Return a value rounded to the first digit of its margin of error, or to the second if the first is 1 or 2.
+
+    A value between 0 and 1 can be the share of a rare failure, so it does not become 0 or 1 if its margin is below 1.
+
+    >>> format_estimate(-11.01, 5.4), format_estimate(0.8432, 0.07), format_estimate(47_312.5, 1_600)
+    ('-11', '0.84', '47,300')
+    >>> format_estimate(0.9983, 0.12), format_estimate(-0.2, 7)
+    ('0.998', '0')
+    """
+    decimals = -math.floor(math.log10(margin_of_error / 3))
+    could_hide_failure = 0 < round(value, _MAX_DECIMALS) < 1 and margin_of_error < 1
+    while could_hide_failure and round(value, decimals) in (0, 1):
+        decimals += 1
+    rounded = round(value, decimals)
+    if abs(decimals) > _MAX_DECIMALS:  # a very precise or very large value
+        return number(rounded)
+    return f"{rounded:z,.{max(decimals, 0)}f}"
 
 
 def describe_tally_of_cells(counts: Mapping[str, int], *, advice: bool = True) -> str:

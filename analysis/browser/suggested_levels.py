@@ -13,7 +13,7 @@ from ...models.networks.topologies import Topology, topologies
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .controls import Control, changed
-from .switch_values import list_button_networks
+from .switch_values import list_button_mechanisms, list_button_networks
 from .traitor_settings import explain_idle_conduct
 
 __all__ = ["suggest_levels"]
@@ -60,9 +60,15 @@ def _propose_button_networks(scenario: Scenario) -> list[str]:
 
 
 def _propose_parts(control: Control, scenario: Scenario) -> Iterator[str]:
-    """Yield the present part with its parameters, and then other entries of its catalogue."""
+    """Yield the present part with its parameters, and then those of the buttons, or other entries of its catalogue."""
     present = getattr(scenario, control.path)
     yield written(present)
+
+    buttons = list_button_mechanisms(scenario, control.path)
+    mechanisms = [text for text in buttons if text.partition("(")[0] != control.value]
+    if any(_fits(scenario, control.path, text) for text in mechanisms):
+        yield from mechanisms
+        return
 
     others = _list_nearby_levels(control)[1:]
     networks = [name for name in _NETWORKS if name in others]

@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 from matplotlib import colormaps
 
-from ..labels import heading, number, share
+from ..labels import heading, number
 from ..styles.style import BLUE, VALUES, ink
 from .cell_texts import NO_VALUE
 from .curves import named_axis
@@ -85,9 +85,6 @@ def draw_curve(
         point = {key: item[key] for key in ("name", "go", "label", "tooltip")}
         if level in intervals:
             bars.append({"coords": [[across[level], end] for end in intervals[level]]})
-            words = f"95 % interval {' to '.join(map(share if are_shares else number, intervals[level]))}"
-            point["name"] += f" ({words})"
-            point["tooltip"] = {"formatter": f"{item['tooltip']['formatter']}<br>{words}"}
         points.append({**point, "value": [across[level], None if "visualMap" in item else mean]})
 
     heights = [point["value"][1] for point in points if point["value"][1] is not None]

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Mapping
+from functools import partial
 from html import escape
 from typing import Any
 
@@ -17,6 +18,7 @@ from .cell_texts import (
     NO_VALUE,
     cell_label,
     describe_tally_of_cells,
+    format_estimate,
     format_mean,
     is_fraction,
     is_share,
@@ -37,32 +39,39 @@ def draw_sweep(
     where: Callable[[Cell], str],
 ) -> dict[str, Any]:
     """Return the chart of a result. `labels` has the levels of each varied setting, and `where` names a cell."""
-    items = _items(runs, rows_by_cell, judged, where) if len(runs) else []
+    intervals = _compute_intervals(runs, rows_by_cell, judged) if len(runs) else {}
+    items = _items(runs, rows_by_cell, judged, where, intervals) if len(runs) else []
     are_shares = bool(len(runs)) and is_share(runs, judged)
     if len(labels) > 1:
         are_fractions = bool(len(runs)) and is_fraction(runs, judged)
         return draw_heat_map(labels, items, are_shares=are_shares, are_fractions=are_fractions)
 
     ((factor, levels),) = labels.items()
-    intervals = _compute_intervals(runs, rows_by_cell, judged) if len(runs) else {}
-    return draw_curve(factor, levels, items, intervals, are_shares=are_shares)
+    intervals_by_level = {level: ends for (level,), ends in intervals.items()}
+    return draw_curve(factor, levels, items, intervals_by_level, are_shares=are_shares)
 
 
 def _compute_intervals(
     runs: pd.DataFrame, rows_by_cell: Mapping[Cell, list[int]], shown: str
-) -> dict[int, tuple[float, float]]:
-    """Return the confidence interval of a result, as in summaries, for each level that has one."""
-    # With one varied setting, a cell has only the index of its level.
-    level_of_run = pd.Series({row: cell[0] for cell, rows in rows_by_cell.items() for row in rows})
-    replicate_of_run = level_of_run.groupby(level_of_run).cumcount()
-    runs = runs.assign(_level=level_of_run, replicate=replicate_of_run)
-    table = summarise(runs, ["_level"], outcomes={"_result": read_outcome(runs, shown)})
-    ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
-    return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}
+) -> dict[Cell, tuple[float, float]]:
+    """Return the confidence interval of a result, as in summaries, for each cell that has one."""
+    cells = sorted(rows_by_cell)
+    cell_of_run = pd.Series({row: index for index, cell in enumerate(cells) for row in rows_by_cell[cell]})
+    replicate_of_run = cell_of_run.groupby(cell_of_run).cumcount()
+    runs = runs.assign(_cell=cell_of_run, replicate=replicate_of_run)
+    table = summarise(runs, ["_cell"], outcomes={"_result": read_outcome(runs, shown)})
+    ends = table[["_cell", "_result_low", "_result_high"]].itertuples(index=False)
+    return {
+        cells[int(index)]: (float(low), float(high)) for index, low, high in ends if np.isfinite(high - low)
+    }
 
 
 def _items(
-    runs: pd.DataFrame, rows_by_cell: Mapping[Cell, list[int]], shown: str, where: Callable[[Cell], str]
+    runs: pd.DataFrame,
+    rows_by_cell: Mapping[Cell, list[int]],
+    shown: str,
+    where: Callable[[Cell], str],
+    intervals: Mapping[Cell, tuple[float, float]],
 ) -> list[dict[str, Any]]:
     """Return the cells of the map, which also provide the points of a curve."""
     outcome = read_outcome(runs, shown)
@@ -80,7 +89,15 @@ def _items(
             mean_range = (float(lower_values.mean()), float(upper.loc[rows].mean()))
         tally = tally_of(endings.loc[rows])
         items.append(
-            _draw_cell(cell, where(cell), mean_range, run_count, tally, is_a_share=is_share(runs, shown))
+            _draw_cell(
+                cell,
+                where(cell),
+                mean_range,
+                run_count,
+                tally,
+                interval=intervals.get(cell),
+                is_a_share=is_share(runs, shown),
+            )
         )
     return items
 
@@ -92,16 +109,17 @@ def _draw_cell(
     run_count: int,
     tally: Counter[str],
     *,
+    interval: tuple[float, float] | None,
     is_a_share: bool,
 ) -> dict[str, Any]:
     """Return a cell as a data item of ECharts. `tally` has the number of its runs with each kind of ending."""
     is_in_map = len(cell) > 1
-    if is_a_share:
-        value_text = span(*(share(end).replace(" ", "") for end in mean_range))
-    else:
-        value_text = span(*map(number, mean_range))
-    # A map prints a mean with fewer digits than its tooltip has.
-    label_text = span(*map(format_mean, mean_range)) if is_in_map and not is_a_share else value_text
+    format_value = _choose_format(interval, is_a_share=is_a_share)
+    value_text = span(*(format_value(end).replace(" ", "") for end in mean_range))
+    label_text = value_text
+    if is_in_map and not is_a_share:  # a cell has room for only two decimals
+        short_text = span(*map(format_mean, mean_range))
+        label_text = min(value_text, short_text, key=len) if interval else short_text
 
     prefix = AT_LEAST if tally["unfinished"] else ""
     summary = f"{prefix}{value_text} of {plural(run_count, 'run')}" if run_count else "no result"
@@ -119,6 +137,20 @@ def _draw_cell(
         "label": {"formatter": cell_label(label_text, run_count, tally)},
         "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
     }
+    if interval and not is_in_map:
+        words = f"95 % interval {' to '.join(map(format_value, interval))}"
+        item["name"] += f" ({words})"
+        item["tooltip"]["formatter"] += f"<br>{words}"
     if not run_count:
         item |= {"visualMap": False, "itemStyle": {"color": NO_VALUE}}
     return item
+
+
+def _choose_format(interval: tuple[float, float] | None, *, is_a_share: bool) -> Callable[[float], str]:
+    """Return the format of a mean and of the ends of its interval. It omits digits that are due to chance."""
+    if is_a_share:
+        return partial(share, short=True)
+    low, high = interval or (0.0, 0.0)
+    if high > low:
+        return partial(format_estimate, margin_of_error=(high - low) / 2)
+    return partial(number, short=True)

@@ -10,7 +10,14 @@ from ...models.catalogue import models
 from ...models.networks.topologies import Topology, topologies
 from ...models.scenario import Scenario
 
-__all__ = ["MIN_NODES", "SWITCHES", "Switch", "list_button_networks", "name_networks"]
+__all__ = [
+    "MIN_NODES",
+    "SWITCHES",
+    "Switch",
+    "list_button_mechanisms",
+    "list_button_networks",
+    "name_networks",
+]
 
 
 class Switch(NamedTuple):
@@ -114,6 +121,17 @@ SWITCHES = {
     ),
 }
 """The switches of the core models. Topologies keep the run's size `{n}`; those of `price-ledger` have 36 servers."""
+
+
+def list_button_mechanisms(scenario: Scenario, field: str) -> list[str]:
+    """Return the procedures or institutions of the buttons on a network. Many others need special strategies."""
+    if getattr(scenario, "network", None) is None:
+        return []
+    for model in ("negotiation", "market"):
+        mechanisms = SWITCHES[model][0]
+        if mechanisms.field == field and type(scenario) is models[model].Scenario:
+            return list(mechanisms.values.values())
+    return []
 
 
 def list_button_networks(scenario: Scenario, nodes: int) -> dict[str, Topology]:

@@ -111,3 +111,32 @@ def test_the_panel_stays_open_over_an_error(rendered: Callable[..., Any]) -> Non
     assert any(isinstance(widget, vw.Alert) for widget in widgets())
     (panel,) = (widget for widget in widgets() if getattr(widget, "tag", "") == "details")
     assert panel.attributes["open"]
+
+
+@pytest.mark.parametrize(
+    ("model", "path"),
+    [
+        ("market", "traitors"),
+        ("market", "institution"),
+        ("negotiation", "traitors"),
+        ("negotiation", "procedure"),
+    ],
+)
+def test_the_comparisons_of_an_opening_scene_have_deals_and_no_warning(model: str, path: str) -> None:
+    playback = Playback(models[model], scenes_of(model)[0].side.address)
+    (control,) = (control for control in controls(playback.scenario) if control.path == path)
+    sweep = SmallSweep(playback, {path: suggest_levels(control, playback.scenario)}, 1)
+    list(sweep.compute())
+    assert sweep.warnings == []
+    assert all(point["value"][1] > 0 for point in sweep.option("honest_gain")["series"][0]["data"])
+
+
+@pytest.mark.parametrize("rows", [{}, {"periods": "10"}])
+def test_a_mean_has_only_the_digits_that_its_interval_supports(rows: dict[str, str]) -> None:
+    playback = Playback(models["market"], scenes_of("market")[0].side.address)
+    sweep = SmallSweep(playback, {"traitors": "4", **rows}, 10)
+    list(sweep.compute())
+    (item,) = sweep.option("honest_gain")["series"][0]["data"]
+    assert item["value"][-1] == pytest.approx(31.63, abs=0.01)
+    assert item["label"]["formatter"] == "32"
+    assert item["name"].endswith("32 of 10 runs" if rows else "32 of 10 runs (95 % interval 12 to 52)")
