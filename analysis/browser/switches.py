@@ -49,16 +49,17 @@ def list_switches(playback: Playback) -> list[Switch]:
 
 
 def find_switched_scene(playback: Playback) -> Scene | None:
-    """Return the first scene of a model if switches and clicks on nodes lead from it to this run."""
+    """Return a scene with the model's opening picture from which switches and clicks on nodes lead to this run."""
     switches = list_switches(playback)
     scenes = scenes_of(playback.address.model)
     if not (switches and scenes):
         return None
     fields = {"placement", *(switch.field for switch in switches)}
-    with suppress(Exception):  # a scene that fails shows its error on its own page
-        differences = scenes[0].side.address.settings.items() ^ playback.canonical.settings.items()
-        if all(field in fields for field, _ in differences):
-            return scenes[0]
+    for scene in scenes:
+        with suppress(Exception):  # a scene that fails shows its error on its own page
+            differences = scene.side.address.settings.items() ^ playback.canonical.settings.items()
+            if scene.picture == scenes[0].picture and all(field in fields for field, _ in differences):
+                return scene
     return None
 
 

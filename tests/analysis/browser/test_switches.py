@@ -68,3 +68,13 @@ def test_a_click_changes_the_latest_run_even_before_the_page_shows_it(rendered: 
     for text in ("9", "Scale-free", "6"):
         offered[text].fire_event("click", {})
     assert [(run.scenario.traitors, run.model.network.m) for run in runs[1:]] == [(9, 60), (9, 68), (6, 68)]
+
+
+@pytest.mark.parametrize(
+    ("name", "change"),
+    [("defaulting-hub", {"procedure": "single-text"}), ("defaulting-neighbours", {"traitors": "8"})],
+)
+def test_a_link_from_a_former_opening_scene_keeps_its_picture(name: str, change: dict[str, str]) -> None:
+    run = named(name).side.run
+    playback = Playback(models[run.model], Address(run.model, {**run.settings, **change}, run.seed))
+    assert find_switched_scene(playback) is named(name)
