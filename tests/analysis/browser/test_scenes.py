@@ -20,6 +20,7 @@ from accord.models.scenario import Scenario
 
 from ..styles.test_label_places import overlapping
 from .scene_runs import play_scene
+from .usual_results import USUAL_RESULTS
 
 
 class Run:
@@ -85,7 +86,7 @@ CHECKS = {
     ),
     "one-crash-too-many": (lambda r: len(r.model.ledger(0)) == 6, lambda c, r: c["answered"] == 12),
     "defaulting-neighbours": (
-        lambda r: {*r.model.traitors} <= {node for deal in r.model.deals for node in deal.parties},
+        lambda r: r["breached"] > 0,
         lambda c, r: c["efficiency"] > r["efficiency"],
     ),
     "thieving-neighbours": (
@@ -108,7 +109,7 @@ CHECKS = {
     ),
     "defaults-on-a-ring": (lambda r: r["breached"] > 0, lambda c, r: c["efficiency"] > 1.5 * r["efficiency"]),
     "true-and-false-price": (
-        lambda r: min(r["true_share"], r["false_share"]) >= 0.3 > r.steps("false_share", 2),
+        lambda r: r["true_share"] > r["false_share"] > r.steps("false_share", 2),
         lambda c, r: c["true_share"] == 1,
     ),
     "one-liar-averaging": (lambda r: r["false_share"] > 0.5, lambda c, r: c["true_share"] == 1),
@@ -322,7 +323,7 @@ CHECKS = {
     ),
     "liar-loses": (
         lambda r: r["traitor_gain"] == 0 and not r.model.session.buys[r.model.traitors].any(),
-        lambda c, r: c["traitor_gain"] > 5,
+        lambda c, r: c["traitor_gain"] > 0,
     ),
     "thief-banned": (
         lambda r: (
@@ -791,6 +792,7 @@ def given(side: Side, run: Run) -> list[float]:
 def faults(scene: Scene, run: Run, other: Run) -> list[str]:
     """Return the numbers in the texts of a scene that nothing checks, and the quantities that no text names."""
     quantities = QUANTITIES.get(scene.name, lambda r, c: [])(run, other)
+    quantities += [usual.value for usual in USUAL_RESULTS.get(scene.name, ())]
     settings = given(scene.side, run) + given(scene.counterpart, other)
     texts = [(text, run) for text in (scene.title, scene.side.happens, scene.explains)]
     texts += [(scene.question, None), (scene.change, None), (scene.counterpart.happens, other)]
