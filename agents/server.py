@@ -41,7 +41,7 @@ class Server(Host):
         Its input, until it decides. In a mechanism, this is the observed price for a witness, and otherwise a guess.
     decision : number or None
         The value that it has decided, if any. For a built-in server of `PriceLedger`, this is the price that it has
-        recorded for the first deal.
+        recorded for the first deal. The servers of stores, such as `Servers`, have only a `ledger`.
     f : int
         The number of traitors that it should tolerate.
     is_witness : bool
