@@ -18,6 +18,8 @@ import networkx as nx
 import pandas as pd
 
 ROUNDING_ERROR = 1e-12
+SLOW_DRIFT = 1e-3  # these two bounds on a move are fractions of the tolerance
+STANDSTILL = 1e-6
 
 
 class Party(mesa.Agent):
@@ -54,7 +56,7 @@ class Party(mesa.Agent):
         return quotes
 
     def drop_extremes(self, quotes: list[tuple[float, int]]) -> list[tuple[float, int]]:
-        """Drop the f lowest quotes below the party's opinion, and the f highest above it."""
+        """Drop up to f quotes on each side of the party's opinion, the most extreme first."""
         # A silent neighbour has revealed itself as a traitor, so one fewer can be among those that speak.
         silent_neighbours = self.model.graph.degree[self.node] - len(quotes)
         suspects = max(self.model.f - silent_neighbours, 0)
@@ -150,13 +152,13 @@ class Averaging(mesa.Model):
         largest_move = max(abs(party.change) for party in self.honest)
         if self.has_agreed:
             # Traitors may still be dragging the whole group along, so their presence needs a stricter test.
-            share = 1e-3 if self.traitor_nodes else 1
-            return largest_move <= share * self.tolerance
+            fraction = SLOW_DRIFT if self.traitor_nodes else 1
+            return largest_move <= fraction * self.tolerance
 
-        # Disagreement is final only if the parties have all but stopped, and have heard any lie twice.
+        # Disagreement is final only if the parties have all but stopped. With liars, accord waits at least two steps.
         if self.traitor_nodes and self.conduct == "stubborn" and self.steps == 1:
             return False
-        return largest_move <= 1e-6 * self.tolerance
+        return largest_move <= STANDSTILL * self.tolerance
 
     def draw_traitors(self, count: int) -> list[int]:
         """Return the nodes of the traitors."""

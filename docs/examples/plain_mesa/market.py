@@ -59,15 +59,16 @@ class Trader(mesa.Agent):
         best = max(self.book, key=lambda quote: quote.appeal, default=None)
         if best is not None and self.side * price >= self.side * best.price:  # the bid reaches the ask
             self.model.trade(self, best.owner, best.price)
-            self.model.agents.do("cancel_quotes", dealers=(self, best.owner))
+            self.model.agents.do("cancel_quotes", parties=(self, best.owner))
         else:
             for partner in self.find_partners():
                 partner.hear(Quote(self, price))
 
     def choose_price(self, limit: float) -> int:
-        """Return a price in ticks, between the limit that the trader claims and its ideal price."""
+        """Return a price in ticks, between the claimed limit and the ideal price (0 for buyers, 100 for sellers)."""
         ideal = self.round_price((LOWEST_PRICE if self.side == BUYER else HIGHEST_PRICE) / self.model.tick)
-        claim = self.round_price((1 - self.bluff) * limit / self.model.tick + self.bluff * ideal)
+        limit_in_ticks = limit / self.model.tick
+        claim = self.round_price((1 - self.bluff) * limit_in_ticks + self.bluff * ideal)
         if self.model.strategy == "zero-intelligence":
             return self.model.draw_price(min(claim, ideal), max(claim, ideal))
         if self.model.strategy == "shaded":
@@ -90,10 +91,10 @@ class Trader(mesa.Agent):
             self.book = [old for old in self.book if old.owner is not new.owner]
             self.book.append(new)
 
-    def cancel_quotes(self, dealers: tuple[Trader, Trader]) -> None:
+    def cancel_quotes(self, parties: tuple[Trader, Trader]) -> None:
         """Drop the quotes that no longer stand after a deal between two traders."""
         if self.model.institution == "order-book":
-            self.book = [quote for quote in self.book if quote.owner not in dealers]
+            self.book = [quote for quote in self.book if quote.owner not in parties]
         else:  # in an open outcry, a deal cancels all quotes, however far away
             self.book = []
 
@@ -111,7 +112,7 @@ class Market(mesa.Model):
         k: float = 0.5,  # position of a call auction's price between the ask (0) and the bid (1)
         tick: float = 0.01,  # all prices, including the lowest and the highest, are multiples of this
         strategy: Literal["zero-intelligence", "truthful", "shaded"] = "zero-intelligence",
-        shade: float = 0.1,  # a shaded quote lies this share of the way from the limit to the ideal price
+        shade: float = 0.1,  # shaded traders move this share of the way from the claimed limit to the ideal price
         traitors: int = 0,
         bluff: float = 0.2,  # a traitor shifts its limits this share of the way to the ideal price
         breach: bool = False,  # whether traitors break their deals
@@ -160,7 +161,7 @@ class Market(mesa.Model):
         quotes = []
         for trader in self.traders.values():
             quotes += [Quote(trader, trader.choose_price(limit)) for limit in trader.limits]
-        ranked = sorted(self.draw_lots(quotes), key=lambda quote: -quote.appeal)
+        ranked = sorted(self.draw_order(quotes), key=lambda quote: -quote.appeal)
         bids = [quote for quote in ranked if quote.owner.side == BUYER]
         asks = [quote for quote in ranked if quote.owner.side == SELLER]
 
@@ -172,7 +173,7 @@ class Market(mesa.Model):
                     break
 
     def trade(self, one: Trader, other: Trader, price: int) -> None:
-        """Use up a unit of each trader, at a price in ticks. If either breaks the deal, neither gains."""
+        """Use up a unit of each trader, at a price in ticks. Under escrow, nobody gains from a broken deal."""
         for trader in (one, other):
             limit = trader.limits_left.pop(0)
             if not one.breaks_deals and not other.breaks_deals:
@@ -200,7 +201,7 @@ class Market(mesa.Model):
     def draw_price(self, lowest: int, highest: int) -> int:
         return self.random.randint(lowest, highest)
 
-    def draw_lots(self, quotes: list[Quote]) -> list[Quote]:
+    def draw_order(self, quotes: list[Quote]) -> list[Quote]:
         return self.random.sample(quotes, len(quotes))  # this order breaks the ties between equal quotes
 
 

@@ -51,7 +51,7 @@ class Negotiator(mesa.Agent):
 
     def step(self) -> None:
         """Make an offer in each open session in which it is this party's turn. The buyer begins."""
-        this_round = self.model.steps - 1
+        this_round = self.model.steps - 1  # Mesa counts steps from 1
         for session in self.sessions:
             if this_round % 2 == 0:
                 proposer, responder = session.buyer, session.seller
@@ -72,7 +72,7 @@ class Negotiator(mesa.Agent):
         return model.high - self.concede(model.high - session.cost, time, model.seller_beta)
 
     def concede(self, room: float, time: float, beta: float) -> float:
-        """Return how much of the room between its first offer and its limit the party yields by a time from 0 to 1."""
+        """Return the concession at a time from 0 to 1. `room` is the distance from the best price to the limit."""
         admitted_room = (1 - self.bluff) * room
         return self.model.round_down(admitted_room * time ** (1 / beta))
 
@@ -157,8 +157,8 @@ class Negotiation(mesa.Model):
         """The parties' gains as a share of those that are possible at prices on the grid."""
         possible = 0.0
         for session in self.sessions:
-            highest_bid = self.low + self.round_down(session.value - self.low)
-            if highest_bid >= session.cost - ROUNDING_ERROR:
+            affordable_price = self.low + self.round_down(session.value - self.low)
+            if affordable_price >= session.cost - ROUNDING_ERROR:
                 possible += session.value - session.cost
         realised = sum(party.gain for party in self.parties.values())
         return realised / possible if possible else math.nan

@@ -21,7 +21,10 @@ import mesa
 import networkx as nx
 import pandas as pd
 
-Proof = tuple[tuple[bytes, bytes], ...]  # from a leaf up to the root: what to put left and right of the hash
+Proof = tuple[
+    tuple[bytes, bytes], ...
+]  # for each level, the sibling's hash as (left, empty) or (empty, right)
+NEGLIGIBLE_CHANGE = 1e-7
 
 
 class Claim(NamedTuple):
@@ -47,7 +50,7 @@ class Server(mesa.Agent):
 
     def announce(self, deal: int, price: float, proof: Proof = ()) -> None:
         """Record a price and send it to the neighbours."""
-        if deal not in self.ledger or abs(price - self.ledger[deal]) > 1e-7:
+        if deal not in self.ledger or abs(price - self.ledger[deal]) > NEGLIGIBLE_CHANGE:
             self.model.last_change = self.model.steps
         self.ledger[deal] = price
         for neighbour in self.model.graph.neighbors(self.node):
@@ -79,7 +82,7 @@ class Averager(Server):
 
 
 class Voter(Server):
-    """A server that accepts a price for good once it has a quorum of votes, and more votes than any other."""
+    """A server that permanently accepts the price with the most votes, if it has a quorum and there is no tie."""
 
     def step(self) -> None:
         for claim in self.inbox:
@@ -150,7 +153,7 @@ class PriceLedger(mesa.Model):
         self.learners = [server for server in self.servers if isinstance(server, learner_class)]
 
         reporters = {kind: [self.measure_share, [kind]] for kind in ("true", "false", "missing")}
-        self.datacollector = mesa.DataCollector(reporters)
+        self.datacollector = mesa.DataCollector(reporters)  # each reporter is [function, arguments]
 
     def step(self) -> None:
         """Deliver the messages of the previous round, and let the servers act on them."""
@@ -159,7 +162,8 @@ class PriceLedger(mesa.Model):
         for server in self.servers:
             if self.steps >= self.first_honest_round or isinstance(server, Traitor):
                 server.step()
-        self.running = self.last_change == self.steps or self.steps < self.first_honest_round
+        has_changed = self.last_change == self.steps
+        self.running = has_changed or self.steps < self.first_honest_round
         self.datacollector.collect(self)
 
     def measure_share(self, kind: str) -> float:

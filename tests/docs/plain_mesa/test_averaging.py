@@ -25,7 +25,7 @@ FAULTS = {
     "smaller degree": ("max(degree[self.node]", "min(degree[self.node]"),
     "silence goes unnoticed": ("self.model.f - silent_neighbours", "self.model.f"),
     "trims regardless of own opinion": ("quote < self.opinion and rank", "rank"),
-    "stops early with traitors": ("1e-3 if", "1e-2 if"),
+    "stops early with traitors": ("SLOW_DRIFT = 1e-3", "SLOW_DRIFT = 1e-2"),
 }
 
 

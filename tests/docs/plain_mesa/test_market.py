@@ -171,7 +171,7 @@ class ReplayedDraws:
         self.price_draws.append((price - lowest, highest - lowest + 1))
         return price
 
-    def draw_lots(self, quotes):
+    def draw_order(self, quotes):
         recorded = [(self.traders[node], price) for node, price in self.inputs["quotes"][self.steps]]
         assert Counter(quotes) == Counter(recorded)
         return [quotes[quotes.index(quote)] for quote in recorded]

@@ -28,7 +28,7 @@ FAULTS = {
     "seller begins": ("this_round % 2 == 0", "this_round % 2 == 1"),
     "buyer rejects an equal offer": ("counteroffer + ROUNDING_ERROR", "counteroffer - ROUNDING_ERROR"),
     "only buyers breach": (" or session.seller.breaks_deals", ""),
-    "efficiency ignores the grid": ("if highest_bid >=", "if session.value >="),
+    "efficiency ignores the grid": ("if affordable_price >=", "if session.value >="),
 }
 PRICE_GRIDS = [(0, 100, 1), (20, 70, 5), (800, 1200, 1), (0, 1, 1 / 37)]
 
