@@ -21,9 +21,7 @@ import mesa
 import networkx as nx
 import pandas as pd
 
-Proof = tuple[
-    tuple[bytes, bytes], ...
-]  # for each level, the sibling's hash as (left, empty) or (empty, right)
+Proof = tuple[tuple[bytes, bytes], ...]  # a (left, right) pair per level: the sibling's hash, and nothing
 NEGLIGIBLE_CHANGE = 1e-7
 
 
