@@ -49,6 +49,7 @@ _REACH = 0.86  # share of an arc that is drawn, so that marks do not cover the a
 _THIN = 2_000  # smallest number of links that are drawn without arrowheads
 _EDGED = 400  # largest number of parties for which the marks of honest parties have an outline
 _WIDTHS = ((761, 1300), (481, 760), (310, 480))  # of a chart in pixels; each range has its own labels
+_MAX_TALL_LABELS = 10  # with more labels of several lines, the links of a narrow chart would be hidden
 _SYMBOLS = ("circle", "rect", "triangle", "diamond", "pin", "arrow", "roundRect")
 
 
@@ -200,9 +201,11 @@ def add_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> di
         grid = np.ravel(option.get("grid", chart["grid"]))[0]
         height = _room(HEIGHT, grid["top"], grid["bottom"])
         sizes = [(_room(width, grid["left"], grid["right"]), height) for width in widths]
+        hidden = _find_crowding_labels(labels) if widths == _WIDTHS[-1] else set()
         data = [
             {"value": labels[index].at, "name": labels[index].text, "label": {"offset": [right, -up]}}
             for index, (right, up) in _places(pickle.dumps((labels, extents, links, limits, sizes))).items()
+            if index not in hidden
         ]
         query = {"query": {"maxWidth": widths[1]}} if media else {}
         media.append({**query, "option": {**option, "series": [{"id": "labels", "data": data}]}})
@@ -210,6 +213,12 @@ def add_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> di
     series = {"id": "labels", "type": "scatter", "data": [], "z": 6, "symbolSize": 0.01, "silent": True}
     series |= {"itemStyle": {"opacity": 1}, "label": font}
     return {**chart, "series": [*chart["series"], series], "media": media}
+
+
+def _find_crowding_labels(labels: Sequence[Label]) -> set[int]:
+    """Return the indices of the labels of several lines on links, if they are too many for a narrow chart."""
+    tall = [index for index, label in enumerate(labels) if not label.radius and "\n" in label.text]
+    return set(tall) if len(tall) > _MAX_TALL_LABELS else set()
 
 
 @lru_cache(maxsize=96)  # most steps leave the nodes and their labels as they are

@@ -219,7 +219,7 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
 def _format_tile(tile: Tile) -> str:
     """Return a tile as HTML, with the value of the run without lies if it is known."""
     title, value, honest_value = tile
-    comparison = f"{honest_value} without lies" if honest_value else ""
+    comparison = f"without lies: {honest_value}" if honest_value else ""
     return f"<div>{escape(title)} <b>{value}</b> {comparison}</div>"
 
 

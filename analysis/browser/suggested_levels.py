@@ -13,7 +13,7 @@ from ...models.networks.topologies import Topology, topologies
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .controls import Control, changed
-from .switch_values import list_button_mechanisms, list_button_networks
+from .switch_values import list_button_mechanisms, list_button_networks, list_button_traitors
 from .traitor_settings import explain_idle_conduct
 
 __all__ = ["suggest_levels"]
@@ -39,6 +39,11 @@ def suggest_levels(control: Control, scenario: Scenario, *, only_names: bool = F
     has_parameters = control.kind == "part" and not control.owner and not only_names
     if has_parameters and control.path == "network" and (networks := _propose_button_networks(scenario)):
         return ",".join(networks)
+
+    if control.path == "traitors":
+        counts = list_button_traitors(scenario)
+        if control.value in counts and all(_fits(scenario, "traitors", count) for count in counts):
+            return ",".join(counts)
 
     levels = _propose_parts(control, scenario) if has_parameters else _list_nearby_levels(control)
     valid = (level for level in levels if _fits(scenario, control.path, level))

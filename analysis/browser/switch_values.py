@@ -16,6 +16,7 @@ __all__ = [
     "Switch",
     "list_button_mechanisms",
     "list_button_networks",
+    "list_button_traitors",
     "name_networks",
 ]
 
@@ -132,6 +133,14 @@ def list_button_mechanisms(scenario: Scenario, field: str) -> list[str]:
         if mechanisms.field == field and type(scenario) is models[model].Scenario:
             return list(mechanisms.values.values())
     return []
+
+
+def list_button_traitors(scenario: Scenario) -> list[str]:
+    """Return the numbers of traitors on the buttons of a negotiation, where a lie that pays for few can harm many."""
+    if type(scenario) is not models["negotiation"].Scenario:
+        return []
+    (switch,) = (switch for switch in SWITCHES["negotiation"] if switch.field == "traitors")
+    return list(switch.values.values())
 
 
 def list_button_networks(scenario: Scenario, nodes: int) -> dict[str, Topology]:

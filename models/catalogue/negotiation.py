@@ -98,7 +98,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         neutral_values={"break_off": 0},
     )
     theory = (Theory.BARGAINING,)
-    quantity = ("utilities that the parties ask for", "utility")
+    quantity = ("utilities that the parties ask for", "1")
     properties = PROPERTIES
     outcomes = columns.OUTCOMES
     step_outcomes = columns.STEP_OUTCOMES

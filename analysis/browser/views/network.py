@@ -78,7 +78,7 @@ def _write_heading(model: AgreementModel) -> str:
 
 @view("Network", fits=_has_informative_network, place=1, heading=_write_heading, colours=explain_colours)
 def network(playback: Playback) -> Chart:
-    """Red rings mark traitors."""
+    """Orange rings mark traitors."""
     model = playback.model
     assert has_network(model)
     net = model.network

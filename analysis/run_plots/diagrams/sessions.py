@@ -34,7 +34,7 @@ def _fits(model: "Negotiation") -> bool:
 
 @diagram("Who deals with whom", model="negotiation", fits=_fits, place=0, main=True)
 def sessions(model: "Negotiation") -> Plot:
-    """Each link is a negotiation. A bar grows from each party as it concedes, and turns pale once a deal is signed."""
+    """Each link is a negotiation. A bar grows from each party as it concedes, and fades once a deal is signed."""
     tables = model.tables
     ends = np.array([table.nodes for table in tables], dtype=np.intp)
     where = _place_parties(model.network, ends)
@@ -138,12 +138,13 @@ def _label_offers(model: "Negotiation") -> dict[Table, str]:
 
 
 def _describe_offers(model: "Negotiation", table: Table) -> str:
+    prefix = "" if table.ending is None else "last "
     if is_mediated(table):
-        return f"proposal {_write_price(table, table.heard[0][-1])}"
+        return f"{prefix}proposal {_write_price(table, table.heard[0][-1])}"
     prices = {seat: _write_price(table, offers[-1]) for seat, offers in enumerate(table.mine) if offers}
     if isinstance(model.scenario.domain, Trade):
-        return "\n".join(f"{_QUOTES[seat]} {price}" for seat, price in prices.items())
-    return " vs ".join(prices.values())
+        return "\n".join(f"{prefix}{_QUOTES[seat]} {price}" for seat, price in prices.items())
+    return prefix + " vs ".join(prices.values())
 
 
 def _write_price(table: Table, outcome: int) -> str:

@@ -23,7 +23,9 @@ def _fits(model: "Market") -> bool:
 
 @diagram("Who trades with whom", model="market", fits=_fits, place=1)
 def trades(model: "Market") -> Plot:
-    """Thick links show all deals so far, dashed if one was broken. Signed numbers are losses, and traitors' gains."""
+    """Thick links show all deals so far, dashed if one was broken. Signed numbers are the net gain of each traitor,
+    and of each trader who has lost overall. “Stolen” is not their sum, but what thefts have cost honest traders.
+    """  # noqa: D205 (the first paragraph is the caption)
     links = np.column_stack(model.network.edge_list[:2]).tolist()
     kinds = {tuple(sorted(link)): UNUSED for link in links}
     for ending in (Ending.AGREED, Ending.BREACHED):
@@ -38,12 +40,12 @@ def trades(model: "Market") -> Plot:
 
 
 def _describe_gains(model: "Market") -> list[str]:
-    """Return a text for each trader. It is empty unless the trader has made a loss, or is a traitor with a gain."""
+    """Return a text for each trader. It is empty unless the trader has made a loss, or is a traitor."""
     texts = []
     for node, gain in enumerate(model.gains().round(9).tolist()):
         if gain < 0:
             texts.append(f"\N{MINUS SIGN}{number(-gain, short=True)}")
-        elif gain > 0 and node in model.traitors:
+        elif node in model.traitors:
             texts.append(f"+{number(gain, short=True)}")
         else:
             texts.append("")

@@ -52,6 +52,17 @@ def test_the_levels_of_traitors_start_at_zero(traitors: int, levels: str) -> Non
     assert suggest_levels(control, scenario) == levels
 
 
+@pytest.mark.parametrize(
+    ("nodes", "traitors", "levels"), [(12, 2, "0,1,2,3,6,9"), (7, 2, "0,1,2,3,4"), (12, 8, "0,2,4,6,8")]
+)
+def test_a_negotiation_gets_the_traitors_of_its_buttons_if_they_fit(
+    nodes: int, traitors: int, levels: str
+) -> None:
+    scenario = models["negotiation"].Scenario(network=f"wheel(n={nodes})", traitors=traitors, conduct="bluff")
+    (control,) = (control for control in controls(scenario) if control.path == "traitors")
+    assert suggest_levels(control, scenario) == levels
+
+
 def suggest_networks(model: str, network: str) -> str:
     scenario = models[model].Scenario(network=network)
     (control,) = (control for control in controls(scenario) if control.path == "network")
@@ -133,7 +144,9 @@ def test_the_comparisons_of_an_opening_scene_have_deals_and_no_warning(model: st
 
 @pytest.mark.parametrize("rows", [{}, {"periods": "10"}])
 def test_a_mean_has_only_the_digits_that_its_interval_supports(rows: dict[str, str]) -> None:
-    playback = Playback(models["market"], scenes_of("market")[0].side.address)
+    playback = Playback(
+        models["market"], Address("market", scenes_of("market")[0].side.address.settings, seed=89)
+    )
     sweep = SmallSweep(playback, {"traitors": "4", **rows}, 10)
     list(sweep.compute())
     (item,) = sweep.option("honest_gain")["series"][0]["data"]

@@ -133,7 +133,7 @@ def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> 
     playback = Playback(models["market"], named("broken-deals").side.address.at(20))
     playing, resting = (rendered(Happened(playback, 0, is_playing)) for is_playing in (True, False))
     wait_until(lambda: "without lies" in texts(resting()))
-    assert "Efficiency <b>28 %</b> 94 % without lies" in texts(resting())
+    assert "Efficiency <b>28 %</b> without lies: 94 %" in texts(resting())
     assert "due to chance" in texts(resting())
     assert "Deals broken <b>72</b>" in texts(playing())
     assert "without lies" not in texts(playing())

@@ -47,7 +47,7 @@ def read_rings(model):
         ("alternating-offers", 1, "bid 0", [0, 0]),
         ("alternating-offers", 4, "bid 16\nask 79", [0.16, 0.21]),
         ("monotonic-concession", 4, "bid 24\nask 79", [0.24, 0.21]),
-        ("sealed-offers", 1, "bid 0\nask 100", [0, 0]),
+        ("sealed-offers", 1, "last bid 0\nlast ask 100", [0, 0]),
     ],
 )
 @pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
@@ -90,9 +90,19 @@ def test_many_deals_have_short_labels():
     assert read_labels(play(10, network="path(n=12)")) == ["at 51"] * 11
 
 
+@pytest.mark.parametrize(("links", "on_phone"), [(5, 5), (11, 0)])
+def test_many_offers_give_way_on_a_phone(links, on_phone):
+    chart = plots_to_chart([sessions(play(4, network=f"ring(n={links})"))])
+    counts = []
+    for layout in chart["media"]:
+        (labels,) = layout["option"]["series"]
+        counts.append(sum("bid" in label["name"] for label in labels["data"]))
+    assert counts == [links, links, on_phone]
+
+
 def test_a_cross_marks_only_a_failure_that_lies_cause():
     (cross,) = (mark for mark in sessions(play(10, **BLUFFERS)).marks if mark.kind == "cross")
-    assert cross.texts == ["bid 38\nask 63"]
+    assert cross.texts == ["last bid 38\nlast ask 63"]
     for model in (play(9, **BLUFFERS), play(10, domain="trade(value=30, cost=80)", **BLUFFERS)):
         assert "cross" not in [mark.kind for mark in sessions(model).marks]
 

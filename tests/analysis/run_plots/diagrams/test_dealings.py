@@ -108,4 +108,4 @@ def test_a_market_shows_its_totals_and_who_pays_for_thefts() -> None:
     labels = [text for mark in plot.marks for text in mark.texts]
     assert f"{gains.argmin()}\n\N{MINUS SIGN}{-gains.min():.3g}" in labels
     winners = {int(label.split()[0]) for label in labels if "+" in label}
-    assert winners == {node for node in model.traitors if gains[node] > 0} != set()
+    assert winners == set(model.traitors)
