@@ -232,7 +232,10 @@ def _judge_variant(
     resolution = MAX_CONVERGED_ERROR if has_converged(original.result.runs, before.outcome) else 0.0
     outcome = _join_values(before, new._replace(ends=after, is_special=is_special))
     candidates = _order_settings(original, column, changed)
-    finding = judge_alternative(outcome, counts, candidates, comparisons, resolution=resolution)
+    is_difference = column in list_changes(original.result.runs)
+    finding = judge_alternative(
+        outcome, counts, candidates, comparisons, resolution=resolution, is_difference=is_difference
+    )
     if _rests_on_lower_bounds(finding, variant, before, new):
         finding = finding._replace(verdict=Verdict.UNCLEAR, lacks_values=True)
         remarks.append("the means of unfinished durations are only lower bounds")

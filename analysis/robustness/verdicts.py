@@ -6,7 +6,7 @@
 3. A difference is *present* if it is that large, and its 95 % interval excludes 0. This decides whether a changed
    difference reverses, vanishes, appears or only shifts.
 4. A reversal needs no smallest effect, because a paper can rest on the sign of a small difference. It only has to
-   exceed numerical errors.
+   exceed numerical errors. The mean of a column such as `traitor_change` is a difference, and can reverse too.
 5. A lack of significance is no evidence of equality. Without a change, the verdict is therefore "holds" only if no mean
    has moved by the smallest effect.
 """
@@ -66,6 +66,7 @@ def judge_alternative(
     comparisons: Sequence[tuple[int, int]],
     *,
     resolution: float = 0.0,
+    is_difference: bool = False,
 ) -> Finding:
     """Return the gravest finding. A changed difference comes before a changed mean.
 
@@ -81,6 +82,8 @@ def judge_alternative(
         The baseline and the other setting of each difference.
     resolution
         The size below which values are numerical errors.
+    is_difference
+        Whether each value is already a difference between two runs.
     """
     size = max(replicates)
     before, after = _split_halves(_estimate_blocks(outcome, size))
@@ -93,11 +96,19 @@ def judge_alternative(
     finding = _judge_differences(
         outcome, size, comparisons, smallest=smallest, resolution=resolution, confidence=confidence
     )
+    if finding and finding.verdict == Verdict.REVERSES:
+        return finding
+
+    changes = _estimate_changes(outcome, size, confidence)
+    is_reversed = _mark_reversals(before, after, changes, resolution)
+    if is_difference and is_reversed.any():
+        distances = (after["mean"] - before["mean"]).abs()
+        setting = int(distances.where(is_reversed).argmax())
+        return Finding(Verdict.REVERSES, setting, None, *_read_numbers(before, after, setting))
     if finding:
         return finding
 
     movement = (after - before)[["mean", "mean_upper"]].abs().max(axis=1).iloc[list(changed)].fillna(-1)
-    changes = _estimate_changes(outcome, size, confidence)
     has_changed = _find_signs(changes, smallest)[list(changed)] != 0
     has_value_before, has_value_after = outcome.values.notna().to_numpy().reshape(2, -1, size)
     unpaired_shares = (has_value_before != has_value_after).sum(axis=1) / np.array(replicates)
@@ -141,8 +152,7 @@ def _judge_differences(
         return None
 
     before, after = _split_halves(_estimate_blocks(differences, size))
-    has_opposite_signs = _find_signs(before, resolution) * _find_signs(after, resolution) < 0
-    is_reversed = is_significant & has_opposite_signs
+    is_reversed = _mark_reversals(before, after, changes, resolution)
     has_changed = _find_signs(changes, smallest) != 0
     signs_before = _find_signs(before, smallest)
     signs_after = _find_signs(after, smallest)
@@ -161,6 +171,15 @@ def _judge_differences(
         key=lambda found: (list(Verdict).index(found.verdict), abs(found.after - found.before)),
         default=None,
     )
+
+
+def _mark_reversals(
+    before: pd.DataFrame, after: pd.DataFrame, changes: pd.DataFrame, resolution: float
+) -> NDArray[np.bool_]:
+    """Mark the estimates that have changed significantly, and whose intervals lie on opposite sides of 0."""
+    is_significant = _find_signs(changes, resolution) != 0
+    has_opposite_signs = _find_signs(before, resolution) * _find_signs(after, resolution) < 0
+    return np.asarray(is_significant & has_opposite_signs)
 
 
 def _classify_change(old: float, new: float, old_sign: int, new_sign: int) -> Verdict:

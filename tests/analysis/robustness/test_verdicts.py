@@ -5,6 +5,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
+from accord import sweep
 from accord.analysis.robustness.verdicts import Finding, judge_alternative
 from accord.analysis.statistics.endings import Outcome
 from scipy.stats import t
@@ -19,6 +20,7 @@ def judge(
     size: int = 10,
     resolution: float = 0,
     changed: Any = None,
+    is_difference: bool = False,
     **kind: Any,
 ) -> Finding:
     """Judge some settings, each of which is compared with the first."""
@@ -27,7 +29,12 @@ def judge(
     settings = range(len(before))
     comparisons = [(0, setting) for setting in settings[1:]]
     return judge_alternative(
-        outcome, [size] * len(before), changed or settings, comparisons, resolution=resolution
+        outcome,
+        [size] * len(before),
+        changed or settings,
+        comparisons,
+        resolution=resolution,
+        is_difference=is_difference,
     )
 
 
@@ -152,3 +159,18 @@ def test_a_setting_without_values_sets_no_scale_and_is_not_named() -> None:
 def test_a_change_of_exactly_the_resolution_counts(after: int) -> None:
     assert judge([0], [after], resolution=2).verdict == "shifts"
     assert judge([0], [after + 9 * NOISE], resolution=2).verdict == "unclear"
+
+
+def test_a_mean_reverses_only_if_it_is_a_difference() -> None:
+    before, after = [13, 2], [15, -16]
+    assert judge(before, after).verdict == "shifts"
+    assert judge(before, after, is_difference=True)[:5] == ("reverses", 1, None, 2, -16)
+    assert judge([13, 0.2 + NOISE], after, is_difference=True).verdict == "shifts"
+
+
+def test_a_bluff_that_no_longer_pays_reverses() -> None:
+    """The buyer pays 40 in place of 52. If it breaks the deal instead, it loses its gain of 80 - 52."""
+    bluffer = {"traitors": [0, 1], "placement": "buyer", "conduct": "bluff(share=0.4)"}
+    result = sweep("negotiation", bluffer, domain="trade(value=80, cost=30)", replicates=3)
+    table = result.robustness("traitor_change", conduct="breach")
+    assert table[["verdict", "before", "after"]].iloc[0].tolist() == ["reverses", 12, -28]
