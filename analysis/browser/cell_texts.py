@@ -68,18 +68,18 @@ def format_mean(value: float) -> str:
     return f"{value:.1g}" if 0 < abs(value) < 0.005 else f"{value:.2f}"
 
 
-def format_estimate(value: float, margin_of_error: float) -> str:
+def format_estimate(value: float, margin_of_error: float, *, could_be_share: bool = False) -> str:
     """Return a value rounded to the first digit of its margin of error, or to the second if the first is 1 or 2.
 
-    A value between 0 and 1 can be the share of a rare failure, so it does not become 0 or 1 if its margin is below 1.
+    A value that could be a share does not become 0 or 1, because this would hide a rare failure.
 
     >>> format_estimate(-11.01, 5.4), format_estimate(0.8432, 0.07), format_estimate(47_312.5, 1_600)
     ('-11', '0.84', '47,300')
-    >>> format_estimate(0.9983, 0.12), format_estimate(-0.2, 7)
-    ('0.998', '0')
+    >>> format_estimate(0.9983, 0.12, could_be_share=True), format_estimate(0.004, 0.05), format_estimate(-0.2, 7)
+    ('0.998', '0.00', '0')
     """
     decimals = -math.floor(math.log10(margin_of_error / 3))
-    could_hide_failure = 0 < round(value, _MAX_DECIMALS) < 1 and margin_of_error < 1
+    could_hide_failure = could_be_share and 0 < round(value, _MAX_DECIMALS) < 1
     while could_hide_failure and round(value, decimals) in (0, 1):
         decimals += 1
     rounded = round(value, decimals)

@@ -29,7 +29,10 @@ def explain_deadlocks(playback: Playback) -> list[str]:
         return [str(caution) for caution in cautions]
 
     # A sweep blames only the default tactic, and only without traitors. The sessions of a run reveal more.
-    stuck_count = sum(map(_are_tactics_stuck, model.tables))
+    if len(model.tables) > 1 and all(table.ending is Ending.DEADLINE for table in model.tables):
+        return _explain_missed_deadlines(model)
+    stuck = [table for table in model.tables if table.ending is Ending.STUCK]
+    stuck_count = sum(map(_was_deal_possible, stuck))
     if not stuck_count:
         return []
     finding = f"the tactics got stuck in {plural(stuck_count, 'session')} in which a deal was possible"
@@ -38,10 +41,17 @@ def explain_deadlocks(playback: Playback) -> list[str]:
     return [f"{finding}; try other tactics, or procedure=alternating-offers"]
 
 
-def _are_tactics_stuck(table: Table) -> bool:
-    """Return whether the procedure gave up, although neither the preferences nor a lie ruled out a deal."""
-    if table.deal is None or table.deal.ending is not Ending.STUCK:
-        return False
+def _explain_missed_deadlines(model: Negotiation) -> list[str]:
+    """Return the warning for a run in which every session reached the deadline. A few such sessions are normal."""
+    count = sum(map(_was_deal_possible, model.tables))
+    if not count:
+        return []
+    finding = f"the tactics conceded too little in {plural(count, 'session')} in which a deal was possible"
+    return [f"{finding}; try other tactics, or a later deadline"]
+
+
+def _was_deal_possible(table: Table) -> bool:
+    """Return whether the offers were sincere, and some deal gave each party a positive gain by its own claims."""
     if any(isinstance(tactic, Lying) for tactic in table.tactics):
         return False
     is_acceptable = [claimed.utilities > claimed.reservation for claimed in table.profiles]

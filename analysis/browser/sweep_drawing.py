@@ -152,5 +152,7 @@ def _choose_format(interval: tuple[float, float] | None, *, is_a_share: bool) ->
         return partial(share, short=True)
     low, high = interval or (0.0, 0.0)
     if high > low:
-        return partial(format_estimate, margin_of_error=(high - low) / 2)
+        return partial(
+            format_estimate, margin_of_error=(high - low) / 2, could_be_share=low >= 0 and high <= 1
+        )
     return partial(number, short=True)

@@ -125,7 +125,7 @@ SWITCHES = {
 
 
 def list_button_mechanisms(scenario: Scenario, field: str) -> list[str]:
-    """Return the procedures or institutions of the buttons on a network. Many others need special strategies."""
+    """Return the procedures or institutions that the buttons offer; none without a network."""
     if getattr(scenario, "network", None) is None:
         return []
     for model in ("negotiation", "market"):

@@ -21,7 +21,16 @@ __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "diagrams",
 
 
 # the files without a diagram
-_SHARED = ("concession_bars", "dealings", "incidents", "plots", "shares", "sketch", "traced_run")
+_SHARED = (
+    "concession_bars",
+    "dealings",
+    "incidents",
+    "plots",
+    "session_labels",
+    "shares",
+    "sketch",
+    "traced_run",
+)
 diagrams: Catalogue[Diagram] = Catalogue(__name__, "diagram", unlisted=_SHARED)
 
 

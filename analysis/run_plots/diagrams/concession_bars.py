@@ -18,7 +18,14 @@ from ...styles.style import GREEN, PURPLE, VERMILION
 from .dealings import find_acceptable_outcomes
 from .plots import Mark, choose_link_size, ways
 
-__all__ = ["is_blocked_by_lies", "is_mediated", "is_signed", "mark_concessions", "mark_deadlocks"]
+__all__ = [
+    "is_blocked_by_lies",
+    "is_mediated",
+    "is_signed",
+    "list_shown_sessions",
+    "mark_concessions",
+    "mark_deadlocks",
+]
 
 _START = 0.1  # share of a link before its bar begins, so that the bars of a hub do not hide a traitor's ring
 _FIRST_TIP = 0.14  # share of a link at which a bar ends before any concession
@@ -35,9 +42,15 @@ def is_mediated(table: Table) -> bool:
     return len(table) > 0 and not any(table.mine)
 
 
+def list_shown_sessions(tables: Sequence[Table]) -> list[Table]:
+    """Return the sessions that have begun and are not outbid."""
+    begun = [table for table in tables if len(table) > 0]
+    return [table for table in begun if table.ending is not Ending.OUTBID]
+
+
 def mark_concessions(tables: Sequence[Table], where: Any, *, has_prices: bool) -> list[Mark]:
     """Return the bars of all sessions that have begun and are not outbid. Those behind a deal are pale."""
-    shown = [table for table in tables if len(table) > 0 and table.ending is not Ending.OUTBID]
+    shown = list_shown_sessions(tables)
     if not shown:
         return []
     starts, tips = _locate_bars(shown, where)
@@ -108,7 +121,7 @@ def _name_bars(tables: Sequence[Table], seat: int, *, has_prices: bool) -> str:
     ordinal = ("first", "second")[seat]
     party = f"{ordinal} party" if role in ("", ordinal) else shortened(role, 20)
     if is_mediated(tables[0]):
-        return f"Concession asked of {party}"
+        return f"Proposed concession of {party}"
     if has_prices:
         return ("Buyer's bid", "Seller's ask")[seat]
     return f"Concession of {party}"

@@ -31,6 +31,11 @@ def explain(scene: str, changes: dict[str, str]) -> list[str]:
         ("defaulting-hub", {"procedure": "single-text"}, "the tactics got stuck"),
         # the session of the two bluffers would fail with any tactic
         ("bluffing-neighbours", {"tactic": "stubborn", "rivals": "stubborn"}, "stuck in 21 sessions"),
+        (
+            "bluffing-neighbours",
+            {"tactic": "micro", "rivals": "micro", "procedure": "alternating-offers"},
+            "too little in 21 sessions",
+        ),
     ],
 )
 def test_stuck_tactics_are_reported(scene: str, changes: dict[str, str], words: str) -> None:

@@ -121,3 +121,11 @@ def test_the_title_counts_kept_and_broken_deals():
 def test_the_nodes_stand_still_while_the_legend_grows():
     first, last = (plots_to_chart([sessions(play(steps, **BLUFFERS))]) for steps in (0, 10))
     assert first["grid"] == last["grid"]
+
+
+def test_labels_have_the_digits_of_a_narrow_price_range():
+    model = play(10, domain="trade(value=100.8, cost=100.3, low=100, high=101, steps=100)", **BLUFFERS)
+    names = " ".join(mark.name for mark in sessions(model).marks)
+    assert "value 100.48 (truly 100.80), cost 100.58 (truly 100.30)" in names
+    (price,) = model.tables[1].space.outcome(model.tables[1].deal.outcome).values()
+    assert f"price = {price:.2f}" in read_labels(model)
