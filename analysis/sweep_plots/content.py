@@ -128,7 +128,8 @@ def _refer_to_changes(result: Result, drawn: Sequence[str]) -> str:
     A lie that only moves money leaves the efficiency flat, so that the default picture alone would show no harm.
     """
     runs = result.runs
-    changes = [name for name in list_changes(runs) if name in CHANGES and runs[name].notna().any()]
+    pooled = [name for name in list_changes(runs) if name in CHANGES]
+    changes = [name for name in pooled if runs[name].notna().any()]
     omitted = [name for name in changes if name not in drawn]
     if not any(runs[name].fillna(0).any() for name in omitted):
         return ""

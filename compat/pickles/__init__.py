@@ -6,7 +6,10 @@ A pickle does not name its version, but only the models of 0.10.0 and earlier la
 """
 
 import sys
-from typing import Any
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from ...models.agreement import AgreementModel
 
 __all__ = ["accept_old_pickles"]
 
@@ -14,7 +17,7 @@ __all__ = ["accept_old_pickles"]
 def accept_old_pickles(model_class: Any) -> None:
     """Let the base class of all models upgrade the state that an earlier version has pickled."""
 
-    def set_state(model: Any, state: Any) -> None:
+    def set_state(model: "AgreementModel", state: Any) -> None:
         inherited: Any = super(model_class, model)
         if hasattr(inherited, "__setstate__"):  # of a user's mixin
             inherited.__setstate__(state)
@@ -29,7 +32,7 @@ def accept_old_pickles(model_class: Any) -> None:
     model_class.__setstate__ = set_state
 
 
-def _set_attributes(model: Any, state: Any) -> None:
+def _set_attributes(model: "AgreementModel", state: Any) -> None:
     """Do what pickle does for a class without `__setstate__`. Interned names keep the attributes fast."""
     attributes, slots = state if isinstance(state, tuple) else (state, {})
     vars(model).update({sys.intern(name): value for name, value in attributes.items()})

@@ -1,6 +1,7 @@
 """The state that the pickles of version 0.10.0 lack, derived from the state that they have.
 
 Each function gets a part and its model. It writes down what 0.10.0 did implicitly, so the run goes on as it began.
+The arguments have the type `Any`, because they do not fit today's classes until they are complete.
 """
 
 from collections.abc import Callable
@@ -24,6 +25,19 @@ def _keep_padding(rule: Rule) -> Padding:
     padding = Padding(rule)
     padding.is_used = True
     return padding
+
+
+def _complete_model(model: Any, _: Any) -> None:
+    model._call_id = identify_call()
+
+
+def _complete_server_rounds(rounds: Any, _: Any) -> None:
+    rounds._watch = None
+
+
+def _complete_pool(pool: Any, _: Any) -> None:
+    pool._faults = []
+    pool._chosen = None
 
 
 def _complete_averaging(model: Any, _: Any) -> None:
@@ -82,14 +96,12 @@ def _complete_session(session: Any, model: Any) -> None:
 
 
 ADDITIONS: dict[str, Callable[[Any, Any], None]] = {
-    "models.agreement:AgreementModel": lambda model, _: vars(model).update(_call_id=identify_call()),
+    "models.agreement:AgreementModel": _complete_model,
     "models.catalogue.averaging:Averaging": _complete_averaging,
     "models.catalogue.dispatch:Dispatch": _complete_dispatch,
-    "models.dissemination.own_servers.rounds:ServerRounds": lambda rounds, _: vars(rounds).update(
-        _watch=None
-    ),
+    "models.dissemination.own_servers.rounds:ServerRounds": _complete_server_rounds,
     "models.market.session:Session": _complete_session,
-    "models.messages.pool:Pool": lambda pool, _: vars(pool).update(_faults=[], _chosen=None),
+    "models.messages.pool:Pool": _complete_pool,
     "models.opinions.engine:Opinions": _complete_opinions,
     "models.optimisation.exchange:Exchange": _complete_gradient_exchange,
     "models.settlement.price_search:PriceSearch": _complete_price_search,

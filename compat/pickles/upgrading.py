@@ -9,6 +9,7 @@ from ...core.parameters import get_public_name, has_own_code, is_of_accord
 from ...core.user_line import warn_at_user_line
 from ...experiments.past_faults.corrections import CORRECTIONS
 from ...models.agreement import AgreementModel
+from ...models.scenario import Scenario
 from .new_state import ADDITIONS
 from .renamed import RENAMED
 
@@ -93,7 +94,7 @@ def _describe_correction(model: AgreementModel) -> str:
     return ""
 
 
-def _describe_faults_of_own_code(scenario: Any) -> str:
+def _describe_faults_of_own_code(scenario: Scenario) -> str:
     """Say which corrections a run with a user's rule or conduct goes without; empty for other runs."""
     rule = getattr(scenario, "rule", None)
     conduct = getattr(scenario, "conduct", None)

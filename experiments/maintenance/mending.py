@@ -4,10 +4,6 @@ Before anything is rewritten, `mend` removes faulty shards and damaged entries o
 repeated. All other runs are kept.
 """
 
-# A shard has some runs of a sweep, in one Parquet file for each frame, such as "runs" or "steps". Until these files are
-# written, its runs are in a journal with the same number. A session is one call that writes runs to the folder.
-# The manifest is the JSON file that describes the sweep and its sessions. The layout numbers the runs of the sweep.
-
 from collections.abc import Collection, Mapping
 from logging import getLogger
 from pathlib import Path

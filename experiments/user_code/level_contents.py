@@ -80,7 +80,7 @@ def _pickle_object(thing: Any) -> bytes:
     if not moved_modules:
         return content
 
-    # Stored checksums have the stable form of a `partial`, unless it came with a class that had already moved.
+    # Version 0.11.0 used `_StablePickler` for classes that had not yet moved, and `RecordingPickler` for the others.
     had_stable_form = all(module.startswith(MOVED_AFTER_0_11) for module in moved_modules)
     pickler_class = _StableRecordingPickler if had_stable_form else RecordingPickler
     file = io.BytesIO()

@@ -1,7 +1,8 @@
 """Spreadsheets: the one reader of users' tables, for links, people, valuations, points, observed data and samples.
 
-`Sheet` splits a file into rows, and leaves out titles and totals. `Spreadsheet` gives its columns names. `decimals.py`
-reads the numbers. Each kind of table decides only what its columns mean. `docs/tables.md` has the rules for users.
+`Sheet` splits a file into rows, and `tidying.py` leaves out titles and totals. `Spreadsheet` gives its columns names.
+`decimals.py` reads the numbers. Each kind of table decides only what its columns mean.
+`docs/tables.md` has the rules for users.
 """
 
 from .choice import Where
