@@ -81,7 +81,7 @@ def find_model_headlines(result: Result) -> Headlines:
 def _show_traitor_effects(
     result: Result, names: Sequence[str], against: Mapping[str, Any] | None
 ) -> tuple[str, ...]:
-    names = replace_gains_by_changes(names, result.runs, against)
+    names = replace_gains_by_changes(names, result.runs, against=against)
     return tuple(add_honest_means(names, result.runs))
 
 

@@ -23,8 +23,8 @@ def _fits(model: "Market") -> bool:
 
 @diagram("Who trades with whom", model="market", fits=_fits, place=1)
 def trades(model: "Market") -> Plot:
-    """Thick links show all deals so far, dashed if one was broken. Signed numbers are the net gain of each traitor,
-    and of each trader who has lost overall. “Stolen” is not their sum, but what thefts have cost honest traders.
+    """Thick links show all deals so far, dashed if one was broken. Signed numbers are the net gains of traitors, and of
+    traders who have lost overall. They do not add up to the stolen amount.
     """  # noqa: D205 (the first paragraph is the caption)
     links = np.column_stack(model.network.edge_list[:2]).tolist()
     kinds = {tuple(sorted(link)): UNUSED for link in links}

@@ -18,6 +18,7 @@ from accord.experiments import Result, read_run, resume, sweep, write_run
 from accord.experiments.folders.store import Store
 from accord.experiments.user_code import stored_files as module
 from accord.experiments.user_code.file_checksums import collect_file_checksums
+from accord.experiments.user_code.file_paths import with_absolute_paths, with_relative_paths
 from accord.experiments.user_code.stored_files import StoredFiles
 from accord.models import Generals
 
@@ -203,10 +204,8 @@ def test_folders_and_run_files_contain_no_absolute_paths(tmp_path: Path) -> None
 def test_a_file_of_a_study_is_the_same_in_all_installations(tmp_path: Path) -> None:
     file = Path(module.__file__).parents[1] / "studies" / "_reputation_values.csv"
     level = {"path": str(file), "sha256": sha256(file.read_bytes()).hexdigest()}
-    stored = module.with_relative_paths(level, tmp_path)
+    stored = with_relative_paths(level, tmp_path)
     assert stored["path"] == f"$ACCORD/studies/{file.name}"
     earlier = {**level, "path": f"$FOLDER/../accord/experiments/studies/{file.name}"}
-    assert (
-        module.with_absolute_paths(stored, tmp_path) == module.with_absolute_paths(earlier, tmp_path) == level
-    )
-    assert module.with_absolute_paths({**earlier, "sha256": "0"}, tmp_path)["path"] != str(file)
+    assert with_absolute_paths(stored, tmp_path) == with_absolute_paths(earlier, tmp_path) == level
+    assert with_absolute_paths({**earlier, "sha256": "0"}, tmp_path)["path"] != str(file)
