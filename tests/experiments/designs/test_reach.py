@@ -11,7 +11,7 @@ from accord.experiments.designs.planning import build_plan
 from accord.models import Averaging, PriceLedger
 from accord.models.networks import topologies
 
-from ..maintenance.test_released_folders import released
+from ..past_faults.test_released_folders import released
 
 
 def sizes(networks: list[str], others: dict[str, Any], **options: Any) -> list[int]:

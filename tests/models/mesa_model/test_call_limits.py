@@ -7,8 +7,8 @@ import pytest
 from accord import InputError, Negotiator, bargain, clear, deals
 from accord.agents import SettingWarning
 
+from ..society.test_spreading import build_society, list_entries
 from .test_calls import Conceder, people
-from .test_spreading import build_society, list_entries
 
 
 @pytest.mark.parametrize("prices", [(5, 5), (9, 2), (1,), (1, 5, 9), [1], [1, 5, 9], (0, inf)])

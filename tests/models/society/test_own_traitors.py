@@ -7,7 +7,7 @@ import pytest
 from accord import InputError, Ledger, Says
 from accord.agents.conducts import conducts
 
-from .test_talk import bargain, build_town, clear, hear, spread
+from ..mesa_model.test_talk import bargain, build_town, clear, hear, spread
 
 TRUE_LEDGER = Ledger([10, 20, 30])
 FORGED_LEDGER = Ledger([10, 99, 30])
