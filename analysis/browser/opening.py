@@ -87,6 +87,14 @@ def use_opening(kind: type[AgreementModel], address: Address, habits: Habits, *,
 
     key = f"{address} {edits}"
     opened, earlier = solara.use_memo(open_run, [key])
+
+    def repeat_latest_request() -> None:
+        # While Solara draws an address, it sets this address again, which can overwrite that of a quick second click.
+        wanted = latest.current
+        if isinstance(opened, Playback) and wanted is not opened:
+            router.push(wanted.address.link)
+
+    solara.use_effect(repeat_latest_request, [key])
     return Opening(
         playback=opened,
         earlier=earlier,
