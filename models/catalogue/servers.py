@@ -120,9 +120,11 @@ class Servers(StoreModel[ServersScenario]):
 
     def noted(self) -> None:
         """Count the entries that servers have made since the last step."""
-        for node in range(self.network.n):
+        for node, read in enumerate(self._commits_read):
             commits = self.simulation.ledgers[node]
-            for _, place, _ in commits.since(self._commits_read[node]):
+            if len(commits) == read:
+                continue
+            for _, place, _ in commits.since(read):
                 # a repeated commit, or one after a gap, adds no entry
                 if place == self._ledger_lengths[node]:
                     self._ledger_lengths[node] += 1
