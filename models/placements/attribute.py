@@ -1,7 +1,7 @@
 """Place the traitors on the nodes that an attribute of the network marks.
 
-**Rule.** A node is marked if its value is true, a number other than 0, or one of the words yes, true and traitor. The
-traitors get the first marked nodes. There must be at least as many marked nodes as traitors.
+**Rule.** A node is marked if its value is true, a number other than 0, or one of the words yes, true and traitor. NaN
+marks nobody. The traitors get the first marked nodes. There must be at least as many marked nodes as traitors.
 **Names.** Node attribute, placement from data.
 
 Examples
@@ -17,6 +17,7 @@ Examples
 from typing import Any, ClassVar
 
 import numpy as np
+import pandas as pd
 from numpy.typing import NDArray
 from pydantic import Field
 
@@ -53,4 +54,5 @@ class Attribute(FromAttribute, Placement):
 def _is_marked(value: Any) -> bool:
     if isinstance(value, str):
         return value.strip().lower() in ("yes", "true", "traitor", "1")
-    return bool(value)
+    is_missing = pd.isna(value) is True  # for a list, the result is an array
+    return not is_missing and bool(value)
