@@ -341,6 +341,8 @@ class Joined(Conduct):
 
     parts: tuple[Conduct, ...] = Field(description="joined conducts, in the order in which they are applied")
 
+    silence_wins: ClassVar[bool] = True
+
     @property
     def faults(self) -> Faults:
         """The worst kind of fault among the joined conducts."""
@@ -385,11 +387,16 @@ class Joined(Conduct):
     def quote(self, view: View) -> Values:
         """Return the quotes of the last conduct.
 
-        Each conduct treats the quotes of the previous conduct as honest opinions.
+        Each conduct treats the quotes of the previous conduct as honest opinions, but cannot break its silence.
         """
+        is_silent = np.zeros((), dtype=np.bool_)
         for part in self.parts:
             if part.quotes:
                 quotes = part.quote(view)
+                if is_silent.any():
+                    quotes = np.where(is_silent, np.nan, quotes)
+                if self.silence_wins and quotes is not view.own:
+                    is_silent = np.isnan(quotes)
                 view = copy(view)  # `replace` would compute all arrays of a lazy view
                 vars(view)["own"] = quotes
         return view.own

@@ -16,7 +16,7 @@ from math import isfinite
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.conducts import Claims, Conduct, View
+from ...agents.conducts import Claims, Conduct, Joined, View
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
@@ -159,7 +159,9 @@ def choose_prices_to_tell(
     if not told.size:
         return told
 
-    for distortion in list_price_changing_conducts(evidence.conduct):
+    conduct = evidence.conduct
+    for distortion in list_price_changing_conducts(conduct):
+        is_silent = np.isnan(told)
         if isinstance(distortion, Misreport):  # like a seller that overstates its cost, without limit
             own = told.ravel()
             lie = distortion.claim(
@@ -171,6 +173,8 @@ def choose_prices_to_tell(
         else:
             lie = distortion.quote(insight.build_view(speakers, listeners, told))
         told = np.full(told.size, np.asarray(lie, dtype=float)).reshape(told.shape)
+        if isinstance(conduct, Joined) and conduct.silence_wins:
+            told[is_silent] = np.nan
     return told
 
 

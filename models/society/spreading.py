@@ -24,7 +24,7 @@ from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task
 from ..mesa_model.acts import can_affect_price_spreading, keeps_silent
 from ..mesa_model.cautions import get_caution_counts
-from ..mesa_model.talk import can_fall_silent, read_lies_in_talk, validate_switch
+from ..mesa_model.talk import can_fall_silent, let_last_quote_count, read_lies_in_talk, validate_switch
 from ..mesa_model.values import is_finite
 from ..networks.network import Network
 from ..seeds import Seed
@@ -284,7 +284,7 @@ def _select_price_conducts(
         if can_affect_price_spreading(single):
             check_lie_parameters(single)
             parts.append(single)
-    return Joined(parts=tuple(parts)) if parts else None
+    return let_last_quote_count(Joined(parts=tuple(parts)), agent.model) if parts else None
 
 
 def _record_use_of_conducts(society: SocietyState, task: Task) -> None:

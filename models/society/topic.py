@@ -18,7 +18,7 @@ from ..dissemination.lies import list_price_changing_conducts
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import keeps_silent
 from ..mesa_model.cautions import get_caution_counts
-from ..mesa_model.talk import Overstating, is_misreport, quotes_lies, read_lies_in_talk
+from ..mesa_model.talk import Overstating, is_misreport, let_last_quote_count, quotes_lies, read_lies_in_talk
 from .honest_values import HonestValues
 from .state import Member, SocietyState
 
@@ -134,7 +134,7 @@ class Topic(ABC):
         turn = 0.0 if needs_only_range else self._find_turn(listener, speaker)
         numbers = np.array(known, dtype=float)
         lies = quotes.quoted(
-            conduct,
+            let_last_quote_count(conduct, self._society),
             self._society._luck,
             count_steps_begun(self._society),
             speakers=np.array([speaker.node]),
