@@ -1011,7 +1011,7 @@ class PriceLedger(_PriceLedger):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors; by default, they all add 50 % to the price
             placement: choice of the traitors' nodes
-            head_start: whether the traitors speak one round before the witnesses
+            head_start: whether the traitors speak one round before the witnesses; a lie held by a partition keeps its lead
             pairs: number of pairs of a buyer and a seller, each of which bargains over one deal; 1 if the mechanism is a class of servers
             tactic: tactic of all negotiators
             buyer_bluff: share of the way from their true values to 0 by which the buyers bluff

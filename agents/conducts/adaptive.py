@@ -8,6 +8,7 @@ send.
 when its turn comes. It does not help to hide which party speaks next, because the adversary changes the messages before
 they are sent. If all parties speak at the same time, the choice of the corrupted parties gives the adversary no
 advantage. The servers of registers and disks answer one client at a time, so they are not corrupted.
+With `colluding`, a traitor does not cooperate with those that are corrupted later, so the attack can be weaker.
 **Names.** Adaptive adversary, rushing corruption, dynamic corruption; with after-the-fact removal, "strongly
 rushing".
 

@@ -5,7 +5,8 @@ to the listeners whose opinions are in the upper half of the honest range. To al
 smallest honest opinion. In a message protocol, each traitor runs two honest copies of itself, as in `equivocating`.
 Each copy sends only to its own audience. All traitors use the same two audiences: the honest parties with the lower
 ids, and those with the higher ids. Each audience has half of the servers and half of the clients. Copies with the same
-audience also send messages to each other. The copies differ only in their inputs. A party that only repeats what it was
+audience also send messages to each other, which traitors with another conduct cannot read.
+The copies differ only in their inputs. A party that only repeats what it was
 told therefore never lies, such as the server of a disk, or a party other than the sender of a broadcast. The conduct
 `corrupting` changes the messages of such a party.
 **Effect.** No quote is an outlier, so no rule can detect a lie by its size. The traitors confirm each other's lies. The

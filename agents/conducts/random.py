@@ -1,8 +1,12 @@
 """Quote a new random value to each neighbour in every step.
 
 **Lie.** The values are drawn uniformly from the range of the initial honest opinions. With `reach`, this range is
-extended at both ends by `reach` times its width. In a message protocol, the traitor replaces each message by a random
-one from the protocol's alphabet, the list of possible messages. It draws a new message for each recipient.
+extended at both ends by `reach` times its width. If all honest values are equal, their range counts as 1 wide, also in
+a `Society`, so the quotes leave it. In a message protocol, the traitor replaces each message by a random one from the
+protocol's alphabet, the list of possible messages. It draws a new message for each recipient.
+So that traitors do not flood each other, its long answers to them, such as PBFT's log, stop after 700 messages in
+total. But ``delaying + random`` and ``corrupting(p=0.5) + random`` send one message at a time, and can still flood
+PBFT.
 **Effect.** With linear averaging, the opinions never come to rest. The disagreement falls to the level of the noise and
 stays there. If a protocol is run many times, the traitor sometimes sends by chance the messages that a planned attack
 would use.
@@ -15,6 +19,7 @@ References
        (averaging under additive noise).
 """
 
+from collections.abc import Sequence
 from typing import Any, ClassVar
 
 import numpy as np
@@ -22,10 +27,12 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ..messages.faulty_machine import Puppet, Role
-from ..messages.machine import Flip, Message, Send, Step
+from ..messages.machine import Effect, Flip, Message, Send, Step
 from . import Conduct, View
 
 __all__ = ["Random"]
+
+_MAX_MESSAGES_IN_LONG_ANSWERS = 700  # for each traitor
 
 
 class Random(Conduct):
@@ -49,6 +56,25 @@ class Random(Conduct):
 
 
 class _Random(Puppet):
+    """Its memory counts the messages in its long answers to other traitors.
+
+    Each message of a long answer can turn into a request for another one, so their number would grow exponentially.
+    """
+
+    def rewrite(self, memory: int | None, effects: Sequence[Effect]) -> Step:
+        recipients = [node for effect in effects if isinstance(effect, Send) for node in effect.to]
+        if self._is_long_answer(recipients):
+            memory = (memory or 0) + len(recipients)
+            if memory > _MAX_MESSAGES_IN_LONG_ANSWERS:
+                effects = [effect for effect in effects if not isinstance(effect, Send)]
+        return super().rewrite(memory, effects)
+
+    def _is_long_answer(self, recipients: list[int]) -> bool:
+        """Return whether a step sends several messages, all to the same other traitor."""
+        if len(recipients) < 2 or len(set(recipients)) > 1:
+            return False
+        return recipients[0] != self.seat.node and recipients[0] in self.role.coalition
+
     def speak(self, memory: Any, effect: Send) -> Step:
         alphabet = self.role.alphabet
         return memory, tuple(Flip(self.own(to), alphabet) for to in effect.to if alphabet)

@@ -4,7 +4,8 @@
 the servers and among the clients separately. Alternatively, `nodes` lists these parties. All remaining parties receive
 the messages that an honest party would send.
 **Effect.** Some parties hear a message and others do not, so they may count different votes. A protocol that waits
-for all parties waits forever.
+for all parties waits forever. Raft can stall under a selective leader, on a ring as on a complete network: if the
+leader ignores a client but still reaches its followers, they do not replace it.
 **Names.** Send omission, selective omission, faulty link, partial silence, eclipse.
 
 References

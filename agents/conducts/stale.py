@@ -2,7 +2,7 @@
 
 **Lie.** The party is honest for `at` rounds, and then stores a copy of its state. It answers each later message of an
 honest party as if it were still in this old state. After each answer, it returns to the old state. It no longer reacts
-to timers.
+to the protocol's timers. With `service`, messages still wait in its queue before it answers them.
 **Effect.** Each single answer could come from an honest party, and has valid signatures. But the answers may contradict
 each other. For example, the party votes for every candidate, acknowledges data that it does not store, and returns old
 data. Most protocols of `generals` end within five rounds, so they need a smaller `at` than the default.
@@ -23,6 +23,7 @@ from pydantic import Field
 
 from ..messages.faulty_machine import FaultyState, Puppet, Role, rewound
 from ..messages.machine import Effect, Message, State, Step, Timer
+from ..messages.queueing_server import ends_service
 from . import Conduct
 
 __all__ = ["Stale"]
@@ -60,19 +61,31 @@ class _Stale(Puppet):
     def timeout(self, state: FaultyState, name: Any) -> Step:
         if self._owns(name):
             return FaultyState(state.inner, _Past(state.inner)), ()
-        return super().timeout(state, name) if state.memory is None else (state, ())
+        if state.memory is None:
+            return super().timeout(state, name)
+        if ends_service(name):  # with a queue, the party handles a message only now
+            return super().timeout(_return_to_past(state), name)
+        return state, ()
 
     def receive(self, state: FaultyState, sender: int, message: Message) -> Step:
-        past = state.memory
-        if past is None:
+        if state.memory is None:
             return super().receive(state, sender, message)
         # do not answer traitors or itself, because the answers could go on forever
         if message.author(sender) in self.role.coalition:
             return state, ()
         # keep the new state until the next message, because coin flips may be pending
-        return super().receive(FaultyState(rewound(state.inner, past.state), past), sender, message)
+        return super().receive(_return_to_past(state), sender, message)
 
     def rewrite(self, memory: _Past | None, effects: Sequence[Effect]) -> Step:
         if memory is None:
             return None, effects
-        return memory, tuple(effect for effect in effects if not isinstance(effect, Timer))
+        return memory, tuple(effect for effect in effects if not _is_ignored_timer(effect))
+
+
+def _return_to_past(state: FaultyState) -> FaultyState:
+    past = state.memory
+    return FaultyState(rewound(state.inner, past.state), past)
+
+
+def _is_ignored_timer(effect: Effect) -> bool:
+    return isinstance(effect, Timer) and not ends_service(effect.name)

@@ -12,7 +12,7 @@ from typing import Any, ClassVar, NamedTuple
 
 from .machine import Accuse, Decide, Effect, Machine, Message, Seat, Send, State, Step, Timer, Value
 from .queueing_server import QueueingState
-from .relay import RelayState
+from .relay import RelayState, open_packet
 
 __all__ = [
     "FaultyState",
@@ -213,7 +213,11 @@ class Puppet(Machine):
         return memory, rewritten
 
     def heard(self, memory: Any, sender: int, message: Message) -> Step:
-        """Return the conduct's memory and its own effects after a message, before the wrapped machine hears it."""
+        """Return the conduct's memory and its own effects after a message, before the wrapped machine hears it.
+
+        With a relay, the conduct hears a distant author's message once for each route that delivers it. It does not
+        hear the packets that the party only forwards.
+        """
         return memory, ()
 
     def rang(self, memory: Any, name: Any) -> Step:
@@ -259,7 +263,12 @@ class Puppet(Machine):
 
     def receive(self, state: FaultyState, sender: int, message: Message) -> Step:
         """Show a message to the conduct, pass it to the wrapped machine, and rewrite the effects."""
-        memory, before = self.heard(state.memory, sender, message)
+        node = self.seat.node
+        if message.addressee(node) == node:
+            author, content = open_packet(node, sender, message)
+            memory, before = self.heard(state.memory, author, content)
+        else:
+            memory, before = state.memory, ()
         return self._rewrite_step(memory, before, self.honest.receive(state.inner, sender, message))
 
     def timeout(self, state: FaultyState, name: Any) -> Step:
@@ -326,11 +335,15 @@ def honest_state(state: State) -> State:
 
 
 def rewound(present: State, past: State) -> State:
-    """Return a past state with the current sequence numbers of the relay, because recipients drop duplicates."""
-    if isinstance(past, RelayState):
-        return present._replace(inner=past.inner)
-    if isinstance(past, FaultyState | QueueingState) and type(present) is type(past):
+    """Return a past state of the protocol, but with the present queue and relay, which must go on working."""
+    if type(present) is not type(past):
+        return past
+    if isinstance(past, QueueingState | RelayState):
+        return present._replace(inner=rewound(present.inner, past.inner))
+    if isinstance(past, FaultyState):
         return past._replace(inner=rewound(present.inner, past.inner))
+    if type(past) is tuple and len(present) == len(past):  # twins have a state for each copy
+        return tuple(map(rewound, present, past))
     return past
 
 

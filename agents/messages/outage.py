@@ -14,6 +14,7 @@ from ...core.parameters import Parameters
 from .base import Faults
 from .faulty_machine import FaultyState, Puppet, Role, begins_fault
 from .machine import Decide, Effect, Message, Persist, Restart, Send, Step, Stop, Timer
+from .queueing_server import ends_service
 
 __all__ = ["Falling", "Life", "Outage", "Phase"]
 
@@ -88,6 +89,11 @@ class _Again(NamedTuple):
     def begins_fault(self) -> bool:
         """Whether the timer begins the fault of a conduct that this one wraps."""
         return begins_fault(self.name)
+
+    @property
+    def ends_service(self) -> bool:
+        """Whether the timer belongs to the party's queue."""
+        return ends_service(self.name)
 
     def __str__(self) -> str:
         return str(self.name)

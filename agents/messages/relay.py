@@ -39,7 +39,7 @@ from zlib import crc32
 from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer, Value
 from .routes import Route, Routes
 
-__all__ = ["Relay", "RelayState", "Route", "Routes"]
+__all__ = ["Relay", "RelayState", "Route", "Routes", "open_packet"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +109,8 @@ class Relay(Machine):
     The wrapped `machine` does not know which links are missing. With `liars`, the parties on a route may lie, so more
     than half of the routes must deliver a message. Otherwise, one route is enough. If the machine recognises false
     messages by their signatures (`signed`), it receives the copy of each route, and one honest route is enough.
-    With `authenticated`, the relay itself recognises changed packets, and drops them.
+    With `authenticated`, the relay itself recognises changed packets, and drops them. With `defers`, the party's own
+    messages do not become packets yet, so that a conduct can change them first; see `routing.py`.
 
     Examples
     --------
@@ -134,6 +135,7 @@ class Relay(Machine):
     liars: bool = True
     signed: bool = False
     authenticated: bool = False
+    defers: bool = False
 
     @property
     def seat(self) -> Seat:  # type: ignore[override]
@@ -193,6 +195,36 @@ class Relay(Machine):
             return (Send((to,), message),)
         return self._send_packets(to, -1 - crc32(repr(message).encode()), message)
 
+    def pack_message(self, effect: Send, sent: list[int]) -> list[Send]:
+        """Replace a message to distant parties by packets, and increase their counters in `sent`."""
+        if isinstance(effect.message, _Packet):  # the party only forwards it
+            return [effect]
+
+        near = tuple(to for to in effect.to if to in self._near)
+        packed = [Send(near, effect.message)] if near else []
+        for to in effect.to:
+            if to not in self._near:
+                packed += self._send_packets(to, sent[to], effect.message)
+                sent[to] += 1
+        return packed
+
+    def unpack_messages(self, effects: Sequence[Effect], sent: list[int]) -> list[Effect]:
+        """Undo `pack_message` for the effects of one step. The recipients of a message are then in ascending order."""
+        unpacked: list[Effect] = []
+        for effect in effects:
+            packet = effect.message if isinstance(effect, Send) else None
+            if not isinstance(packet, _Packet) or packet.origin != self.seat.node:
+                unpacked.append(effect)
+            elif packet.path == 0:  # the other routes carry the same message
+                sent[packet.target] -= 1
+                previous = unpacked[-1] if unpacked else None
+                if isinstance(previous, Send) and previous.message is packet.message:
+                    recipients = sorted([*previous.to, packet.target])
+                    unpacked[-1] = Send(tuple(recipients), packet.message)
+                else:
+                    unpacked.append(Send((packet.target,), packet.message))
+        return unpacked
+
     def _find_way_ahead(self, packet: _Packet, sender: int) -> Route | None:
         """Return a tuple with the next party on a packet's route, which is empty at its end.
 
@@ -224,13 +256,9 @@ class Relay(Machine):
         carried: list[Effect] = []
         for effect in effects:
             if isinstance(effect, Send):
-                near = tuple(to for to in effect.to if to in self._near)
-                if near:
-                    carried.append(Send(near, effect.message))
-                for to in effect.to:
-                    if to not in self._near:
-                        carried += self._send_packets(to, sent[to], effect.message)
-                        sent[to] += 1
+                # a deferred message counts too, so that the state equals that of an honest party
+                packed = self.pack_message(effect, sent)
+                carried += [effect] if self.defers else packed
             elif isinstance(effect, Timer):
                 carried.append(Timer(effect.name, effect.after * self.routes.longest))
             else:
@@ -288,6 +316,13 @@ class Relay(Machine):
             Send((route[1],), kind(node, to, path, number, message))
             for path, route in enumerate(self.routes.between.get((node, to), ()))
         ]
+
+
+def open_packet(node: int, sender: int, message: Message) -> tuple[int, Message]:
+    """Return the author and the content of a packet for this party. Anything else keeps its sender and its form."""
+    if isinstance(message, _Packet) and message.target == node:
+        return message.origin, message.message
+    return sender, message
 
 
 def _is_well_formed(packet: _Packet) -> bool:

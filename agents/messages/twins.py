@@ -12,11 +12,13 @@ References
 """
 
 from collections.abc import Hashable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from .faulty_machine import HonestCopy, Puppet, Role, taken_over
 from .machine import Effect, Flip, Lead, Machine, Message, Send, State, Step, Timer, Value
+from .queueing_server import ends_service
+from .relay import open_packet
 
 __all__ = ["Twins"]
 
@@ -35,6 +37,11 @@ class _Of(NamedTuple):
     side: int
     key: Hashable
 
+    @property
+    def ends_service(self) -> bool:
+        """Whether the timer belongs to the party's queue."""
+        return ends_service(self.key)
+
     def __str__(self) -> str:
         return f"{self.key}, copy {self.side}"
 
@@ -47,8 +54,8 @@ class Twins(Puppet):
     role
         The information and the keys of the traitor.
     audiences
-        For each copy, the parties that it sends to. If messages are relayed, these are the neighbours to which it sends
-        its packets. A copy does not hear clients outside its audience.
+        For each copy, the parties that it sends to. A relayed packet of another party is forwarded by the copy whose
+        audience has the next party on the route. A copy does not hear clients outside its audience.
     inputs
         The input of each copy.
     together
@@ -83,7 +90,7 @@ class Twins(Puppet):
 
         If the honest machine has only just started, start all copies from the beginning.
         """
-        if (state, tuple(effects)) == _freeze_step(self.honest.start()):
+        if _normalise_step((state, effects)) == _normalise_step(self.honest.start()):
             return self.start()
         return self._merge_steps([taken_over(copy, state, effects, kept) for copy in self.copies])
 
@@ -91,29 +98,25 @@ class Twins(Puppet):
         """Restart all copies without persisted data, because the copies persist nothing."""
         return self._merge_steps([copy.recover(None) for copy in self.copies])
 
+    def recover_without_disk(self) -> Step:
+        """Restart all copies after the loss of the disk."""
+        return self._merge_steps([copy.recover_without_disk() for copy in self.copies])
+
+    def resume(self, state: tuple[State, ...]) -> Step:
+        """Resume all copies."""
+        return self._merge_steps([copy.resume(state[side]) for side, copy in enumerate(self.copies)])
+
     def receive(self, state: tuple[State, ...], sender: int, message: Message) -> Step:
         """Pass a message to every copy that should hear it.
 
         A client's message is for the copies whose audience includes the client. Some messages are for a single copy.
         All copies hear the other messages.
         """
-        if isinstance(message, _Aside):
-            if sender not in self.allies:
-                return state, ()
-            return self._update_copy(
-                state,
-                message.side,
-                self.copies[message.side].receive(state[message.side], sender, message.message),
-            )
-
-        _, clients = self.seat.kinds
-        is_from_client = sender in clients
+        sides, message = self._find_hearers(sender, message)
         return self._merge_steps(
             [
-                (copy_state, ())
-                if is_from_client and sender not in audience
-                else copy.receive(copy_state, sender, message)
-                for copy, copy_state, audience in zip(self.copies, state, self.audiences, strict=True)
+                copy.receive(state[side], sender, message) if side in sides else (state[side], ())
+                for side, copy in enumerate(self.copies)
             ]
         )
 
@@ -140,6 +143,25 @@ class Twins(Puppet):
         """Return both copies."""
         copies = zip(self.copies, self.audiences, strict=True)
         return self.alone(*(HonestCopy(copy.seat.value, audience, self.allies) for copy, audience in copies))
+
+    def _find_hearers(self, sender: int, message: Message) -> tuple[set[int], Message]:
+        """Return the numbers of the copies that hear a message, and the message without its mark for one copy."""
+        sides = set(range(len(self.copies)))
+        if isinstance(message, _Aside):
+            sides = {message.side} if sender in self.allies else set()
+            message = message.message
+
+        # the mark of a distant ally is inside its packet
+        author, content = open_packet(self.seat.node, sender, message)
+        is_packet = content is not message
+        if is_packet and isinstance(content, _Aside):
+            sides &= {content.side} if author in self.allies else set()
+            message = replace(message, message=content.message)  # type: ignore[type-var]
+
+        _, clients = self.seat.kinds
+        if author in clients and author not in self.allies:
+            sides = {side for side in sides if author in self.audiences[side]}
+        return sides, message
 
     def _merge_steps(self, steps: Sequence[Step]) -> Step:
         effects = [
@@ -173,6 +195,12 @@ class Twins(Puppet):
         return rewritten
 
 
-def _freeze_step(step: Step) -> Step:
+def _normalise_step(step: Step) -> tuple[State, list[Effect]]:
+    """Return a step with its messages split and sorted by recipient, because a relay can have regrouped them."""
     state, effects = step
-    return state, tuple(effects)
+    messages = [
+        Send((to,), effect.message) for effect in effects if isinstance(effect, Send) for to in effect.to
+    ]
+    messages.sort(key=lambda message: message.to)
+    others = [effect for effect in effects if not isinstance(effect, Send)]
+    return state, [*messages, *others]

@@ -32,7 +32,7 @@ from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
 from ..designs.plan import Plan
 from ..folders.layout import Layout
-from . import affected_runs, late_faults, stored_parts, truthful_traitors, worst_placements
+from . import affected_runs, broken_conducts, late_faults, stored_parts, truthful_traitors, worst_placements
 from .affected_runs import has_lost_control_seats
 from .missed_stalls import has_missed_stall
 from .observer_gains import has_lost_observer_gains
@@ -842,6 +842,39 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
             affected_runs.has_file_note(scenario, note) for note in (READ_AS_WEIGHTS, GAPS_AS_ZEROS)
         ),
         refusal="with a weight, or with 0 for no link",
+    ),
+    "relayed-lies": Correction(
+        "generals",
+        "with a relay, traitors choose their lies by the final recipient",
+        broken_conducts.relays_lies,
+        symptom=lambda runs: bool(runs["covered"].eq(False).any()),
+        other_models=("servers", "registers", "disks", "treaty"),
+        fits_levels=broken_conducts.may_relay_lies,
+    ),
+    "random-floods": Correction(
+        "servers",
+        "under PBFT, random traitors no longer flood each other until the event limit",
+        broken_conducts.can_flood_pbft,
+        symptom=lambda runs: bool(runs["ended"].eq("event-limit").any()),
+        fits_levels=partial(stored_parts.may_mention_conduct, word="random"),
+    ),
+    "switching-lies": Correction(
+        "averaging",
+        "on switching links, an equivocating traitor keeps its lie for each listener",
+        broken_conducts.equivocates_on_switching_links,
+        other_models=("vectors",),
+        fits_levels=lambda factors: (
+            "switching" in repr(factors) and stored_parts.may_mention_conduct(factors, "equivocating")
+        ),
+    ),
+    "stale-queues": Correction(
+        "servers",
+        "a stale server with a service time goes on answering",
+        broken_conducts.has_stale_queues,
+        other_models=("registers", "disks"),
+        fits_levels=lambda factors: (
+            "service" in factors and stored_parts.may_mention_conduct(factors, "stale")
+        ),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

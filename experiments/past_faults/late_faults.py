@@ -30,6 +30,7 @@ from ...models.messages.schedulers.rushing import Rushing
 from ...models.networks.built import build, count_nodes_and_edges
 from ...models.settlement.price_search import ROUNDS
 from .affected_runs import has_ties
+from .stored_parts import may_mention_conduct
 
 if TYPE_CHECKING:
     from ...models.bargaining.scenario import NegotiationScenario
@@ -234,25 +235,23 @@ def may_choose_events(factors: Mapping[str, Any]) -> bool:
 
 def may_crash_later(factors: Mapping[str, Any]) -> bool:
     """Return whether some conduct may be a crash, or may be joined with `honest`."""
-    return _may_mention(factors, "crash") or (_may_mention(factors, "honest") and _may_mention(factors, "+"))
+    return may_mention_conduct(factors, "crash") or (
+        may_mention_conduct(factors, "honest") and may_mention_conduct(factors, "+")
+    )
 
 
 def may_stop_later(factors: Mapping[str, Any]) -> bool:
     """Return whether some conduct may have a fault that begins later."""
-    return may_crash_later(factors) or any(_may_mention(factors, name) for name in ("stale", "replaying"))
+    return may_crash_later(factors) or any(
+        may_mention_conduct(factors, name) for name in ("stale", "replaying")
+    )
 
 
 def may_delay_messages(factors: Mapping[str, Any]) -> bool:
     """Return whether some conduct may be `delaying`."""
-    return _may_mention(factors, "delaying")
+    return may_mention_conduct(factors, "delaying")
 
 
 def may_lose_disks(factors: Mapping[str, Any]) -> bool:
     """Return whether some conduct may lose a disk."""
-    return _may_mention(factors, "disk")
-
-
-def _may_mention(factors: Mapping[str, Any], word: str) -> bool:
-    """Return whether the levels of some conduct contain a word, or take the conducts from a table."""
-    text = repr([levels for factor, levels in factors.items() if "conduct" in factor])
-    return word in text or "attribute" in text
+    return may_mention_conduct(factors, "disk")

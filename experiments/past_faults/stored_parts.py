@@ -17,7 +17,9 @@ __all__ = [
     "may_delay_links",
     "may_derive_f",
     "may_gossip",
+    "may_lack_links",
     "may_list_quorums",
+    "may_mention_conduct",
     "may_read_network_file",
     "may_tell_truth",
     "may_wrap_network",
@@ -44,6 +46,11 @@ def may_delay_links(factors: Mapping[str, Any]) -> bool:
 def may_wrap_network(factors: Mapping[str, Any]) -> bool:
     """Return whether some network may have delays or changing links."""
     return may_delay_links(factors) or may_change_links(factors)
+
+
+def may_lack_links(factors: Mapping[str, Any]) -> bool:
+    """Return whether some network may be incomplete, in a model whose default network is complete."""
+    return any(_get_name(level) != "complete" for level in factors.get("network", ()))
 
 
 def may_read_network_file(factors: Mapping[str, Any]) -> bool:
@@ -81,6 +88,12 @@ def may_tell_truth(factors: Mapping[str, Any]) -> bool:
         if isinstance(level, Mapping) and level.get("name") == "conduct":  # conducts by name
             levels += [conduct for _, conduct in level.get("parties", ())]
     return any(_get_name(level) in ("honest", "crash", "attribute") for level in levels)
+
+
+def may_mention_conduct(factors: Mapping[str, Any], word: str) -> bool:
+    """Return whether the levels of some conduct contain a word, or take the conducts from a table."""
+    text = repr([levels for factor, levels in factors.items() if "conduct" in factor])
+    return word in text or "attribute" in text
 
 
 def may_cut_mechanism(factors: Mapping[str, Any], mechanism: str) -> bool:

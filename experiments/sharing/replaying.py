@@ -3,8 +3,9 @@
 import re
 from collections.abc import Callable, Iterable, Mapping
 from logging import getLogger
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
+from ...agents.messages.routing import Routing
 from ...core.debugging import interrupt_on_quit
 from ...core.errors import shorten_text
 from ...core.generator_states import STATE_COLUMNS
@@ -21,7 +22,16 @@ from ..user_code.model_types import has_network
 from ..user_code.origins import describe_differing_versions
 from ..user_code.table_differences import are_close_floats
 
-__all__ = ["VersionWarning", "list_differing_columns", "replay_and_compare_run", "warn_of_changed_builders"]
+if TYPE_CHECKING:
+    from ...models.messages.base import MessageModel
+
+__all__ = [
+    "VersionWarning",
+    "list_differing_columns",
+    "replay_and_compare_run",
+    "warn_of_changed_builders",
+    "warn_of_relayed_lies",
+]
 
 _LOG = getLogger(__name__)
 _FLOAT = re.compile(
@@ -139,6 +149,20 @@ def warn_of_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Bui
             VersionWarning,
         )
     return bool(labels)
+
+
+def warn_of_relayed_lies(model: "MessageModel", name: str, verdict: Mapping[str, str]) -> None:
+    """Warn if a run with relayed lies has departed from the schedule or the verdict that another version recorded."""
+    if not any(isinstance(machine, Routing) for machine in model.simulation.machines):
+        return
+    has_skipped_events = model.script is not None and model.script.skipped > 0
+    if has_skipped_events or list_differing_columns(model, verdict):
+        warn_at_user_line(
+            f"{name} replays differently, even if its verdict is the same: up to accord 0.12.0, traitors chose their "
+            "relayed lies by the next hop, and not by the recipient; to see the recorded messages, use the version "
+            "that wrote the file",
+            VersionWarning,
+        )
 
 
 def list_differing_columns(model: AgreementModel, recorded: Mapping[str, Any]) -> list[str]:

@@ -45,7 +45,7 @@ from ..user_code.given_classes import collect_given_classes
 from ..user_code.loading import get_model_address, load_model, make_address_absolute, relative, way_out
 from ..user_code.own_parts import collect_part_origins, import_trusted_parts
 from ..user_code.stored_files import StoredFiles, contents
-from .replaying import replay_and_compare_run
+from .replaying import replay_and_compare_run, warn_of_relayed_lies
 
 if TYPE_CHECKING:
     from ...models.messages.base import MessageModel
@@ -225,9 +225,10 @@ def read_run(
             f"{path} is not a valid run file: its choices name party {highest_party}, but the parties have the "
             f"numbers 0 to {replayed.party_setup.parties - 1}"
         )
-    return replay_and_compare_run(
-        replayed.run, str(path), then=made_by, now=identity, recorded=lambda: run.verdict
-    )
+    replay_and_compare_run(replayed.run, str(path), then=made_by, now=identity, recorded=lambda: run.verdict)
+    if made_by["code"].get("accord") != identity["code"]["accord"]:
+        warn_of_relayed_lies(replayed, str(path), run.verdict)
+    return replayed
 
 
 def _rebuild_scenario(

@@ -25,7 +25,7 @@ from ...agents.messages.machine import Decide, Send
 from ...agents.messages.protocols import Problem
 from ...agents.messages.protocols.ben_or import BenOr
 from ...agents.messages.protocols.minimum import Minimum
-from ...core.cautions import Caution
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
@@ -40,7 +40,7 @@ from .simulation import TIMER, Choice, Luck, Simulation
 if TYPE_CHECKING:
     from .scenario import MessageScenario
 
-__all__ = ["idle_clients", "idle_traitors", "misread"]
+__all__ = ["describe_broken_collusion", "idle_clients", "idle_traitors", "misread"]
 
 _ANSWERING = Problem.REGISTER, Problem.DISK
 """The problems in which a server only answers the client that asked."""
@@ -76,6 +76,19 @@ def idle_clients(scenario: MessageScenario) -> Iterator[str]:
                     "because both copies of a client send the same commands; use client_conduct=forging",
                 )
             )
+
+
+def describe_broken_collusion(scenario: MessageScenario) -> Iterator[str]:
+    """Yield a caution if colluders are corrupted one after another, because each knows only the earlier ones."""
+    conduct = scenario.conduct
+    colludes = any(isinstance(single, Colluding) for single in conduct.singles)
+    if colludes and conduct.adaptive and scenario.traitors > 1:
+        yield Caution(
+            f"conduct={conduct} can be weaker than colluding, because a traitor does not cooperate with those that "
+            "are corrupted later; also try conduct=colluding with placement=first",
+            CautionKind.DECISIVE_SETTING,
+            subject="conduct",
+        )
 
 
 def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator[str]:

@@ -7,11 +7,15 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Self
 
+from ...agents.conducts import Conduct
+from ...agents.conducts._recipients import may_distinguish_recipients
+from ...agents.conducts.forging import Forging
 from ...agents.messages.faulty_machine import HonestCopy, Puppet, Role
 from ...agents.messages.keys import Keys
 from ...agents.messages.machine import Machine, Seat, Value
 from ...agents.messages.protocols import Problem
 from ...agents.messages.relay import Relay, Routes
+from ...agents.messages.routing import Routing, defer_routing
 from ...agents.party.machine import Stepping
 from ...agents.party.stage import Stage
 from ..networks.built import build
@@ -149,8 +153,21 @@ class MessageSetup:
         """Return the machine of the traitor at a node. `coalition` contains all traitors, including this traitor."""
         labels = self.network.labels
         conduct = self.scenario.conduct.of(node, None if labels is None else labels[node])
-        puppet: Puppet = conduct.puppet(self._role(node, coalition))
-        return puppet
+        return self._build_puppet(conduct, self._role(node, coalition))
+
+    def _build_puppet(self, conduct: Conduct, role: Role) -> Puppet:
+        """Return a faulty machine that tells each party the same, whether its messages are relayed or not."""
+        if self.routes is None or not may_distinguish_recipients(conduct):
+            return conduct.puppet(role)
+
+        relay = self._build_relay(self.unrelayed(role.seat))
+        role = replace(role, honest=partial(self._build_deferring_machine, role.seat.node))
+        if type(conduct) is Forging:  # old run files name its invented packets by these numbers
+            role = replace(role, address=relay.address)
+        return Routing(role.inside(conduct.puppet), relay)
+
+    def _build_deferring_machine(self, node: int, value: Value) -> Machine:
+        return defer_routing(self._build_machine_with_input(node, value))
 
     def seat(self, node: int, owners: tuple[int, ...] | None = None) -> Seat:
         """Return the information that a party has before it starts.
@@ -175,7 +192,7 @@ class MessageSetup:
         protocol = self.scenario.protocol
         seat = self.seat(node, coalition)
         values = self.values
-        role = Role(
+        return Role(
             seat,
             coalition,
             honest=partial(self._build_machine_with_input, node),
@@ -183,10 +200,6 @@ class MessageSetup:
             values=values,
             stage=self.stage,
         )
-
-        if self.routes is None:
-            return role
-        return replace(role, address=self._build_relay(self.unrelayed(seat)).address)
 
     def honest_copies(self) -> list[tuple[HonestCopy, ...]] | None:
         """Return the honest copies of each party, by node, or None if such copies cannot describe one of the traitors.

@@ -83,6 +83,7 @@ class Opinions:
     """
 
     measures: Values
+    _initial_replaced: Replacements | None = None  # on the initial links, if these change
 
     def __init__(
         self,
@@ -115,6 +116,8 @@ class Opinions:
         self.faults = PendingFaults(self._openings.shape, has_own_code=has_own_code(conduct))
         self._is_compiled = False  # whether to use compiled loops
         self._arrange_runs(self._openings.copy())
+        if self.is_changing and len(self.runs):
+            self._initial_replaced = self._replaced
         self._before = self._state  # the state before the last step
         self._states: Values | None = None  # all states from the first to the last step of `leap`
         self._changing_lies: Lies | None = None  # the lies of the latest leap, unless its quotes were fixed
@@ -138,9 +141,7 @@ class Opinions:
             self.honest[setting.traitors, run] = False
         self._statistics = Statistics(self._layout, self.honest)
 
-        traitors = [setting.traitors for setting in settings]
-        has_chains = self._rule.contact is Contact.CHAIN
-        self._replaced = Replacements(self._layout, traitors, self.honest, has_chains=has_chains)
+        self._replaced = self._list_replacements(self._layout)
         self.runs = self._replaced.runs
         self.speakers = self._replaced.speakers
         self.listeners = self._replaced.listeners
@@ -148,6 +149,10 @@ class Opinions:
 
         self._generators = [setting.chance for setting in settings if setting.chance is not None]
         self._prepare_updates(mass)
+
+    def _list_replacements(self, layout: Layout) -> Replacements:
+        traitors = [setting.traitors for setting in self._settings]
+        return Replacements(layout, traitors, self.honest, has_chains=self._rule.contact is Contact.CHAIN)
 
     def _prepare_updates(self, mass: Values | None) -> None:
         """Create the objects that apply the rule to the state."""
@@ -368,6 +373,8 @@ class Opinions:
 
         self._settings = change_links(self._settings, now, joined=self.is_joined)
         self._arrange_runs(now, mass)
+        if self._initial_replaced is not None:
+            self._replaced.restore_turns(self._initial_replaced)
         self._before = self._layout.state(before)
         self._states = None
         self.quotes = self.honest_quotes = np.full(len(self.runs), np.nan)
@@ -520,6 +527,10 @@ class Opinions:
             self.transit.keep_runs(runs)
 
         self._arrange_runs(now, mass)
+        if self._initial_replaced is not None:
+            networks = [setting.network.initial or setting.network for setting in self._settings]
+            self._initial_replaced = self._list_replacements(Layout(networks))
+            self._replaced.restore_turns(self._initial_replaced)
         self._before = self._layout.state(before)
         self._states = None
         self._update_statistics()

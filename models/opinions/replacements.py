@@ -67,6 +67,18 @@ class Replacements:
         self.said_by = layout.party(np.concatenate([speaker, self._delayed.speaker]), run)
         self.said_to = layout.party(np.concatenate([listener, self._delayed.listener]), run)
 
+    def restore_turns(self, initial: "Replacements") -> None:
+        """Give each initial listener the turn that it had before the links changed, so that it hears the same lie."""
+        _, then, now = np.intersect1d(
+            initial._number_quotes(), self._number_quotes(), assume_unique=True, return_indices=True
+        )
+        self.turn[now] = initial.turn[then]
+
+    def _number_quotes(self) -> Indices:
+        """Return a number for each quote, which depends only on its run, its speaker and its listener."""
+        n = self._layout.n
+        return (self.runs * n + self.speakers) * n + self.listeners
+
     def __len__(self) -> int:
         return len(self.said_to)
 

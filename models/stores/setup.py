@@ -102,8 +102,7 @@ class StoreSetup(MessageSetup):
         is_client = node in self.clients
         conduct = self.scenario.client_conduct if is_client else self.scenario.conduct.of(node, None)
         allies = tuple(traitor for traitor in coalition if (traitor in self.clients) is is_client)
-        puppet: Puppet = conduct.puppet(self._role(node, allies))
-        return puppet
+        return self._build_puppet(conduct, self._role(node, allies))
 
     def machine(self, seat: Seat) -> Machine:
         """Return the machine of an honest server, with its queue if it has a service time, or of an honest client."""

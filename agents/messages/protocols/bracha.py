@@ -3,6 +3,7 @@
 **Rule.** The sender (party 0) sends its value to all. When a party first hears a value from the sender, it sends an
 *echo* of this value to all. After `echo` echoes or `amplify` ready messages for one value, a party sends *ready* for
 this value to all, but only once. It delivers a value after `deliver` ready messages for it.
+This is the textbook variant, in which only the sender's message causes an echo.
 **Guarantee.** The network may be asynchronous, and up to f of n > 3f parties may be Byzantine. No two honest parties
 deliver different values. If one honest party delivers a value, all honest parties deliver it. If the sender is honest,
 all honest parties deliver its value. If the sender is a traitor, perhaps no party ever delivers a value.

@@ -5,7 +5,8 @@ the opinion that most of the r members have. If two opinions are equally frequen
 probability `bias`. Opinions should be 0 and 1. If there are more opinions, a party adopts the middle opinion of its
 group, or one of the two middle opinions. With `shared`, the parties are instead divided into groups of r, and all
 members of a group adopt the opinion of its majority. If n is not a multiple of r, some parties have no group in a step,
-and keep their opinions.
+and keep their opinions. Shared groups also meet across failed links, where members hear a traitor's private opinion
+instead of its lie.
 **Guarantee.** On large complete networks, the share p of the opinion 1 changes in each step to the probability that 1
 wins in a random group: p^2 (3 - 2p) for r = 3. With r = 4 and bias = 0, the opinion 1 wins only from an initial share
 above (1 + sqrt(13)) / 6, which is about 0.77.

@@ -3,7 +3,7 @@
 **Network.** In each step, each link between two parties whose opinions differ by more than epsilon breaks with the
 probability p. One of its two ends, chosen at random, then links to a random party instead. If this is the party itself
 or one of its neighbours, the old link stays. In a directed network, the party that hears the other one chooses. The
-number of links is constant.
+number of links is constant. A traitor's links follow its private opinion, and not its quotes.
 **Effect.** The network can fall apart into groups that agree internally, although parties would agree on a constant
 network.
 **Difference.** This is not the model of Holme and Newman [1]_, and it does not reproduce their phase transition. There,

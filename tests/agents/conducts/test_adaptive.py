@@ -4,7 +4,7 @@ import pytest
 from accord.agents.conducts import conducts
 from accord.agents.messages.machine import Decide, Message, Send, Timer
 from accord.agents.messages.protocols import Faults
-from accord.core.errors import InputError
+from accord.core.errors import InputError, SettingWarning
 from accord.models import Generals, Servers
 
 
@@ -82,3 +82,12 @@ def test_joined_it_stays_adaptive() -> None:
 def test_bad_input() -> None:
     with pytest.raises(InputError, match=r"conduct=extreme: extreme sends no messages"):
         Generals(traitors=1, conduct="adaptive(conduct=extreme)", rng=1)
+
+
+def test_colluders_that_are_corrupted_in_turn_get_a_caution_whose_advice_splits_the_parties():
+    settings = {"network": "complete(n=6)", "protocol": "berman-garay-perry", "traitors": 2}
+    with pytest.warns(SettingWarning, match="try conduct=colluding with placement=first"):
+        Generals(conduct="adaptive(conduct=colluding)", rng=1, **settings).run()
+    advised = (Generals(conduct="colluding", placement="first", rng=seed, **settings) for seed in range(20))
+    assert any("agreement" in model.run().verdict.violated for model in advised)
+    assert not Generals.Scenario(conduct="adaptive(conduct=colluding)", traitors=1).cautions()

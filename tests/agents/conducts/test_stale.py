@@ -100,3 +100,24 @@ def test_how_bad_it_is() -> None:
     assert conducts.choose("stale").faults is Faults.BYZANTINE
     with pytest.raises(InputError, match=r"stale: at=-1 must be at least 0"):
         conducts.choose("stale(at=-1)")
+
+
+@pytest.mark.heavy_except("stale(at=4.5)-complete(n=4)", "equivocating + stale(at=4.5)-ring(n=4)")
+@pytest.mark.parametrize("network", ["complete(n=4)", "ring(n=4)"])
+@pytest.mark.parametrize(
+    "conduct",
+    [
+        "stale(at=4.5)",
+        "equivocating + stale(at=4.5)",
+        "stale(at=4.5) + equivocating",
+        "crash(at=0.2, recover=0.2, loses=memory) + stale(at=4.5)",
+    ],
+)
+def test_it_answers_with_a_queue_as_without_one(conduct, network):
+    def count_sent(conduct, service):
+        settings = {"protocol": "pbft", "traitors": 1, "placement": "last", "commands": 4, "rng": 1}
+        return Servers(network=network, conduct=conduct, service=service, **settings).run().simulation.sent[3]
+
+    sent = count_sent(conduct, service=0.001)
+    assert sent == count_sent(conduct, service=0)
+    assert sent > count_sent(conduct.replace("stale", "crash"), service=0.001)

@@ -348,6 +348,14 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     for name in after_0110:  # see the other files test_old_*.py
         assert "0.11.0" in versions[name]
         newer.add(name)
+    for name in (
+        "relayed-lies",
+        "random-floods",
+        "switching-lies",
+        "stale-queues",
+    ):  # see test_old_conducts.py
+        assert "0.12.0" in versions[name]
+        newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]

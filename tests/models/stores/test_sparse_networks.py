@@ -112,7 +112,7 @@ def test_a_liar_can_tell_its_own_lies_over_a_route_but_cannot_change_what_it_for
         Registers(**given, placement=f"given(nodes=[{node}])", traced=True).run() for node in (2, 1)
     )
     assert far.outcome()["answered"] == 1
-    assert any(str(each.what).endswith("(changed)") for each in far.simulation.trace)
+    assert any(str(each.what).endswith("(changed)") for each in between.simulation.trace)
     assert between.outcome()["answered"] == 0
 
 
