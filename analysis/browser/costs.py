@@ -46,8 +46,8 @@ def _list_headline_tiles(model: AgreementModel) -> list[tuple[str, str]]:
     settings = {
         name: value if isinstance(value, int | float) else str(value) for name, value in model.scenario
     }
-    verdicts = {name: str(judgement.status) for name, judgement in model.verdict.items()}
-    runs = pd.DataFrame([{**settings, **verdicts, **model.outcome(), "steps": model.clock}])
+    record = model.compose_record(model.verdict, model.clock, model.outcome(), {}, {})
+    runs = pd.DataFrame([{**settings, **record.run}])
     name = model.headlines_of(runs)[0]
     if name != "true_share" and name not in quantities:  # a subclass has its own headlines
         return []

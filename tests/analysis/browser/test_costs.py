@@ -40,3 +40,10 @@ def test_a_society_shows_its_own_gains() -> None:
         Tolls, {"traitors": 1, "conduct": "honest"}, max_steps=2, replicates=1, seed=1
     ).replay(0)
     assert list_cost_tiles(model) == [("Gain per honest agent", "-4"), ("Gain per traitor", "14")]
+
+
+def test_a_forked_ledger_has_served_nothing() -> None:
+    settings = {"network": "complete(n=7)", "protocol": "pbft", "conduct": "colluding", "commands": 2}
+    model = models["servers"](traitors=3, placement="first", rng=1, **settings).run()
+    assert model.outcome()["answered"] == 4
+    assert list_cost_tiles(model) == [("Commands served within the limit", "0 %")]
