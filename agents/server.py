@@ -43,8 +43,8 @@ class Server(Host):
         The value that it has decided, if any. For a built-in server of `PriceLedger`, this is the price that it has
         recorded for the first deal. The servers of stores, such as `Servers`, have only a `ledger`.
     f : int
-        The number of traitors that it should tolerate. In `spread`, it counts the agents that are dishonest now, so it
-        is 0 in an honest control.
+        The number of traitors that it should tolerate. In `spread`, `f` counts the agents that are dishonest now, and
+        is therefore 0 in an honest control.
     is_witness : bool
         In `PriceLedger`: whether the server knows the price at the start.
     witnesses : frozenset of int

@@ -6,7 +6,7 @@ the party restarts `recover` rounds after the crash. It never receives the messa
 If timers expired in this time, the party handles them at the restart. With ``loses=memory`` the party keeps only the
 data that it persisted, and ignores its old timers. With ``loses=disk`` it keeps no data. With `stagger`, the traitors
 crash one after the other, in the order of their ids. With `every`, each traitor crashes repeatedly, once in `every`
-rounds. Like the times of all conducts, these rounds grow with `pace`, but not with the routes of a relay.
+rounds. Like the times of all conducts, these are multiplied by `pace`, but not by the length of a relay's routes.
 In a model without messages, the party quotes honestly for `at` steps and is then `silent`, and the other
 parameters are refused. In `settlement`, `at` counts the rounds of the price search.
 **Effect.** If `reach` is above 0, some parties receive the last messages and others do not. For this reason,

@@ -1,7 +1,7 @@
 """Send every message late.
 
-**Lie.** The traitor sends each message to other parties unchanged, but `by` rounds late. This delay grows with `pace`,
-but not with the routes of a relay.
+**Lie.** The traitor sends each message to other parties unchanged, but `by` rounds late. This delay is multiplied
+by `pace`, but not by the length of a relay's routes.
 **Effect.** In a protocol with synchronous rounds, late messages count as lost. A protocol that waits only for the
 fastest n - f of n parties does not wait for the traitor. A protocol that does not depend on time is not affected,
 because the network could have caused the same delays.

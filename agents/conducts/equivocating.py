@@ -11,7 +11,8 @@ leader therefore receive different requests, and propose them to different audie
 inputs. A party that only repeats what it was told therefore never lies, such as the server of a disk, or a party other
 than the sender of a broadcast. The conduct `corrupting` changes the messages of such a party.
 In a `Society` with several classes, the listeners are interleaved, so that each class hears low and high values.
-**Limits.** If all honest values are equal, their range counts as 1 wide, also in a `Society`, so the quotes leave it.
+**Limits.** If all honest values are equal, their range is taken to have the width 1, also in a `Society`, so quotes
+can lie outside the true range.
 Each initial listener keeps its lie if links switch or fail. But the lie for a new listener of an `adaptive` network
 follows the present links, and the lies in a `Society` follow the list of neighbours, which `rewire` changes. In
 `price-ledger` and `spread`, a traitor with an odd number of listeners omits the highest price.

@@ -1,12 +1,12 @@
 """Quote a new random value to each neighbour in every step.
 
 **Lie.** The values are drawn uniformly from the range of the initial honest opinions. With `reach`, this range is
-extended at both ends by `reach` times its width. If all honest values are equal, their range counts as 1 wide, also in
-a `Society`, so the quotes leave it. In a message protocol, the traitor replaces each message by a random one from the
-protocol's alphabet, the list of possible messages. It draws a new message for each recipient.
-So that traitors do not flood each other, its long answers to them, such as PBFT's log, stop after 700 messages in
-total. But ``delaying + random`` and ``corrupting(p=0.5) + random`` send one message at a time, and can still flood
-PBFT.
+extended at both ends by `reach` times its width. In a message protocol, the traitor replaces each message by a random
+one from the protocol's alphabet, the list of possible messages. It draws a new message for each recipient.
+**Limits.** If all honest values are equal, their range is taken to have the width 1, also in a `Society`, so the quotes
+lie outside the true range. A traitor can answer another with many messages at once, such as PBFT's log. To prevent a
+flood, it sends at most 700 such messages. But ``delaying + random`` and ``corrupting(p=0.5) + random`` send one message
+at a time, and can still flood PBFT.
 **Effect.** With linear averaging, the opinions never come to rest. The disagreement falls to the level of the noise and
 stays there. If a protocol is run many times, the traitor sometimes sends by chance the messages that a planned attack
 would use.
@@ -62,7 +62,8 @@ class _Random(Puppet):
     """
 
     def rewrite(self, memory: int | None, effects: Sequence[Effect]) -> Step:
-        recipients = [node for effect in effects if isinstance(effect, Send) for node in effect.to]
+        sends = [effect for effect in effects if isinstance(effect, Send)]
+        recipients = [node for send in sends for node in send.to]
         if self._is_long_answer(recipients):
             memory = (memory or 0) + len(recipients)
             if memory > _MAX_MESSAGES_IN_LONG_ANSWERS:

@@ -12,7 +12,7 @@ from typing import Any, ClassVar, NamedTuple
 
 from .machine import Accuse, Decide, Effect, Machine, Message, Seat, Send, State, Step, Timer, Value
 from .queueing_server import QueueingState
-from .relay import RelayState, open_packet
+from .relay import RelayState, is_in_transit, open_packet
 
 __all__ = [
     "FaultyState",
@@ -215,8 +215,8 @@ class Puppet(Machine):
     def heard(self, memory: Any, sender: int, message: Message) -> Step:
         """Return the conduct's memory and its own effects after a message, before the wrapped machine hears it.
 
-        With a relay, the conduct hears a distant author's message once for each route that delivers it. It does not
-        hear the packets that the party only forwards.
+        With a relay, the conduct hears a distant author's message once for each route, even if a traitor on this route
+        has changed it. It does not hear the packets that the party only forwards.
         """
         return memory, ()
 
@@ -264,7 +264,7 @@ class Puppet(Machine):
     def receive(self, state: FaultyState, sender: int, message: Message) -> Step:
         """Show a message to the conduct, pass it to the wrapped machine, and rewrite the effects."""
         node = self.seat.node
-        if message.addressee(node) == node:
+        if not is_in_transit(node, message):
             author, content = open_packet(node, sender, message)
             memory, before = self.heard(state.memory, author, content)
         else:

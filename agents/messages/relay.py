@@ -39,7 +39,7 @@ from zlib import crc32
 from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer, Value
 from .routes import Route, Routes
 
-__all__ = ["Relay", "RelayState", "Route", "Routes", "open_packet"]
+__all__ = ["Relay", "RelayState", "Route", "Routes", "is_in_transit", "open_packet"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -316,6 +316,11 @@ class Relay(Machine):
             Send((route[1],), kind(node, to, path, number, message))
             for path, route in enumerate(self.routes.between.get((node, to), ()))
         ]
+
+
+def is_in_transit(node: int, message: Message) -> bool:
+    """Return whether a message is a packet that this party should only forward."""
+    return isinstance(message, _Packet) and message.target != node
 
 
 def open_packet(node: int, sender: int, message: Message) -> tuple[int, Message]:

@@ -30,6 +30,12 @@ class _Aside(Message):
     side: int
     message: Message
 
+    def addressee(self, to: int) -> int:
+        return self.message.addressee(to)
+
+    def author(self, sender: int) -> int:
+        return self.message.author(sender)
+
 
 class _Of(NamedTuple):
     """The name of a timer or a coin flip, with the number of its copy."""
@@ -198,9 +204,8 @@ class Twins(Puppet):
 def _normalise_step(step: Step) -> tuple[State, list[Effect]]:
     """Return a step with its messages split and sorted by recipient, because a relay can have regrouped them."""
     state, effects = step
-    messages = [
-        Send((to,), effect.message) for effect in effects if isinstance(effect, Send) for to in effect.to
-    ]
+    sends = [effect for effect in effects if isinstance(effect, Send)]
+    messages = [Send((to,), send.message) for send in sends for to in send.to]
     messages.sort(key=lambda message: message.to)
     others = [effect for effect in effects if not isinstance(effect, Send)]
     return state, [*messages, *others]

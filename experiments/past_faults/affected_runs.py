@@ -61,6 +61,7 @@ if TYPE_CHECKING:
     from ...models.catalogue.registers import RegistersScenario
     from ...models.catalogue.treaty import TreatyScenario
     from ...models.market.scenario import MarketScenario
+    from ...models.messages.scenario import MessageScenario
     from ...models.opinions.scenario import AveragingScenario
     from ...models.stores.ledgers.scenario import ServersScenario
 
@@ -106,6 +107,7 @@ __all__ = [
     "may_skip_rule",
     "may_split_votes",
     "misreports_a_limit",
+    "relays_messages",
     "relays_ratification",
     "repeats_requests",
     "replaced_the_seller",
@@ -421,7 +423,12 @@ def may_split_votes(scenario: "ServersScenario") -> bool:
 
 def relays_ratification(scenario: "GeneralsScenario | TreatyScenario") -> bool:
     """Return whether the signed votes of a ratification travel through other parties."""
-    if not (scenario.relay and get_public_name(type(scenario.protocol)) == "ratification"):
+    return get_public_name(type(scenario.protocol)) == "ratification" and relays_messages(scenario)
+
+
+def relays_messages(scenario: "MessageScenario") -> bool:
+    """Return whether some parties may have to reach each other through a relay."""
+    if not scenario.relay:
         return False
     return scenario.network.is_random or not is_complete(build(scenario.topology, np.random.default_rng(0)))
 

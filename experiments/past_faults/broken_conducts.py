@@ -6,8 +6,6 @@ Those that take `factors` examine the stored levels, and return False only if th
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-import numpy as np
-
 from ...agents.conducts import Conduct
 from ...agents.conducts._recipients import may_distinguish_recipients
 from ...agents.conducts.equivocating import Equivocating
@@ -16,9 +14,8 @@ from ...agents.conducts.stale import Stale
 from ...agents.messages.base import Faults
 from ...core.by_party import walk_named_parts
 from ...core.parameters import get_public_name, has_own_code
-from ...models.networks.built import build
-from ...models.networks.routes import is_complete
 from ...models.networks.topologies.switching import Switching
+from .affected_runs import relays_messages
 from .stored_parts import may_lack_links, may_mention_conduct
 
 if TYPE_CHECKING:
@@ -34,7 +31,16 @@ __all__ = [
     "relays_lies",
 ]
 
-_LIES_BY_RECIPIENT = "colluding", "equivocating", "forging", "random", "replaying", "selective"
+_LIES_BY_RECIPIENT = (
+    "colluding",
+    "corrupting",
+    "crash",
+    "equivocating",
+    "forging",
+    "random",
+    "replaying",
+    "selective",
+)
 
 
 def relays_lies(scenario: "MessageScenario") -> bool:
@@ -42,9 +48,7 @@ def relays_lies(scenario: "MessageScenario") -> bool:
     conducts = [scenario.conduct] if scenario.traitors else []
     if scenario.liars:
         conducts.append(scenario.client_conduct)
-    if not (scenario.relay and any(map(_depended_on_routes, conducts))):
-        return False
-    return scenario.network.is_random or not is_complete(build(scenario.topology, np.random.default_rng(0)))
+    return any(map(_depended_on_routes, conducts)) and relays_messages(scenario)
 
 
 def _depended_on_routes(conduct: Conduct) -> bool:

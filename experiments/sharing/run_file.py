@@ -60,6 +60,8 @@ _WITH_FILES = 2
 _WITH_PARTS = 3
 _WITH_ANSWERS = 4
 
+_VERSIONS_WITH_LIES_BY_HOP = {f"0.{minor}.0" for minor in range(1, 13)}
+
 
 def write_run(model: AgreementModel, path: Path | str) -> Path:
     """Write a run and its schedule to a file. A run without a schedule gets a schedule of all its events.
@@ -226,7 +228,8 @@ def read_run(
             f"numbers 0 to {replayed.party_setup.parties - 1}"
         )
     replay_and_compare_run(replayed.run, str(path), then=made_by, now=identity, recorded=lambda: run.verdict)
-    if made_by["code"].get("accord") != identity["code"]["accord"]:
+    has_other_code = made_by["code"].get("accord") != identity["code"]["accord"]
+    if has_other_code and made_by["versions"].get("accord") in _VERSIONS_WITH_LIES_BY_HOP:
         warn_of_relayed_lies(replayed, str(path), run.verdict)
     return replayed
 

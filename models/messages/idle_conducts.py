@@ -1,6 +1,6 @@
 """Conducts that cannot act in a model with messages, or that act in another way than their parameters say.
 
-Each check returns a sentence only if the conduct has no effect in any run of the scenario. The checks know the conducts
+A check calls a conduct idle only if it has no effect in any run of the scenario. The checks know the conducts
 and protocols of the catalogue. They say nothing about classes of the user.
 """
 

@@ -140,6 +140,7 @@ def signatures(part: Any) -> Iterator[Signature]:
 @each_conduct
 @each_protocol
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+@pytest.mark.filterwarnings("ignore:conduct=adaptive.* can be weaker than colluding")
 def test_promises_hold_at_the_bound_and_nobody_forges_a_signature(protocol: str, conduct: str) -> None:
     tolerated = conducts.choose(conduct).faults <= protocols[protocol].faults
     first, *others = runs(protocol, conduct, 3)
@@ -193,6 +194,7 @@ def heard_without_lies(conduct: str) -> list[list[Any]]:
 
 @each_conduct
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+@pytest.mark.filterwarnings("ignore:conduct=adaptive.* can be weaker than colluding")
 def test_it_makes_a_difference_if_it_lies(conduct: str) -> None:
     chosen = conducts.choose(conduct)
     expected = heard_without_lies("adaptive(conduct=honest)" if chosen.adaptive else "honest")

@@ -141,3 +141,10 @@ def test_a_pickled_traitor_continues_its_lies():
     model = Generals(network="torus(n=9)", traitors=1, placement="first", conduct="forging", rng=1)
     model.step()
     assert pickle.loads(pickle.dumps(model)).run().simulation.sent == model.run().simulation.sent
+
+
+def test_a_packet_between_colluders_still_names_its_author_and_recipient():
+    settings = {"traitors": 2, "placement": "first", "conduct": "colluding", "f": 0}
+    model = Generals(network="path(n=4)", traced=True, rng=1, **settings).run()
+    passed = [event.what for event in model.simulation.trace if (event.sender, event.node) == (1, 0)]
+    assert {(message.author(1), message.addressee(0)) for message in passed} == {(1, 0), (2, 0), (3, 0)}

@@ -4,7 +4,7 @@
 immediately, and at equal times, the traitors' actions come last. In a synchronous protocol, traitors therefore receive
 the messages of all honest parties in a round before they send anything in that round. The only exceptions are the
 messages that a traitor sends at its start, because it has received no messages before. All messages of traitors still
-arrive in time. Messages to traitors even cross a `partition` with `holds` at once, but lost messages stay lost.
+arrive in time. Messages to traitors arrive at once even if a `partition` with `holds` should hold them back.
 As with `earliest`, honest parties with lower ids are heard first if delays are equal.
 **Effect.** Conducts that react to the messages of others get the latest information. If each party contributes a share
 to a common coin, the last traitor can choose the result.
