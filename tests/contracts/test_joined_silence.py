@@ -36,3 +36,11 @@ def test_only_a_society_without_lies_in_talk_lets_the_last_quote_make_a_deal():
         seller.conduct = "silent + stubborn(value=8)"
         endings.append(accord.bargain(buyer, seller, value=100, cost=20).ending)
     assert endings == ["left", "agreed"]
+
+
+def test_a_silent_server_moves_no_average():
+    def measure_error(conduct):
+        model = models["price-ledger"](mechanism="averaging", traitors=2, conduct=conduct, rng=1)
+        return model.run().outcome()["price_error"]
+
+    assert measure_error("silent + extreme") == measure_error("silent") < measure_error("extreme")
