@@ -17,7 +17,6 @@ Examples
 from typing import Any, ClassVar
 
 import numpy as np
-import pandas as pd
 from numpy.typing import NDArray
 from pydantic import Field
 
@@ -52,6 +51,8 @@ class Attribute(FromAttribute, Placement):
 
 
 def _is_marked(value: Any) -> bool:
+    import pandas as pd
+
     if isinstance(value, str):
         return value.strip().lower() in ("yes", "true", "traitor", "1")
     is_missing = pd.isna(value) is True  # for a list, the result is an array
