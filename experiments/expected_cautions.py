@@ -25,6 +25,7 @@ EXPECTED_CAUTIONS_KEY = "study_expected_cautions"
 # The other kinds, such as failed runs or an idle setting, are faults that the author should repair.
 _KINDS_OF_DESIGN = (
     CautionKind.CUT_RUNS,
+    CautionKind.DECISIVE_SETTING,
     CautionKind.MILD_CONDUCT,
     CautionKind.NO_TRAITORS,
     CautionKind.UNFAIR_COMPARISON,

@@ -772,7 +772,7 @@ class Market(_Market):
             sellers: strategy of the sellers; none: the same strategy as the buyers
             network: network in which only neighbours can deal with each other; none: every buyer can deal with every seller; directions are ignored
             periods: number of trading periods; at the start of each period, traders have all their units again
-            shouts: maximum number of bids and asks in a period of a continuous double auction; a low limit reduces efficiency
+            shouts: maximum number of bids and asks in a period of a continuous double auction, including the turns of banned traders; a low limit reduces efficiency
             tick: smallest difference between two prices; all prices are multiples of the tick
             tolerance: greatest price difference that counts as agreement, as a share of the mean price
             roles: node attribute of the network with the values buyer and seller, such as attribute(name=role); none: the buyers and the sellers are placed at random
@@ -786,7 +786,7 @@ class Market(_Market):
             escrow: whether a broken deal moves nothing; false: the trader that breaks it keeps what it received
             accidents: probability that a trader fails in a deal by accident, which looks like a breach
             reputation: rule by which traders refuse partners after broken deals; it needs a network
-            gang: whether traitors spare each other; false: they rob and accuse each other
+            gang: whether traitors neither seek nor accuse each other, although they can still break their deals with each other; false: they treat each other like honest traders
         """
 
 class _ExactlyMatching(Protocol):
@@ -890,7 +890,7 @@ class Negotiation(_Negotiation):
             information: whether parties know only their own preferences (private), also the utilities of the others but not their reservation values (utilities), or the preferences of all parties (complete)
             deadline: maximum number of rounds; none: max_steps is the only limit
             break_off: probability that the negotiation breaks off after a round without a deal
-            discounting: utilities that the discount factor reduces: those of deals and of no deal (all), or only those of deals (deals)
+            discounting: utilities that the discount factor reduces: those of deals and of no deal (all), or only those of deals (deals), in which case a party can reject a profitable last offer
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             roles: party of the domain that each node plays, as attribute(name=...) or by name, such as {ann: seller, '*': buyer}; neighbours with the same role have no session; none: the names of the nodes if all of them are roles, or else the earlier node of each link plays the first party
             capacity: greatest number of deals of a party, or of each party as attribute(name=...); its best offers in other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the price range; none: no limit

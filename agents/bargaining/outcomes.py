@@ -80,6 +80,14 @@ class Issue(Parameters, ABC):
             If the values are not numbers.
         """
 
+    def level_to_position(self, level: int) -> float:
+        """Return where a level lies on a scale from 0 to the last level, whose distances are those of the values."""
+        return level
+
+    def position_to_level(self, position: float) -> float:
+        """Return the level at a position of this scale. Between two levels, the result is fractional."""
+        return position
+
     def _unknown(self, value: Any, known: str) -> InputError:
         return InputError(
             f"issue {quote_value(self.name)} has no value {quote_value(value)}; its values are {known}"
@@ -147,7 +155,30 @@ class Ordinal(_Listed):
 
     >>> Ordinal("delivery", ["this week", "this month", "some day"]).size
     3
+    >>> price = Ordinal("price", [10, 20, 50])
+    >>> price.level_to_position(1), price.position_to_level(1.25)
+    (0.5, 1.5)
     """
+
+    @cached_property
+    def _uneven_positions(self) -> tuple[float, ...]:
+        """The position of each level if the values are sorted numbers with unequal steps; otherwise empty."""
+        if self.size < 3 or any(isinstance(value, str) for value in self.values):
+            return ()
+        steps = np.diff(self.quantities)
+        is_sorted = (steps > 0).all() or (steps < 0).all()
+        if not is_sorted or np.allclose(steps, steps[0], atol=0):
+            return ()
+        return (0.0, *(steps.cumsum() / steps.mean()).tolist())
+
+    def level_to_position(self, level: int) -> float:
+        return self._uneven_positions[level] if self._uneven_positions else level
+
+    def position_to_level(self, position: float) -> float:
+        if not self._uneven_positions:
+            return position
+        level = np.interp(position, self._uneven_positions, range(self.size))
+        return round(float(level), 9)  # a rounding error must not decide between two equally near values
 
 
 class Integer(Issue):

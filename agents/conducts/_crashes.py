@@ -5,7 +5,7 @@ from .crash import Crash
 from .honest import Honest
 from .silent import Silent
 
-__all__ = ["changes_quotes", "has_begun", "is_always_silent", "resolve_crash"]
+__all__ = ["changes_quotes", "crashes_after", "has_begun", "is_always_silent", "resolve_crash"]
 
 
 def has_begun(conduct: Conduct, step: int) -> bool:
@@ -24,6 +24,11 @@ def _is_pending_crash(single: Conduct, step: int) -> bool:
         return False
     lies_otherwise = single.defines("claim") or single.defines("honours") or single.schemes
     return type(single).quote is Crash.quote and not lies_otherwise
+
+
+def crashes_after(conduct: Conduct, step: int) -> bool:
+    """Return whether a step is the last one before a crash."""
+    return any(_is_pending_crash(single, step) and has_begun(single, step + 1) for single in conduct.singles)
 
 
 def is_always_silent(conduct: Conduct) -> bool:

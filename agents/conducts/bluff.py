@@ -3,6 +3,9 @@
 **Lie.** As a buyer, the traitor claims a value below the true one. As a seller, it claims a cost above the true one.
 `share` determines the size of the lie: 0 is the truth, and 1 is the most favourable credible claim. The traitor refuses
 every deal that is worse than its claim.
+**In a negotiation.** The traitor claims a higher reservation utility. In a `trade` with discounting, it instead acts
+like an honest party with the false value or cost, as does a `shill`. This does not apply to your own subclasses, or to
+runs with language models or persons. There, a bluff can have no effect on the tactic `equilibrium`.
 **Effect.** The traitor gains more from each deal, but loses some deals that would have been profitable. If all
 parties bluff, less is traded. No party can distinguish the lie from the truth.
 **Names.** Bluffing, feigned reservation price, strategic misrepresentation, demand reduction.

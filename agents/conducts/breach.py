@@ -50,8 +50,8 @@ class Breach(Conduct):
     rename: int | None = Field(
         None,
         ge=0,
-        description="periods until it returns under a new name, when nobody deals with it; 0: a new name after every "
-        "breach; none: it keeps its name; only in markets",
+        description="periods until it returns under a new name, for which it leaves only when all its partners refuse "
+        "it; 0: a new name after every breach; none: it keeps its name; only in markets",
     )
     lure: bool = Field(
         False,
@@ -62,16 +62,23 @@ class Breach(Conduct):
         1.0,
         gt=0,
         le=1,
-        description="share of the traitors that break deals: the first ones, rounded up; only in markets",
+        description="share of all traitors, including those with other conducts, that break deals: the first ones, "
+        "rounded up; only in markets",
     )
     careful: bool = Field(
-        False, description="whether it avoids the breach that would ban it, even at the end; only in markets"
+        False,
+        description="whether it avoids the breach that would ban it, even at the end; it does not count its victims of "
+        "the present period; only in markets",
     )
     defenceless: bool = Field(
-        False, description="whether it robs only traders without accusations left; only in markets"
+        False,
+        description="whether it robs only traders without accusations left, and so nobody if there is no quota; only "
+        "in markets",
     )
     drain: bool = Field(
-        False, description="whether thieves deal only to use up victims' accusations; only in markets"
+        False,
+        description="whether thieves deal only to use up victims' accusations; without a quota, it has no effect; only "
+        "in markets",
     )
 
     in_markets_only: ClassVar[tuple[str, ...]] = (
@@ -95,7 +102,7 @@ class Breach(Conduct):
 
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Choose the victims and the price, or leave for a new name."""
-        if self.drain and plan.partners is None and _has_quota(outlook):
+        if self.drain and plan.partners is None and _has_quota(outlook) and self._is_thief(outlook):
             # With None, the reputation system would choose the partners. The empty list means that the traitor deals
             # with nobody, unless it finds victims below.
             plan = plan._replace(partners=[])
@@ -138,7 +145,7 @@ class Breach(Conduct):
             return []
         if self.careful and _is_near_ban(outlook):
             return []
-        return _choose_victims_to_drain(outlook)
+        return _choose_victims_to_drain(outlook, self._list_thieves(outlook))
 
     def _is_choosy(self, outlook: Outlook) -> bool:
         """Return whether the thief now robs only the traders that it seeks."""
@@ -148,9 +155,14 @@ class Breach(Conduct):
 
     def _is_active_thief(self, outlook: Outlook) -> bool:
         """Return whether this traitor is one of the thieves, and the period `start` has come."""
-        # The first traitors are the thieves. `members` converts their share into a number.
-        is_thief = self.share == 1 or outlook.node in outlook.traitors[: outlook.members(self.share)]
-        return is_thief and outlook.period >= self.start
+        return self._is_thief(outlook) and outlook.period >= self.start
+
+    def _is_thief(self, outlook: Outlook) -> bool:
+        return self.share == 1 or outlook.node in self._list_thieves(outlook)
+
+    def _list_thieves(self, outlook: Outlook) -> Sequence[int]:
+        """Return the nodes of the thieves, who are the first traitors."""
+        return outlook.traitors[: outlook.members(self.share)]
 
     def check_dealing(self) -> None:
         """Raise InputError if a parameter for markets is given."""
@@ -160,7 +172,7 @@ class Breach(Conduct):
 
 def _is_defenceless(outlook: Outlook, trader: int) -> bool:
     """Return whether a trader has no accusations left."""
-    return outlook.tally is not None and not outlook.tally.left(trader)
+    return outlook.tally is not None and not outlook.tally.left(outlook.get_name(trader))
 
 
 def _is_near_ban(outlook: Outlook) -> bool:
@@ -173,7 +185,7 @@ def _has_quota(outlook: Outlook) -> bool:
     return outlook.tally is not None and outlook.tally.quota < inf
 
 
-def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
+def _choose_victims_to_drain(outlook: Outlook, thieves: Sequence[int]) -> Sequence[int]:
     """Return the victims whose accusations a thief uses up.
 
     With a quota of k accusations, the first k thieves choose the first victim, the next k the second one, and so on.
@@ -183,9 +195,10 @@ def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
     if tally is None or tally.quota == inf:
         return ()
 
-    unbanned_thieves = [thief for thief in outlook.traitors if thief not in tally.banned]
+    name = outlook.get_name  # the tally knows traders only by their current names
+    unbanned_thieves = [thief for thief in thieves if name(thief) not in tally.banned]
     # A thief is safe if one more accusation would not ban it.
-    safe_thieves = [thief for thief in unbanned_thieves if tally.missing(thief) > 1]
+    safe_thieves = [thief for thief in unbanned_thieves if tally.missing(name(thief)) > 1]
     is_first_unbanned = unbanned_thieves[:1] == [outlook.node]
     is_second_half = outlook.period > outlook.periods / 2
     if outlook.node in safe_thieves:
@@ -199,8 +212,10 @@ def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
 
     # The partners that can still accuse are ranked, those with the fewest accusations left first.
     # The thief takes the first willing one, beginning at `victim_rank`.
-    partners = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
-    accusers = [trader for trader in partners if tally.left(trader)]
-    ranked = sorted(accusers, key=tally.left)
+    partners = (
+        trader for trader in outlook.honest_partners[outlook.node] if name(trader) not in tally.banned
+    )
+    accusers = [trader for trader in partners if tally.left(name(trader))]
+    ranked = sorted(accusers, key=lambda trader: tally.left(name(trader)))
     candidates = ranked[victim_rank:] + ranked[:victim_rank]
     return [trader for trader in candidates if trader in willing][:1]

@@ -1,9 +1,11 @@
 """Tell the other party of a negotiation about a rival offer that does not exist.
 
 **Lie.** The traitor tells of a better outside option than it has. `share` determines the size of the lie: 0 is the
-truth, and 1 is the best outcome of the session. The traitor's tactic uses the true option, so the lie loses no deal.
-**Effect.** With `rival_offers=told`, the other party tries to beat the invented offer. With `rival_offers=signed`, only
-true offers count, and the traitor is caught because it has no proof.
+truth, and 1 is the best outcome of the session. The traitor's tactic uses the true option.
+**Effect.** With `rival_offers=told`, the other party tries to beat the invented offer. It finds such an offer from the
+traitor's utilities, even with private information, so the lie can raise the efficiency. But the lie can also lose deals
+against `micro`, `tit-for-tat` and `zeuthen`, which react to earlier offers. With `rival_offers=signed`, only true
+offers count, and the traitor is caught because it has no proof.
 **Names.** Phantom offer, fictitious competitor, lying about one's best alternative (BATNA).
 """
 

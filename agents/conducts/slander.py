@@ -26,7 +26,11 @@ class Slander(Conduct):
 
     patient: bool = Field(False, description="whether it accuses only if one accusation suffices for a ban")
     share: float = Field(
-        1.0, gt=0, le=1, description="share of the traitors that slander: the last ones, rounded up"
+        1.0,
+        gt=0,
+        le=1,
+        description="share of all traitors, including those with other conducts, that slander: the last ones, rounded "
+        "up",
     )
     quiet: bool = Field(
         False, description="whether it bids honestly, and accuses only the partners that it gets"
@@ -86,8 +90,9 @@ class Slander(Conduct):
         # `tally.missing` is the number of further accusers that would ban a trader.
         max_missing = 1 if self.patient else tally.q
         # A traitor can accuse each trader only once under one name.
-        unaccused = (trader for trader in honest if outlook.name not in tally.against.get(trader, ()))
-        ranked = sorted((tally.missing(trader), trader) for trader in unaccused)
+        name = outlook.get_name
+        unaccused = (trader for trader in honest if outlook.name not in tally.against.get(name(trader), ()))
+        ranked = sorted((tally.missing(name(trader)), trader) for trader in unaccused)
         return [trader for missing, trader in ranked if 0 < missing <= max_missing]
 
     def check_dealing(self) -> None:
@@ -102,6 +107,9 @@ def _choose_common_victims(outlook: Outlook, tally: Tally, slanderer_count: int)
     """
     total_accusations = slanderer_count * int(tally.quota)
     max_victims = max(total_accusations // tally.q, 1)  # each ban needs `q` accusations
-    unbanned = [trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned]
-    closest_first = sorted(unbanned, key=lambda trader: (tally.missing(trader), trader))
+    name = outlook.get_name
+    unbanned = [
+        trader for trader in outlook.honest_partners[outlook.node] if name(trader) not in tally.banned
+    ]
+    closest_first = sorted(unbanned, key=lambda trader: (tally.missing(name(trader)), trader))
     return closest_first[:max_victims]

@@ -62,6 +62,8 @@ class Outlook:
         The deposits that the traitor has lost so far, minus those that it has received.
     stake
         A function of a partner's node. It returns the money that this partner's accusation would now cost the traitor.
+    names
+        The current name of each node, by which the tallies know it; empty if all names equal the nodes.
     """
 
     period: int
@@ -79,6 +81,7 @@ class Outlook:
     forfeit: str = "ban"
     fines: float = 0.0
     stake: Callable[[int], float] = lambda partner: 0.0
+    names: Sequence[int] = ()
 
     @property
     def tally(self) -> Tally | None:
@@ -88,3 +91,7 @@ class Outlook:
     def members(self, share: float) -> int:
         """Return a share of the traitors as a number, rounded up."""
         return ceil(round(share * len(self.traitors), 9))
+
+    def get_name(self, node: int) -> int:
+        """Return the name by which the tallies know a node."""
+        return self.names[node] if self.names else node

@@ -31,7 +31,7 @@ from .table import Trial, build_table
 from .variants import build_variants
 from .verdicts import MIN_PAIRS, Finding, Verdict, judge_alternative
 
-__all__ = ["can_test_column", "suggest_column", "try_alternatives"]
+__all__ = ["can_test_column", "suggest_columns", "try_alternatives"]
 
 _MIN_REPLICATES = 20
 _MAX_UNFINISHED_SHARE = 0.05
@@ -76,18 +76,17 @@ def try_alternatives(
     return build_table(original, column, counts, trials)
 
 
-def suggest_column(result: Result, shown: Sequence[str]) -> str | None:
-    """Return the result that the reader of a summary should test, among those `shown`; None if it cannot be tested.
+def suggest_columns(result: Result, shown: Sequence[str]) -> list[str]:
+    """Return the results that the reader of a summary can and should test, among those `shown`.
 
-    A lie that only moves money leaves the efficiency at 1 under most assumptions. The change of the honest parties, or
-    of one of their classes, is therefore preferred to the first result.
+    The first result is the one that a plot draws. But a lie that only moves money leaves the efficiency at 1 under most
+    assumptions, so the change of the honest parties, or of one of their classes, follows.
     """
-    changes = [name for name in list_main_changes(result.runs) if name in shown]
-    honest_changes = [name for name in changes if name.startswith("honest_change")]
-    for name in (*honest_changes, shown[0]):
-        if can_test_column(result, name):
-            return name
-    return None
+    suggested = [shown[0]] if can_test_column(result, shown[0]) else []
+    for name in list_main_changes(result.runs):
+        if name in shown and name.startswith("honest_change") and can_test_column(result, name):
+            return suggested if name in suggested else [*suggested, name]
+    return suggested
 
 
 def can_test_column(result: Result, column: str) -> bool:

@@ -32,7 +32,15 @@ from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
 from ..designs.plan import Plan
 from ..folders.layout import Layout
-from . import affected_runs, broken_conducts, late_faults, stored_parts, truthful_traitors, worst_placements
+from . import (
+    affected_runs,
+    broken_conducts,
+    late_faults,
+    stored_parts,
+    truthful_traitors,
+    worst_placements,
+    wrong_economics,
+)
 from .affected_runs import has_lost_control_seats
 from .missed_stalls import has_missed_stall
 from .observer_gains import has_lost_observer_gains
@@ -875,6 +883,62 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         fits_levels=lambda factors: (
             "service" in factors and stored_parts.may_mention_conduct(factors, "stale")
         ),
+    ),
+    "discounted-bluffs": Correction(
+        "negotiation",
+        "in a discounted trade, a bluffer or a shill acts like an honest party with the false value or cost",
+        wrong_economics.bluffs_under_discounting,
+        fits_levels=lambda factors: (
+            stored_parts.may_discount_trade(factors)
+            and any(stored_parts.may_mention_conduct(factors, word) for word in ("bluff", "shill"))
+        ),
+    ),
+    "used-limits": Correction(
+        "negotiation",
+        "the derived price range of a trade uses only the values of buyers and the costs of sellers",
+        wrong_economics.widened_price_range,
+        fits_levels=stored_parts.may_derive_range_from_attributes,
+        ignores_conduct=True,
+    ),
+    "ring-members": Correction(
+        "negotiation",
+        "in a trade, a ring sends the member with the best limit",
+        wrong_economics.chooses_ring_member,
+        fits_levels=lambda factors: (
+            "trade" in repr(factors) and stored_parts.may_mention_conduct(factors, "'ring")
+        ),
+    ),
+    "imitated-rivals": Correction(
+        "negotiation",
+        "among three or more parties, tit-for-tat compares the offers of one rival",
+        wrong_economics.imitates_several_rivals,
+        fits_levels=partial(stored_parts.may_mention_strategy, word="tit-for-tat"),
+        ignores_conduct=True,
+    ),
+    "belief-traders": Correction(
+        "market",
+        "gjerstad-dickhaut traders obey only quotes that still stand, and compare only whole ticks",
+        wrong_economics.has_belief_traders,
+        fits_levels=partial(stored_parts.may_mention_strategy, word="gjerstad-dickhaut"),
+        ignores_conduct=True,
+    ),
+    "banned-quotes": Correction(
+        "market",
+        "nobody learns from the quotes of a trader whom the public record bans",
+        wrong_economics.learns_beside_public_bans,
+        symptom=lambda runs: bool(runs.filter(["banned_honest", "banned_traitors"]).gt(0).any(axis=None)),
+        fits_levels=lambda factors: any(
+            stored_parts.may_mention_strategy(factors, word) for word in ("zip", "gjerstad-dickhaut")
+        ),
+        ignores_conduct=True,
+    ),
+    "self-bans": Correction(
+        "market",
+        "without the public record, no trader counts as banned by itself",
+        wrong_economics.gossips_on_incomplete_network,
+        symptom=lambda runs: bool(runs.filter(["banned_honest"]).gt(0).any(axis=None)),
+        fits_levels=lambda factors: "accusers" in repr(factors) and stored_parts.may_lack_links(factors),
+        ignores_conduct=True,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

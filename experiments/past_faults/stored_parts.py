@@ -16,10 +16,13 @@ __all__ = [
     "may_cut_mechanism",
     "may_delay_links",
     "may_derive_f",
+    "may_derive_range_from_attributes",
+    "may_discount_trade",
     "may_gossip",
     "may_lack_links",
     "may_list_quorums",
     "may_mention_conduct",
+    "may_mention_strategy",
     "may_read_network_file",
     "may_tell_truth",
     "may_wrap_network",
@@ -94,6 +97,31 @@ def may_mention_conduct(factors: Mapping[str, Any], word: str) -> bool:
     """Return whether the levels of some conduct contain a word, or take the conducts from a table."""
     text = repr([levels for factor, levels in factors.items() if "conduct" in factor])
     return word in text or "attribute" in text
+
+
+def may_mention_strategy(factors: Mapping[str, Any], word: str) -> bool:
+    """Return whether some level contains the name of a tactic or a trader, or a table assigns such strategies."""
+    assigned = [_get_name(level) for factor in ("tactic", "trader") for level in factors.get(factor, ())]
+    return word in repr(factors) or "attribute" in assigned
+
+
+def may_discount_trade(factors: Mapping[str, Any]) -> bool:
+    """Return whether some domain may be a trade with discounting."""
+    return any(
+        "domain.discount" in factors or trade.get("discount", 1) != 1 for trade in _list_trades(factors)
+    )
+
+
+def may_derive_range_from_attributes(factors: Mapping[str, Any]) -> bool:
+    """Return whether some trade may read its limits from attributes, and have neither `low` nor `high`."""
+    of_domain = repr([levels for factor, levels in factors.items() if factor.startswith("domain")])
+    lacks_range = any(trade.get("low") is trade.get("high") is None for trade in _list_trades(factors))
+    return lacks_range and "attribute" in of_domain
+
+
+def _list_trades(factors: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    levels = factors.get("domain", ())
+    return [level for level in levels if isinstance(level, Mapping) and level["name"] == "trade"]
 
 
 def may_cut_mechanism(factors: Mapping[str, Any], mechanism: str) -> bool:

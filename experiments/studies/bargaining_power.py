@@ -43,4 +43,8 @@ bargaining_power = Study(
         holds="replaced + 0.01 < leaving and equal + 0.01 < unequal",
     ),
     small=Small(factors={"matching": ["replacement(discount=0.999999, rounds=20)", "leaving"]}, replicates=2),
+    expected_cautions={
+        "decisive-setting": "Random networks without weights often have several best matchings. The answer uses only "
+        "the two real networks, which have no stable outcome.",
+    },
 )

@@ -95,8 +95,8 @@ OUTCOMES: dict[str, Column] = {
         "float64",
         "1",
         "mean opposition of the sessions; opposition is the smallest distance between an outcome and the ideal "
-        "point, at which every party has its greatest utility; missing if the greatest utility of some party "
-        "is not positive",
+        "point, at which every party has its greatest utility, after each party's utilities are divided by this "
+        "maximum; missing if the greatest utility of some party is not positive",
     ),
     "zone": Column(
         "float64",

@@ -1,16 +1,16 @@
 """Traitors in negotiations: their false reservation values and false bids.
 
-A traitor is a dishonest party, and its conduct defines how it lies. The traitor claims a reservation value, which may
-be false. In the domain `trade`, `misreport` changes the value or the cost instead. Some conducts also change the
-traitor's bids: they choose the utility that the traitor asks for, and the traitor offers an outcome that is worth at
-least this utility.
+A traitor is a dishonest party, and its conduct defines how it lies. The traitor claims a profile, which may be false;
+see `claims.py`. Some conducts also change the traitor's bids: they choose the utility that the traitor asks for, and
+the traitor offers an outcome that is worth at least this utility.
 
-A bluffer is never caught. A traitor is caught only if it defaults on a deal, leaves without an offer, or cites an
-unsigned offer. With `single-text`, only the conduct `silent` counts as silence, and only if the session has no deal.
+A false claim is never caught. A traitor is caught only if it defaults on a deal, cites an unsigned offer, or has a
+conduct that changes bids and leaves without an offer. With `single-text`, only the conduct `silent` counts as silence,
+and only if the session has no deal.
 """
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from itertools import chain
 
 import numpy as np
 from pydantic import Field
@@ -18,12 +18,11 @@ from pydantic import Field
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.view import Act, Answer, SessionResult, View
-from ...agents.conducts import Claims, Conduct
+from ...agents.conducts import Conduct
 from ...agents.conducts import View as Quoting
-from ...agents.conducts._crashes import changes_quotes
-from ...agents.conducts.misreport import Misreport
+from ...agents.conducts._crashes import changes_quotes, crashes_after, resolve_crash
+from .claims import claim_profiles
 from .domains import Domain
-from .domains.trade import Trade
 
 __all__ = ["Lying", "apply_lies"]
 
@@ -51,9 +50,15 @@ def apply_lies(
     for session, nodes in enumerate(seats):
         places += [(session, seat) for seat, node in enumerate(nodes) if node in traitors]
 
-    claimed = [list(session) for session in profiles]
+    is_discounted = any(profile.discount < 1 for profile in chain(*profiles))
+    has_speakers = any(
+        tactic.speaks for tactic in chain(*tactics)
+    )  # recorded answers need the same questions
     true = [profiles[session][seat] for session, seat in places]
-    for (session, seat), profile in zip(places, _claim_profiles(conduct, true, domain), strict=True):
+    lies = claim_profiles(conduct, true, domain, bluffs_as_prices=is_discounted and not has_speakers)
+
+    claimed = [list(session) for session in profiles]
+    for (session, seat), profile in zip(places, lies, strict=True):
         claimed[session][seat] = profile
 
     played = [list(session) for session in tactics]
@@ -71,49 +76,13 @@ def apply_lies(
     return played, claimed
 
 
-def _claim_profiles(conduct: Conduct, true: list[Profile], domain: Domain | None) -> list[Profile]:
-    """Return the profiles that traitors claim. Each part of a conduct changes the claims of the part before it."""
-    claimed = true
-    for single in conduct.singles:
-        if isinstance(single, Misreport) and isinstance(domain, Trade):
-            claimed = _claim_limits(single, domain, claimed)
-        elif single.defines("claim"):
-            claimed = _claim_reservations(single, true, claimed)
-    return claimed
-
-
-def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
-    """Return the profiles with the reservation values that a conduct claims. `true` has the profiles without lies."""
-    reservations = [profile.reservation for profile in true]
-    claims = Claims(
-        truth=np.array([profile.reservation for profile in profiles]),
-        buys=np.zeros(len(profiles), dtype=np.bool_),
-        low=np.minimum([profile.utilities.min() for profile in profiles], reservations),
-        high=np.maximum([profile.best for profile in profiles], reservations),
-    )
-    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
-    return [replace(profile, reservation=reservation) for profile, reservation in claimed]
-
-
-def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
-    """Return the profiles of buyers and sellers with the values and costs that a conduct claims."""
-    limits = np.array([trade.limit(profile) for profile in profiles])
-    claims = Claims(
-        truth=limits,
-        buys=np.array([profile.name == "buyer" for profile in profiles], dtype=np.bool_),
-        low=np.minimum(limits, trade.ends[0]),
-        high=np.maximum(limits, trade.ends[1]),
-    )
-    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
-    return [trade.with_limit(profile, limit) for profile, limit in claimed]
-
-
 class Lying(Tactic):
     """The tactic of a traitor: a conduct changes the bids of an honest tactic.
 
     If the conduct chooses silence, the party leaves. If the honest tactic speaks or has no `bid`, the conduct changes
     only its offers. Its texts, its acceptances and its decisions to leave stay as they are. Until a crash, the honest
-    tactic makes all moves.
+    tactic makes all moves. An answer comes one step before the counteroffer, so a party can still accept an offer in
+    the last step before its crash, but it leaves instead of making a counteroffer.
     """
 
     honest: Tactic = Field(description="tactic that the party would use if it were honest")
@@ -149,6 +118,10 @@ class Lying(Tactic):
 
     def changed(self, view: View, offer: int | None, act: Act, text: str = "") -> tuple[Act, str]:
         """Return what the conduct makes of an honest move and its text."""
+        if offer is not None and crashes_after(self.conduct, view.round):
+            act, text = self._copy_before_crash(view).changed(view, offer, act, text)
+            return (Answer.LEAVE, "") if _is_counteroffer(view, act) else (act, text)
+
         outcome = offer if isinstance(act, Answer) else act
         if act is Answer.LEAVE or outcome is None or self._is_honest(view):
             return act, text
@@ -159,6 +132,10 @@ class Lying(Tactic):
         if act is Answer.ACCEPT or demand == view.profile.utilities[outcome]:
             return act, text
         return int(view.profile.above(demand)), text  # the reservation value is no limit for such a tactic
+
+    def _copy_before_crash(self, view: View) -> "Lying":
+        """Return this tactic with the conduct of the step in which the party answers."""
+        return self.model_copy(update={"conduct": resolve_crash(self.conduct, view.round)})
 
     def _is_honest(self, view: View) -> bool:
         return not changes_quotes(self.conduct, view.round + 1)
@@ -207,6 +184,10 @@ class Lying(Tactic):
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the party's response to an offer; a silent party leaves."""
+        if offer is not None and crashes_after(self.conduct, view.round):
+            act = self._copy_before_crash(view).respond(view, offer)
+            return Answer.LEAVE if _is_counteroffer(view, act) else act
+
         if self._is_honest(view):
             return self.honest.respond(view, offer)
         if self.speaks or self.honest.only_responds:
@@ -219,6 +200,11 @@ class Lying(Tactic):
         if np.isnan(demand):
             return Answer.LEAVE
         return self.answer(view, offer, _find_offer_above(view.profile, demand))
+
+
+def _is_counteroffer(view: View, act: Act) -> bool:
+    """Return whether a response is an offer for a further round. At the deadline, an offer is only a rejection."""
+    return not isinstance(act, Answer) and view.round != view.deadline
 
 
 def _find_offer_above(profile: Profile, demand: float) -> int:

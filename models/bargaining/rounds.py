@@ -29,7 +29,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 import numpy as np
 
-from ...agents.conducts._crashes import is_always_silent
+from ...agents.conducts._crashes import changes_quotes, is_always_silent
 from ...agents.party.dealing import KnownDeal, call
 from ...core.errors import InputError
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
@@ -282,10 +282,17 @@ class Rounds:
 
     def _was_silent(self, table: Table, seat: int) -> bool:
         """Return whether a traitor left without any offer, or never voted on the texts of a mediator."""
+        node, stage = table.nodes[seat], self._model.stage
+        conduct = self._model.conducts[node]
         if isinstance(self._procedure, SingleText):
-            return is_always_silent(self._model.conducts[table.nodes[seat]])
+            return is_always_silent(conduct)
         if table.mine[seat]:
             return False
+
+        step_of_offer = table.latest + 2 if table.heard[seat] else 1
+        has_own_agent = stage is not None and node in stage.liars
+        if not (has_own_agent or changes_quotes(conduct, step_of_offer)):
+            return False  # an honest party with the same claim would have left, too
         return any(move.party == seat and move.kind == "leave" for move in table.transcript)
 
     @cached_property

@@ -1,6 +1,7 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
 from collections.abc import Mapping, Sequence
+from itertools import compress
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -15,7 +16,7 @@ from ...agents.conducts.crash import Crash
 from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
-from ...core.by_party import PerParty, numbers_in, serialised
+from ...core.by_party import FromAttribute, PerParty, numbers_in, serialised
 from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord, list_changed_parameters
@@ -25,6 +26,7 @@ from ..limits import UTILITIES, Sizes
 from ..networks.built import count_nodes_and_edges
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
+from ..parties.gaps import refuse_gaps
 from ..parties.hooks import Calls, list_agent_calls, list_hook_calls
 from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
@@ -36,7 +38,7 @@ from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
-from .roles import Roles, unclear_roles
+from .roles import Roles, assign_roles, unclear_roles
 from .sealed_bids import sealed_cautions
 from .seating import Seating
 from .session import Discounting
@@ -49,6 +51,8 @@ __all__ = ["NegotiationScenario"]
 
 # Since Python 3.14, annotations are evaluated after the class body, in which the field `tactics` hides the catalogue.
 _TacticChoice = Annotated[Tactic, *tactics.choice]
+
+_LIMITS = ("domain.value", "domain.cost")  # in the order of the roles of `trade`
 
 
 class NegotiationScenario(DealingScenario):
@@ -94,7 +98,7 @@ class NegotiationScenario(DealingScenario):
     discounting: Discounting = Field(
         "all",
         description="utilities that the discount factor reduces: those of deals and of no deal (all), or only those of "
-        "deals (deals)",
+        "deals (deals), in which case a party can reject a profitable last offer",
     )
     parties: Parties = declare_parties_field()
     roles: Roles = Field(
@@ -141,6 +145,27 @@ class NegotiationScenario(DealingScenario):
     def _cast(self) -> tuple[Network, Sequence[str]]:
         seating = Seating(self)
         return seating.network, seating.node_roles
+
+    def _allows_gaps(self, field: str) -> bool:
+        """Also let the join pass empty values and costs, because `_list_node_entries` knows which ones are needed."""
+        fills_gaps = self.table is not None and self.table.missing is not None
+        is_limit = field in _LIMITS and isinstance(self.domain, Trade)
+        return super()._allows_gaps(field) or (is_limit and not fills_gaps)
+
+    def _list_node_entries(self, name: str, part: PerParty, network: Network) -> Sequence[Any]:
+        """Ignore the values of sellers and the costs of buyers. A used limit takes their place, and widens no range."""
+        entries = super()._list_node_entries(name, part, network)
+        if not (name in _LIMITS and isinstance(self.domain, Trade) and isinstance(part, FromAttribute)):
+            return entries
+
+        roles = assign_roles(self.roles, network, self.domain)
+        is_used = [roles is None or roles[node] == _LIMITS.index(name) for node in range(network.n)]
+        used = [entry for entry in compress(entries, is_used) if entry is not None]
+        if used:
+            entries = [entry if is_used[node] else used[0] for node, entry in enumerate(entries)]
+        if self.table is not None and self.table.roster.column(part.attribute):
+            refuse_gaps(network.node_labels, entries, part.attribute, self.table.roster.name)
+        return entries
 
     def find_changed(self) -> set[str]:
         """Return the names of the parameters that differ from their defaults."""

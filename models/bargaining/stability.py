@@ -68,7 +68,8 @@ STABILITY = {
         "float64",
         "sessions",
         "sessions with an outcome that gives both parties more than their worst deal, or than 0 for a free place; "
-        f"parties that have a deal with each other compare with this deal; 0 if the deals are stable; {_MISSING}",
+        "parties that have a deal with each other compare with this deal; a broken deal counts like an honoured one; 0 "
+        f"if the deals are stable; {_MISSING}",
     ),
     "blocking_gain": Column("float64", "value", f"the most that such parties could each add; {_MISSING}"),
     **{name: Column("float64", "value", f"first role's mean {end} {_RANGE}") for name, end in _ENDS.items()},

@@ -28,6 +28,7 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Claims
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
+from ...core.cautions import Caution, CautionKind
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
@@ -55,6 +56,14 @@ _MAX_DEFAULT_LIMIT = 500_000  # greatest default step limit that an estimate can
 # `FewUnits` computes the rounds of small cases faster, but takes time to prepare. A run therefore switches to it only
 # if it still goes on so many rounds after the last event.
 _ROUNDS_BEFORE_SHORTCUT = 50
+
+_UNBALANCED_VCG = Caution(
+    "with payment=vcg, the schedule missed the demand, so even idle units are paid for a shortage or charged for a "
+    "surplus; use payment=uniform",
+    CautionKind.DECISIVE_SETTING,
+    subject="payment",
+    results=("paid", "honest_gain", "traitor_gain"),
+)
 
 Values = NDArray[np.float64]
 
@@ -413,7 +422,12 @@ class Dispatch(DealingModel[DispatchScenario]):
         return false_quotes or dict.fromkeys(map(int, self.neighbours(node)), own_price)
 
     def cautions_of_run(self) -> tuple[str, ...]:
-        return (*super().cautions_of_run(), *self._padding.cautions)
+        cautions = (*super().cautions_of_run(), *self._padding.cautions)
+        demand = self.units.demand
+        is_balanced = abs(self.powers[-1].sum() - demand) <= self.scenario.tolerance * max(abs(demand), 1.0)
+        if is_balanced or self.scenario.payment != "vcg":
+            return cautions
+        return (*cautions, _UNBALANCED_VCG)
 
     def gains(self) -> Values:
         """Return each unit's payment minus its true variable cost, (n,)."""

@@ -25,6 +25,7 @@ from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.negotiator import Negotiator
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ..deals.base import DealingModel, DealingScenario
 from ..deals.deal import Catch, Deal
@@ -35,6 +36,7 @@ from ..matching.deals import Deals
 from ..matching.judge import PROPERTIES, Account, judge
 from ..matching.links import Links
 from ..matching.matchings import Institution, Signed, Theory, matchings
+from ..matching.matchings.leaving import Leaving
 from ..matching.matchings.replacement import Replacement
 from ..networks.built import Same, build_undirected_network
 from ..networks.topologies import Topology, topologies
@@ -49,6 +51,13 @@ Values = NDArray[np.float64]
 
 # Statements count as equal if they differ by at most this share of the greatest value of a deal.
 _ROUNDING = 1e-9
+
+_TIES = Caution(
+    "ties between matchings kept the parties from a stable outcome, so their gains can hide their bargaining power; "
+    "read the parties' column due, or let the weights of the links differ by a few per cent",
+    CautionKind.DECISIVE_SETTING,
+    subject="network",
+)
 
 
 class MatchingScenario(DealingScenario):
@@ -353,6 +362,15 @@ class Matching(DealingModel[MatchingScenario]):
         """Create a `Negotiator` for each node. Its opinion is the share that it asks for."""
         for node in range(self.network.n):
             Negotiator(self, node)
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        """Also warn if honest parties missed a stable outcome that exists."""
+        cautions = super().cautions_of_run()
+        has_left = isinstance(self.scenario.matching, Leaving) and self.play.over
+        if not has_left or len(self.liars) or not self.play.blocking(self.links):
+            return cautions
+        has_stable_outcome = not np.isnan(self._theory.dues).any()
+        return (*cautions, _TIES) if has_stable_outcome else cautions
 
     def judge(self) -> list[Judgement]:
         account = Account(

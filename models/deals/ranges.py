@@ -1,6 +1,9 @@
 """The price range and the tick size in words, for reports and warnings."""
 
-__all__ = ["range_text"]
+__all__ = ["OWN_RANGES", "range_text"]
+
+OWN_RANGES = "in a sweep, each value or cost needs its own range"
+"""The end of any advice on `low` and `high` that follows from the value and the cost of one setting."""
 
 
 def range_text(name: str, low: float, high: float, *steps: float) -> str:

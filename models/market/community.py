@@ -143,9 +143,12 @@ class Community:
         }
 
     def _find_tallied_bans(self) -> set[int]:
-        tallies = (tally for listener, tally in self.rule.tallies.items() if listener not in self._liar_set)
-        banned = set[int]().union(*(tally.banned for tally in tallies))
-        return {self.nodes[name] for name in banned if self.names[self.nodes[name]] == name}
+        banned = set()
+        for listener, tally in self.rule.tallies.items():
+            if tally.banned and listener not in self._liar_set:
+                nodes = {self.nodes[name] for name in tally.banned if self.names[self.nodes[name]] == name}
+                banned |= nodes - {listener}  # it also hears the accusations against itself
+        return banned
 
     # Before a period ----------------------------------------------------------------------------
 
@@ -173,6 +176,8 @@ class Community:
         for node, partners in chosen.items():
             refused[node] = {names[other] for other in set(session.opposite[node]).difference(partners)}
         session.restrict(self._list_partners(absent, refused))
+        if session.learns:  # a banned trader also stays out while it waits for a new name
+            session.excluded = absent & {ban.accused for ban in self.bans}
 
     def _change_name(self, node: int, away: int, *, is_absent: bool) -> None:
         """Let a traitor give up its name and its deposit, and return after `away` periods under a new name."""
@@ -249,6 +254,7 @@ class Community:
                 forfeit=self._forfeit,
                 fines=session.accounts.fined(node),
                 stake=partial(self._compute_stake, node),
+                names=names,
             )
             if self._return_periods.get(node, 0) <= session.period:
                 plans[node] = session.conducts[node].plan(outlook, Plan())
@@ -315,7 +321,8 @@ class Community:
         if self._forfeit == "ban":
             for _, node in bans:
                 self._take_deposit(node)
-        self._mark_banning_accusations(session.period, bans)
+        bans_of_others = {(listener, node) for listener, node in bans if listener != node}
+        self._mark_banning_accusations(session.period, bans_of_others)
 
     def _take_deposit(self, node: int, receiver: int | None = None) -> None:
         """Take a deposit from a trader, for another trader or for the operator of the market."""

@@ -1,6 +1,6 @@
 """The trading floor: who can deal with whom, who hears a quote, and which price each listener hears."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from math import isnan
 
 import numpy as np
@@ -53,9 +53,13 @@ class Floor:
         The neighbours of each trader on the other side.
     reach : list of lists
         The traders with whom each trader can deal in this period: those of `opposite`, unless one refuses the other.
+    excluded : collection of int
+        The traders that a ban keeps out of the market in this period. Nobody learns from their quotes.
     offers : list or None
         The period, the number of earlier deals, the trader, the listener and the price of each offer, if recorded.
     """
+
+    excluded: Collection[int] = ()
 
     # The other parts of the session set these attributes.
     limits: NDArray[np.float64]

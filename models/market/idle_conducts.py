@@ -92,15 +92,15 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
     is_unlimited = isinstance(rule, Accusers) and rule.quota is None
     for option in ("prey", "careful", "defenceless", "drain"):
         if any(isinstance(single, Breach) and getattr(single, option) for single in singles):
+            fault = "finds no victim" if option == "defenceless" else "has no effect"
             if not rule.takes_accusations:
                 yield Caution.idle(
                     option,
-                    f"{option} has no effect without accusations; use reputation=accusers{network}, or omit {option}",
+                    f"{option} {fault} without accusations; use reputation=accusers{network}, or omit {option}",
                 )
             elif is_unlimited and option in ("defenceless", "drain"):
                 yield Caution.idle(
-                    option,
-                    f"{option} finds no victim without a quota; give accusers a quota, or omit {option}",
+                    option, f"{option} {fault} without a quota; give accusers a quota, or omit {option}"
                 )
     if isinstance(rule, Accusers) and rule.forfeit != "ban" and not rule.deposit:
         yield Caution.idle(

@@ -48,7 +48,8 @@ PROPERTIES = (
     Property(
         "clearing",
         Kind.LIVENESS,
-        "after the last period, no buyer and seller who can deal with each other could still gain from a deal",
+        "after the last period, no buyer and seller who can deal with each other could still gain a tick or more from "
+        "a deal",
         "some buyer and seller could gain from a deal at the start of the period",
         violation="the last period ended, although a buyer and a seller could still gain from a deal",
     ),
@@ -202,7 +203,7 @@ class Account:
             return could_gain(worths[None], session.buys, session.tick)[0]
         for buyer in np.flatnonzero(session.buys & ~np.isnan(worths)).tolist():
             costs = worths[session.reach[buyer]]
-            if (worths[buyer] - costs >= session.tick).any():
+            if _is_gain(worths[buyer] - costs, session.tick).any():
                 return buyer, session.reach[buyer][int(np.nanargmin(costs))]
         return ()
 
@@ -222,9 +223,14 @@ def could_gain(worths: Values, buys: NDArray[np.bool_], tick: float) -> list[tup
         The smallest gain that counts.
     """
     costs = np.where(buys | np.isnan(worths), np.inf, worths)
-    gains = buys & (worths - costs.min(axis=1, keepdims=True) >= tick)
+    gains = buys & _is_gain(worths - costs.min(axis=1, keepdims=True), tick)
     pairs = zip(gains.argmax(axis=1).tolist(), costs.argmin(axis=1).tolist(), strict=True)
     return [pair if found else () for pair, found in zip(pairs, gains.any(axis=1).tolist(), strict=True)]
+
+
+def _is_gain(surpluses: Values, tick: float) -> NDArray[np.bool_]:
+    """Return whether each surplus is at least one tick, up to rounding."""
+    return surpluses >= tick * (1 - ROUNDING)
 
 
 def select_honoured_deals(deals: Iterable[Deal]) -> list[Deal]:

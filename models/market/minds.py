@@ -191,9 +191,13 @@ class TraderPopulation:
     def compile_strategies(self) -> tuple[Form, Form] | None:
         """Return the compiled forms of the buyers' and of the sellers' mind.
 
-        The result is None if a side has several minds, or if a mind has no such form.
+        The result is None if a side has several minds, or if a mind has no such form. It is also None if the sellers'
+        mind hears a quote first, because the loops would give the minds their random numbers in the other order.
         """
-        forms = [mind.form() for mind in self._find_minds_of_sides() if hasattr(mind, "form")]
+        minds = self._find_minds_of_sides()
+        if minds and len(self._listening) > 1 and self._listening[0] is not minds[0]:
+            return None
+        forms = [mind.form() for mind in minds if hasattr(mind, "form")]
         return None if None in forms or len(forms) < 2 else (forms[0], forms[1])
 
     def restore_memories(self, memories: Sequence[Values]) -> None:

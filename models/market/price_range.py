@@ -16,7 +16,8 @@ Share of the range that `smith` fills  62 %   25 %  20 %  10 %
 Ticks that `uniform` spans             1,000  100   50    10
 =====================================  =====  ====  ====  ====
 `zip`                                  0.94   0.93  0.71  0.38
-`gjerstad-dickhaut`                    0.98   0.98  0.99  0.51
+`zip(nudge=5)`                         0.96   0.97  0.98  0.96
+`gjerstad-dickhaut`                    0.98   0.98  0.98  0.96
 =====================================  =====  ====  ====  ====
 """
 
@@ -31,9 +32,11 @@ import numpy as np
 
 from ...agents.market.traders import ROUNDING
 from ...agents.market.traders.truthful import Truthful
+from ...agents.market.traders.zip import Zip
 from ...core.cautions import Caution, CautionKind
 from ..deals.ranges import range_text
 from ..networks.built import Same, build
+from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .supply_demand import Schedules
 from .ticks import digits
 from .valuations import Valuation
@@ -135,6 +138,13 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
             f"{coarse.text} span only {coarse.span / tick:.2g} times the tick of {tick:g}, so rounding can "
             f"decide the results; use tick={10.0 ** floor(log10(coarse.span / 100)):g}"
         )
+    elif coarse.span / tick < _FEW_TICKS + ROUNDING and _has_slow_zip_traders(scenario):
+        yield Caution(
+            f"zip traders with the default nudge can miss many trades, because {coarse.text} span only "
+            f"{coarse.span / tick:.2g} ticks; use zip(nudge=5), or a smaller tick",
+            CautionKind.DECISIVE_SETTING,
+            subject="trader",
+        )
     for stage in stages:
         low, high = _find_permitted_range(scenario, stage)
         if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
@@ -172,6 +182,14 @@ def _is_truthful(scenario: MarketScenario) -> bool:
     """Return whether all quotes are true values and costs, which do not depend on the range."""
     lies = scenario.traitors and scenario.conduct.lies
     return not lies and all(type(trader) is Truthful for trader in scenario.used_strategies)
+
+
+def _has_slow_zip_traders(scenario: MarketScenario) -> bool:
+    """Return whether ZIP traders in a continuous double auction aim only a fraction of a tick beyond a heard price."""
+    if not isinstance(scenario.institution, ContinuousDoubleAuction):
+        return False
+    nudges = [trader.nudge for trader in scenario.assigned_strategies if isinstance(trader, Zip)]
+    return Zip.model_fields["nudge"].default in nudges
 
 
 def _is_on_grid(scenario: MarketScenario) -> bool:

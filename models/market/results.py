@@ -66,7 +66,9 @@ OUTCOMES: dict[str, Column] = {
         "whereas a call auction counts the submitted orders",
     ),
     "revenue": Column("float64", "money", "money that the sellers received in all periods, after tax"),
-    "tax_revenue": Column("float64", "money", "tax on all units traded"),
+    "tax_revenue": Column(
+        "float64", "money", "tax on all units traded; stolen payments and units are untaxed"
+    ),
     "deadweight_loss": Column(
         "float64",
         "value",

@@ -32,6 +32,7 @@ from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
 from .acting import wrong_side
+from .belief_traders import generate_belief_cautions
 from .idle_conducts import hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
@@ -45,8 +46,10 @@ from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
+from .table_values import USE_VALUATION, generate_value_cautions
 from .ticks import permitted
 from .valuations import Valuation, valuations
+from .valuations._table import Tabulated
 from .valuations.shocks import Shocks
 from .valuations.smith import Smith
 from .zero_costs import generate_zero_cost_cautions
@@ -88,8 +91,8 @@ class MarketScenario(DealingScenario, FittedScenario):
     shouts: int = Field(
         200,
         ge=1,
-        description="maximum number of bids and asks in a period of a continuous double auction; a low limit "
-        "reduces efficiency",
+        description="maximum number of bids and asks in a period of a continuous double auction, including the turns "
+        "of banned traders; a low limit reduces efficiency",
     )
     tick: float = Field(
         0.01, gt=0, description="smallest difference between two prices; all prices are multiples of the tick"
@@ -136,7 +139,9 @@ class MarketScenario(DealingScenario, FittedScenario):
         "none", "rule by which traders refuse partners after broken deals; it needs a network"
     )
     gang: bool = Field(
-        True, description="whether traitors spare each other; false: they rob and accuse each other"
+        True,
+        description="whether traitors neither seek nor accuse each other, although they can still break their deals "
+        "with each other; false: they treat each other like honest traders",
     )
 
     _has_implied_network: bool = PrivateAttr(False)
@@ -377,7 +382,17 @@ class MarketScenario(DealingScenario, FittedScenario):
             *network_cautions(self),
             *range_cautions(self),
             *generate_zero_cost_cautions(self),
+            *generate_belief_cautions(self),
+            *self._generate_table_cautions(),
         ]
+
+    def _generate_table_cautions(self) -> Iterator[str]:
+        if self.table is not None and "valuation" not in self.model_fields_set:
+            yield from generate_value_cautions(self._unread([*self._joined().columns], ()))
+
+    def _advise_on_unread_columns(self) -> str:
+        advice = super()._advise_on_unread_columns()
+        return advice if isinstance(self.valuation, Tabulated) else f"{advice}, but {USE_VALUATION}"
 
     def count_planned_steps(self) -> dict[str, int]:
         """Return one step for each period."""
@@ -392,6 +407,15 @@ class MarketScenario(DealingScenario, FittedScenario):
         """All strategies that traders can have."""
         own = self.trader.by_node if isinstance(self.trader, PerParty) else ()
         return (*self.sides, *own, *self.mix.strategies, *self.traders.by_name.values())
+
+    @property
+    def assigned_strategies(self) -> list[Trader]:
+        """The strategies of `used_strategies`, without those that have the share 0 in `mix`."""
+        assigned = list(self.used_strategies)
+        for strategy, share in zip(self.mix.strategies, self.mix.shares, strict=True):
+            if not share:
+                assigned.remove(strategy)
+        return assigned
 
     @property
     def interventions(self) -> Interventions:

@@ -354,7 +354,7 @@ class Session(BackOffice):
         heard: Any = price
         if self.is_whispered:
             quotes = self._latest_quotes[node]
-            if not quotes:
+            if not quotes or node in self.excluded:
                 return
             hearers = np.array(list(quotes))
             heard = np.array(list(quotes.values()))

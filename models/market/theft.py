@@ -47,7 +47,8 @@ THEFT_OUTCOMES: dict[str, Column] = {
     "banned_honest": Column(
         "int64",
         "parties",
-        "number of honest traders that were ever banned: by the record, or else by at least one honest listener",
+        "number of honest traders that were ever banned: by the record, or else by at least one other honest trader, "
+        "even if that trader is no possible partner",
     ),
     "banned_traitors": Column("int64", "parties", "number of traitors that were ever banned, under any name"),
 }

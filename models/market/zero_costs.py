@@ -1,8 +1,8 @@
 """The caution about ZIP sellers without costs. Their margin is a share of the cost, so they cannot learn a price.
 
 The caution appears if such units make up at least a tenth of the equilibrium quantity, and each ask can set a price.
-It recommends `gjerstad-dickhaut`, which can learn whatever its cost. With posted prices, however, even these sellers
-can stay far below the equilibrium.
+In the continuous double auction, it recommends `gjerstad-dickhaut`, which can learn whatever its cost. Elsewhere, it
+recommends `shaded`, whose margin is fixed, but does not vanish with the cost.
 """
 
 from __future__ import annotations
@@ -38,9 +38,10 @@ def generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
     if not any(_has_many_stuck_asks(scenario, stage) for stage in stages):
         return
 
-    fix = 'use sellers="gjerstad-dickhaut"'
+    better = "gjerstad-dickhaut" if isinstance(scenario.institution, ContinuousDoubleAuction) else "shaded"
+    fix = f'use sellers="{better}"'
     if scenario.mix.shares or scenario.traders.by_name or isinstance(scenario.trader, PerParty):
-        fix = "give these sellers the strategy gjerstad-dickhaut"
+        fix = f"give these sellers the strategy {better}"
     yield Caution(
         "zip sellers with a cost of 0 or less never learn to ask for more, because their margin is a share of the "
         f"cost, so prices can stay far below the equilibrium; {fix}",

@@ -1,6 +1,6 @@
 """Missing answers in a table of parties. On request, their parties are left out, or a number takes their place."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from itertools import compress
 from math import isfinite
@@ -16,7 +16,7 @@ from ..networks.everybody import Everybody, is_unlisted
 from ..networks.network import Network
 from ..spreadsheets.decimals import number_in, reason_against_comma
 
-__all__ = ["Missing", "listed", "without_gaps"]
+__all__ = ["Missing", "listed", "refuse_gaps", "without_gaps"]
 
 _FILLS: Final[dict[str, Any]] = {"mean": fmean, "median": median}
 
@@ -89,6 +89,12 @@ def without_gaps(
     if not notes:  # no gap was filled, and no party was left out
         return network, notes
     return _keep_nodes(network, is_kept, attributes), notes
+
+
+def refuse_gaps(labels: Sequence[str], entries: Sequence[Any], column: str, title: str) -> None:
+    """Raise the errors of `without_gaps` for the entries of one column, if no treatment of gaps was chosen."""
+    parties = Everybody(len(labels), title, tuple(labels), {column: tuple(entries)})
+    without_gaps(parties, [column], None, title)
 
 
 def _refuse_ambiguous_commas(answers: list[Any], column: str, title: str) -> None:

@@ -30,7 +30,10 @@ def test_the_honest_change_is_offered_if_the_summary_shows_it(
     called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert called("sweep", "negotiation", "traitors=0,1", "conduct=bluff", "--out", "bluffs") == 0
-    assert capsys.readouterr().out.endswith("next     accord plot bluffs --robustness honest_change\n")
+    assert capsys.readouterr().out.splitlines()[-2:] == [
+        "next     accord plot bluffs --robustness realised_efficiency",
+        "next     accord plot bluffs --robustness honest_change",
+    ]
 
 
 def test_nothing_is_offered_without_an_alternative(

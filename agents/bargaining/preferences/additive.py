@@ -3,7 +3,8 @@
 **Utility.** u(x) = sum over issues of w_i v_i(x_i), where w_i is the weight of issue i, and v_i(x_i) is the value of
 its level x_i. The weights are divided by their sum, so values in [0, 1] give utilities in [0, 1]. The values are not
 scaled. Give one value for each level of an issue. For an ordered issue, the values of the first and the last level are
-sufficient; the value function is then linear.
+sufficient; the value function is then linear, with equal steps from level to level, even if the levels are unevenly
+spaced numbers.
 **Property.** Preferential independence: if two outcomes differ only in some issues, the other issues do not affect
 which of the two is better.
 **Names.** Linear additive utility, weighted sum, multi-attribute value function; the preferences of Genius and ANAC.

@@ -25,6 +25,7 @@ from typing import ClassVar
 from pydantic import Field
 
 from ....core.parameters import Derived
+from ..outcomes import Issue
 from ..profile import Profile
 from ..view import View
 from . import Tactic
@@ -63,14 +64,14 @@ class ChatterjeeSamuelson(Tactic):
         If that price is unacceptable to the party, the result is the party's worst acceptable outcome.
         """
         profile = view.profile
-        price = self._price(profile)
+        price = self._price(profile, view.space.issues[0])
         return (
             price
             if profile.utilities[price] >= profile.reservation
             else int(profile.above(profile.reservation))
         )
 
-    def _price(self, profile: Profile) -> int:
+    def _price(self, profile: Profile, issue: Issue) -> int:
         k = self.weight
         first, last = float(profile.utilities[0]), float(profile.utilities[-1])
         if first == last:  # all prices are worth the same to the party
@@ -79,9 +80,9 @@ class ChatterjeeSamuelson(Tactic):
         steps = len(profile) - 1
         if first > last:
             price = min(worth / (1 + k) + k * (1 - k) / (2 * (1 + k)), worth)
-            return min(max(floor(price * steps + _ROUNDING), 0), steps)
+            return min(max(floor(issue.position_to_level(price * steps) + _ROUNDING), 0), steps)
         price = max(worth / (2 - k) + (1 - k) / 2, worth)
-        return min(max(ceil(price * steps - _ROUNDING), 0), steps)
+        return min(max(ceil(issue.position_to_level(price * steps) - _ROUNDING), 0), steps)
 
 
 ChatterjeeSamuelson.k = Derived(lambda tactic: tactic.weight)  # type: ignore[assignment]

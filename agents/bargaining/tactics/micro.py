@@ -4,9 +4,10 @@
 offer is its best outcome that it has not yet offered. Otherwise, it repeats one of its earlier offers, which is drawn
 uniformly. If its reservation value has risen above the drawn offer, it concedes only as far as this value allows. It
 accepts an offer that is worth at least as much as the worst outcome that it is ready to offer.
-**Effect.** The tactic needs neither a model of the rival nor a deadline, and cannot be exploited. Two parties with this
-tactic reach an outcome on the Pareto frontier or next to it. In the domains of the ANAC competitions, the tactic did
-better than most of the more elaborate agents that had competed.
+**Effect.** The tactic needs neither a model of the rival nor a deadline, and a single rival cannot exploit it. Several
+rivals can, because their different offers count as concessions. Two parties with this tactic reach an outcome on the
+Pareto frontier or next to it. In the domains of the ANAC competitions, the tactic did better than most of the more
+elaborate agents that had competed.
 **Names.** MiCRO (minimal concession in reply to new offers).
 
 References
@@ -107,9 +108,10 @@ class Micro(Tactic):
     def least(self, view: View, bid: int) -> float:
         """Return the utility of the worst outcome that the party is ready to offer. The actual bid may be better."""
         made = self._own_offers
+        asked = float(view.profile.utilities[bid])  # a conduct can ask for less than the tactic
         if made.is_concession_due(view):
-            return min(made.worst, float(view.profile.ranked[made.next_rank]))
-        return made.worst
+            return min(asked, made.worst, float(view.profile.ranked[made.next_rank]))
+        return min(asked, made.worst)
 
     def overruled(self) -> "Micro":
         """Return a copy that only counts its offers, because the conduct chooses them and corrects its bids."""

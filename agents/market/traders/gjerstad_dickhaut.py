@@ -6,9 +6,13 @@ above are evidence for acceptance. Asks at p or below that were not accepted are
 all asks at p or below and the accepted bids at p or below are evidence for acceptance. Bids at p or above that were not
 accepted are evidence against it. The estimate is the share of the evidence that is for acceptance. If a price meets a
 standing offer of the other side, its estimate is 1. If a price does not improve on the best standing offer of its own
-side, its estimate is 0. Between the prices that were quoted, the estimate is a smooth curve.
-**Known.** Prices converge to the equilibrium within a few trading periods, and the market realises nearly all gains
-from trade [1]_.
+side, its estimate is 0. No offer stands after a deal or at the start of a period, but earlier offers remain evidence.
+Between the prices that were quoted, the estimate is a smooth curve. The trader compares these prices and the whole
+ticks between them, or seven evenly spaced ticks if there are more.
+**Known.** In the continuous double auction, prices converge to the equilibrium within a few trading periods, and the
+market realises nearly all gains from trade [1]_.
+**Limits.** The trader assumes that a deal cancels all quotes, even with ``clear=false``. On a network, it misses the
+cancellations by deals that it does not hear. In other institutions, it can miss most trades, so accord warns.
 **Names.** GD, belief learning, heuristic belief learning.
 
 References
@@ -42,8 +46,7 @@ __all__ = ["GjerstadDickhaut"]
 
 Values = NDArray[np.float64]
 
-_POINTS = np.linspace(0, 1, 9)[:-1]  # positions between two quoted prices at which the belief is computed
-_SMOOTH = _POINTS**2 * (3 - 2 * _POINTS)  # rises from 0 to 1 with slope 0 at both ends
+_POINTS = np.linspace(0, 1, 9)  # positions from one quoted price to the next at which the belief is computed
 
 # The rows of a memory. The first rows have a column for each quoted price, ascending, and for the ends of the range.
 _PRICES = 0
@@ -56,7 +59,7 @@ _SINGLE = 8
 _DIFFERENT = 0  # number of columns in use in the first rows
 _FIRST, _END = 1, 2  # range of columns in use in the next rows
 _MOST, _DEALS = 3, 4  # greatest and current number of remembered deals
-_ASK, _BID = 5, 6  # the best ask and the best bid since the last deal
+_ASK, _BID = 5, 6  # the best standing ask and the best standing bid
 
 
 class GjerstadDickhaut(Trader):
@@ -99,6 +102,10 @@ class _Beliefs:
         ):
             self._memories[hearer].note(shout.party, shout.bid, float(price), shout.taken)
 
+    def period_begins(self, period: int) -> None:
+        for memory in self._memories[:1] if self._shared else self._memories:
+            memory.cancel_standing_quotes()
+
     def range_widens(self, low: float, high: float) -> None:
         for memory in self._memories[:1] if self._shared else self._memories:
             memory.widen(low, high)
@@ -140,6 +147,11 @@ class _Memory:
         """Remember a quote. If it was accepted, it is no longer remembered as a standing quote."""
         self.known = _remember_quote(self._known, party, bid, price, taken)
 
+    def cancel_standing_quotes(self) -> None:
+        """Note that no quote stands. The quotes remain as evidence."""
+        self._known[_SINGLE, [_ASK, _BID]] = np.inf, -np.inf
+        self.known = self._known  # discards the cached beliefs
+
     def widen(self, low: float, high: float) -> None:
         """Move the ends of the range outwards. An old end stays as a price only if it was quoted."""
         counts = self._known[:_PARTY, : int(self._known[_SINGLE, _DIFFERENT])]
@@ -179,12 +191,12 @@ def _remember_quote(memory: Any, party: int, bid: bool, price: float, taken: boo
         single = memory[_SINGLE]
         first, end = 0, end - first
 
-    if taken:  # the party's standing quote no longer counts as rejected
+    if taken:  # the accepted quote no longer counts as rejected
         for at in range(end - 1, first - 1, -1):
             if memory[_IS_TAKEN, at]:  # an earlier deal
                 break
-            if memory[_PARTY, at] == party and memory[_IS_BID, at] == bid:
-                _count_quote(memory, bid, memory[_PRICE, at], False, -1)
+            if memory[_PARTY, at] == party and memory[_IS_BID, at] == bid and memory[_PRICE, at] == price:
+                _count_quote(memory, bid, price, False, -1)
                 memory[_PRICE, at] = np.nan
                 break
 
@@ -277,8 +289,11 @@ def _compute_belief(memory: Any, bids: bool) -> Any:
     # Interpolate between the quoted prices. An ask that does not beat the standing ask has no chance.
     place = np.arange((different - 1) * len(_POINTS))
     at, part = place // len(_POINTS), place % len(_POINTS)
-    between = knots[at] + (knots[at + 1] - knots[at]) * _POINTS[part]
-    smooth = chances[at] + (chances[at + 1] - chances[at]) * _SMOOTH[part]
+    gaps = knots[at + 1] - knots[at]
+    between = np.ceil(knots[at] + gaps * _POINTS[part])  # only whole ticks can be quoted
+    way = (between - knots[at]) / np.maximum(gaps, 1.0)
+    rise = way * way * (3 - 2 * way)  # from 0 to 1, with slope 0 at both ends
+    smooth = chances[at] + (chances[at + 1] - chances[at]) * rise
     return sign * between, np.where(between >= ask, 0.0, smooth)
 
 

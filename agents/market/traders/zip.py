@@ -12,6 +12,8 @@ price heard by a random amount: at most `spread` times the price heard, plus `nu
 share of the cost, a seller with a cost of 0 always asks 0, and never learns.
 **Known.** Prices converge to the equilibrium even with flat supply, excess demand or excess supply. In these markets,
 the prices of zero-intelligence traders do not converge to it [1]_.
+**Limits.** The default `nudge` is that of the Bristol Stock Exchange, whereas Cliff used 5 ticks. If the values span
+few ticks, the default hardly moves a rounded price, and many trades are lost. At 50 ticks or fewer, accord warns.
 **Names.** ZIP, zero intelligence plus.
 
 References

@@ -10,6 +10,10 @@ accusation that counts. A traitor also loses the deposit of a name that it aband
 of honest traders. Then at most (f quota + a) / q honest traders are banned, and none if f < q and a = 0. Traitors break
 at most f q deals with honest traders, and a quota adds at most f floor((f q + a) / quota). Without a quota, q
 slanderers can ban all their partners. A ban is no conviction, because nobody can prove that a delivery did not happen.
+**Limits.** Learning traders ignore the quotes of a trader whom the record bans, but it still uses up shouts. Without
+such a ban, a trader whom its partners refuse is still heard on its own side. Without the record, true gossip warns only
+a neighbour of both the accuser and the accused, so it needs triangles in the network. A ban by a listener counts even
+if the listener is no possible partner, but no trader bans itself.
 **Names.** Blacklist, ostracism, gossip, community enforcement, complaints.
 
 Examples

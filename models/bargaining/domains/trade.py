@@ -7,8 +7,8 @@ cost for all its sessions, which can also come from an attribute. Otherwise, eac
 **Prices.** By default, prices go from 0 to 100 in steps of 1. Results depend on this range and this step, because
 tactics start from the ends of the range. With a `capacity`, the haggled price also depends on the deadline and on an
 end of the range that binds nobody. The procedure `deferred-acceptance` gives stable prices. If the value exceeds the
-cost but no default price lies between them, the prices go from the cost to the value instead. A range that you give
-with `low` or `high` never changes.
+cost but no default price lies between them, the prices go from the cost to the value instead. With attributes, these
+are the sellers' lowest cost and the buyers' highest value. A range that you give with `low` or `high` never changes.
 **Known.** If the value exceeds the cost, trade is efficient at any price between them. If both are drawn from [0, 1],
 the two parties can together gain at most 1/6 on average. If participation is voluntary and there is no subsidy, no
 mechanism can realise more than 27/32 of this gain [1]_.
@@ -41,7 +41,7 @@ from ....agents.bargaining.profile import Profile
 from ....core.by_party import AttributeNumbers, numbers_in, serialised
 from ....core.errors import InputError
 from ....core.parameters import Derived, is_complete
-from ...deals.ranges import range_text
+from ...deals.ranges import OWN_RANGES, range_text
 from ..bargain import Bargain
 from . import Discount, Domain, one_each
 
@@ -160,7 +160,7 @@ class Trade(Domain):
             return []
         return [
             f"domain={self} has {self.price_ranges()[0]}, {fault}; set the range, such as domain.low={low:.12g} and "
-            f"domain.high={high:.12g}"
+            f"domain.high={high:.12g} ({OWN_RANGES})"
         ]
 
     @property

@@ -88,8 +88,11 @@ class SealedOffers(Stepwise):
         if not (first_agrees and second_agrees):
             return None
 
+        (issue,) = table.space.issues
+        first, second = issue.level_to_position(first_offer), issue.level_to_position(second_offer)
+        price = round(issue.position_to_level(self.k * first + (1 - self.k) * second))
+
         # If a party accepts two prices, it accepts every price between them. For other issues, this can be false, so
         # check the agreed value, too. A party that speaks is bound by its offer, even if it loses.
-        price = round(self.k * first_offer + (1 - self.k) * second_offer)
         is_acceptable = all(table.speaks[seat] or table.pays(seat, price, 0) for seat in table.seats)
         return price if is_acceptable else None

@@ -3,7 +3,8 @@
 **Procedure.** A text has one value for each issue. The mediator starts with a random text. In each round, it changes a
 random issue of the current text to another random value. The new text replaces the current one if all parties vote for
 the change. The negotiation ends at the deadline, or after `patience` successive changes have been rejected. The current
-text then becomes the deal if it gives every party at least its reservation value.
+text then becomes the deal if it gives every party at least its reservation value. Nobody is asked again, so even a
+silent party, which votes against every change, signs such a text.
 **Guarantee.** Parties reveal only which of two texts they prefer. A hill climber rejects every change by which
 it would lose, and accepts all other changes. If all parties are hill climbers and `patience` is great enough, they
 reach a text that no single change improves for all parties. This text may lie below the Pareto frontier, because all

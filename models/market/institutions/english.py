@@ -3,8 +3,9 @@
 **Institution.** Sellers auction their units one after another and name a reserve price for each, as in `first-price`.
 The clock starts at the reserve price, and rises by `step` ticks at a time. A buyer stays as long as the price is not
 above the price that its strategy names, and it cannot return. Buyers hear the last price that a leaving buyer accepted,
-and strategies that learn can then name a new price. The last buyer wins, and pays the first price at which it is alone.
-If all remaining buyers leave together, one of them is drawn at random, and pays the last price that they accepted.
+and strategies that learn can then name a new price. A traitor with the conduct `random` keeps its first one. The last
+buyer wins, and pays the first price at which it is alone. If all remaining buyers leave together, one of them is drawn
+at random, and pays the last price that they accepted.
 **Known.** With private values, it is a dominant strategy to stay until the price reaches the value. The price is then
 that of a second-price auction, up to one step [1]_. With a common value, exits reveal signals. The expected revenue is
 then at least that of a second-price auction [2]_.
@@ -29,7 +30,9 @@ from heapq import nlargest
 
 from pydantic import Field
 
+from ....agents.conducts.random import Random
 from ....agents.market.beliefs import Format
+from ..session import Session
 from . import Auction, Lot
 
 __all__ = ["English"]
@@ -64,6 +67,18 @@ class English(Auction):
                     if not session.lies(buyer):  # a traitor has told its price only to sellers
                         session.tell(buyer, clock)
                     session.announce(buyer, clock)
-                bids = lot.bids(staying)
+                bids = _renew_bids(lot, {buyer: bids[buyer] for buyer in staying})
             inside, clock = staying, clock + self.step
         return inside[0], max(clock, lot.reserves[inside[0]])
+
+
+def _renew_bids(lot: Lot, bids: dict[int, float]) -> dict[int, float]:
+    """Ask for the bids again. A random lie stays, because each new draw would be another chance to leave."""
+    kept = {buyer: bid for buyer, bid in bids.items() if _lies_at_random(lot.session, buyer)}
+    asked = [buyer for buyer in bids if buyer not in kept]
+    return kept | lot.bids(asked) if asked else kept
+
+
+def _lies_at_random(session: Session, buyer: int) -> bool:
+    singles = session.conducts[buyer].singles if session.lies(buyer) else ()
+    return any(type(single).quote is Random.quote for single in singles)

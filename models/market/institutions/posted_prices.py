@@ -2,7 +2,8 @@
 
 **Institution.** Each seller posts a price for its next unit. Buyers come in random order, once for each unit that they
 want. A buyer accepts the lowest price that it sees, unless this price is higher than the price that the buyer's own
-strategy names. Ties are broken at random. After a sale, the seller posts a price for its next unit.
+strategy names. Ties are broken by one random order of the sellers in each period. After a sale, the seller posts a
+price for its next unit.
 **Known.** In experiments with people, prices tend to be higher than in a double auction, and the surplus smaller [1]_.
 Simulated prices are usually lower, because a buyer whose strategy bids below its value refuses profitable offers. For
 the known result, make only the buyers truthful: `trader="truthful", sellers="zero-intelligence"`. The mean price is

@@ -11,7 +11,7 @@ value is unique, the signed deals are stable and balanced.
 **Effect.** A party with several possible partners gains from their competition. In a chain of three, the middle party
 gets everything. In a chain of four, each of the two middle parties gets 2/3. If an odd cycle excludes all stable
 outcomes, or several matchings have the greatest value, a party that asked for a share may remain without a deal. The
-verdict reports this.
+verdict reports this. Ties can also hide the power of a hub, so a sweep warns if honest parties miss a stable outcome.
 **Names.** Balanced outcomes, Nash bargaining on networks, cooperative solution of exchange networks, pairwise kernel.
 
 References

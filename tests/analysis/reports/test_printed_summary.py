@@ -152,7 +152,8 @@ def test_the_label_of_lies_says_that_it_counts_only_deals():
 
 @pytest.mark.slow
 def test_the_assumptions_end_with_the_call_that_tests_them(bluffs):
-    assert str(bluffs.summary()).endswith('Test them: result.robustness("honest_change")')
+    calls = 'result.robustness("realised_efficiency") and result.robustness("honest_change")'
+    assert str(bluffs.summary()).endswith(f"Test them: {calls}")
     assert str(bluffs.summary("deal_share")).endswith('Test them: result.robustness("deal_share")')
     assert "Test them" not in read_words("locks", max_steps=5)
     assert "Test them" not in read_words("averaging", network="ring")  # no alternative applies

@@ -327,3 +327,16 @@ def test_a_large_case_with_a_given_feedback_needs_no_dense_matrix() -> None:
     finally:
         tracemalloc.stop()
     assert peak < 4 * n * n  # half of a matrix of floats
+
+
+def test_vcg_gets_a_caution_only_if_the_schedule_misses_the_demand():
+    units = [[0.01, 2, 0, 0, 90], [0.02, 1, 0, 0, 80], [0.02, 2, 0, 0, 80], [0.015, 9, 0, 0, 90]]
+    market = {"case": f"given(units={units}, demand=120)", "traitors": 1, "placement": "first", "rng": 1}
+    short = Dispatch(**market, conduct="stubborn(value=2)", payment="vcg").run()
+    (caution,) = short.cautions_of_run()
+    assert caution.subject == "payment"
+    assert short.powers[-1][3] == 0 < short.gains()[3]
+
+    advised = Dispatch(**market, conduct="stubborn(value=2)", payment="uniform").run()
+    assert (advised.gains()[3], advised.cautions_of_run()) == (0, ())
+    assert not Dispatch(**market, conduct="misreport", payment="vcg").run().cautions_of_run()

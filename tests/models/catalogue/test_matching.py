@@ -232,3 +232,22 @@ def test_all_parties_but_no_more_can_be_traitors() -> None:
     assert Matching.Scenario(traitors=15).traitors == 15
     with pytest.raises(InputError, match="traitors=16, but florentine-families has only 15 nodes"):
         Matching.Scenario(traitors=16)
+
+
+def test_only_ties_that_hide_a_stable_outcome_get_a_caution():
+    """Two sellers meet three buyers, so each seller gets its whole deal in the balanced outcome."""
+    links = [(seller, buyer) for seller in (0, 1) for buyer in (2, 3, 4)]
+    tied = Matching(network=links, matching="leaving", rng=1).run()
+    (caution,) = tied.cautions_of_run()
+    assert "ties between matchings" in caution
+    assert (tied.gains()[:2], tied.dues()[:2]) == (pytest.approx([0.5, 0.5]), pytest.approx([1, 1]))
+
+    weights = [1, 1.03, 0.98, 1.01, 0.99, 1.02]
+    weighted = [(*link, weight) for link, weight in zip(links, weights, strict=True)]
+    advised = Matching(network=weighted, matching="leaving", rng=1).run()
+    assert advised.gains()[:2].min() > 0.95
+    assert not advised.cautions_of_run()
+
+    for network in ("ring(n=4)", "ring(n=3)"):  # ties with a stable outcome, and an odd cycle
+        assert not Matching(network=network, matching="leaving", rng=1).run().cautions_of_run()
+    assert not Matching(network=links, matching="replacement(rounds=2)", rng=1).run().cautions_of_run()

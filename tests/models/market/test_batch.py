@@ -46,7 +46,7 @@ def are_played_together(monkeypatch: pytest.MonkeyPatch, **parameters: Any) -> b
     [
         {},
         {"trader": "zip", "institution": "continuous-double-auction(clear=false)"},
-        pytest.param({"trader": "zip", "sellers": "gjerstad-dickhaut"}, marks=pytest.mark.slow),
+        pytest.param({"trader": "zip", "sellers": "zip(nudge=5)"}, marks=pytest.mark.slow),
         {"valuation": "smith"},
         {"max_steps": 1},  # the run ends before the last period
         {"shouts": 1},  # no deals

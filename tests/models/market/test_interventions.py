@@ -80,6 +80,7 @@ def test_a_unit_whose_gain_equals_the_tax_trades() -> None:
 @pytest.mark.parametrize("institution", institutions)
 @pytest.mark.parametrize("rules", [{"ceiling": 1.8, "tax": 0.3}, {"floor": 2.3}, {"tax": 0.5}])
 @pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:zip traders", "ignore:gjerstad-dickhaut traders")
 def test_every_institution_obeys(institution: str, rules: dict[str, float]) -> None:
     mix = dict.fromkeys(("zip", "gjerstad-dickhaut", "truthful", "shaded"), 0.2)
     settings = {"mix": mix, "periods": 2, "tick": 0.1, "record": ["deals"]}

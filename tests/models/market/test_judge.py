@@ -255,3 +255,15 @@ def test_a_deal_after_a_broken_one_is_judged() -> None:
     thief = {"traitors": 1, "placement": "last", "conduct": "breach", **FREE}
     found = scripted([(0, 4, 10), (1, 2, 4.5)], **thief).verdict["rationality"]
     assert (found.status, found.witnesses) == ("violated", (1,))
+
+
+@pytest.mark.parametrize("network", [None, "complete(n=4)"])
+@pytest.mark.parametrize("unit", [1, 100])
+def test_a_missed_gain_of_one_tick_counts_in_any_unit_of_money(unit, network):
+    """2.01 - 2.00 is less than 0.01 in floating point."""
+    units = Schedules(((300 / unit,), (201 / unit,)), ((10 / unit,), (200 / unit,)), 0, 400 / unit)
+    auction = "call-auction(price_rule=competitive)"
+    market = Market(
+        valuation=units, tick=1 / unit, trader="shaded", institution=auction, network=network, rng=1
+    )
+    assert market.run().verdict["clearing"].status == "inconclusive"

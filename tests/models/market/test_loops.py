@@ -153,7 +153,7 @@ def test_other_markets_use_numpy(monkeypatch: pytest.MonkeyPatch, parameters: di
         (((9, 2), (5,)), ((2, 8), (5,)), 17),  # both sides keep units
     ],
 )
-@pytest.mark.filterwarnings("ignore:zip sellers with a cost of 0")
+@pytest.mark.filterwarnings("ignore:zip sellers with a cost of 0", "ignore:zip traders")
 @pytest.mark.slow
 def test_small_markets_end_at_the_same_shout(
     monkeypatch: pytest.MonkeyPatch, values: Any, costs: Any, shouts: int, trader: str
@@ -165,3 +165,10 @@ def test_small_markets_end_at_the_same_shout(
     monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
     columns = Market.run_columns(plain.scenario, [Seed(2), plain.seed], ["steps"])
     assert columns.records()[1] == Market(plain.scenario, rng=1, record=["steps"]).run().recorded()
+
+
+@pytest.mark.parametrize("side", ["buyers", "sellers"])
+def test_two_kinds_of_zip_draw_their_numbers_in_the_same_order(monkeypatch, side):
+    settings = {"trader": "zip", "mix": {"zip(nudge=5)": 1.0}, "mix_side": side}
+    plain, fast = (played(monkeypatch, fast=is_on, **settings) for is_on in (False, True))
+    assert plain.deals == fast.deals != []

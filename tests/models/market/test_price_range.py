@@ -122,6 +122,7 @@ SLOW_TO_COMPILE = ("gjerstad-dickhaut", "continuous-double-auction")
         for pair in product(TRADERS, ["continuous-double-auction", "dutch", "call-auction"])
     ],
 )
+@pytest.mark.filterwarnings("ignore:zip traders", "ignore:gjerstad-dickhaut traders")
 def test_a_shock_changes_no_earlier_period_and_permits_its_prices(trader, institution):
     settings = {"trader": trader, "institution": institution, "tick": 0.25, "rng": 2}
     calm = Market(valuation=CALM, periods=2, **settings).run()
@@ -157,6 +158,7 @@ def test_each_period_has_the_range_of_the_valuations_that_have_begun():
 @pytest.mark.parametrize(
     "limit", [{"floor": 13}, {"institution": "second-price(reserve=13)"}, {"ceiling": 1.5}]
 )
+@pytest.mark.filterwarnings("ignore:zip traders", "ignore:gjerstad-dickhaut traders")
 def test_a_limit_can_lie_beyond_the_range_of_the_first_period(limit, trader):
     model = Market(valuation=[CALM, WIDE], periods=2, trader=trader, tick=0.25, rng=1, **limit).run()
     assert model.period(1) == []

@@ -45,3 +45,13 @@ def test_the_advised_sellers_approach_the_equilibrium():
     advised = sweep("market", POWER, sellers="gjerstad-dickhaut", replicates=10, seed=1)
     assert stuck.runs["price"].mean() < 3.5
     assert 6 < advised.runs["price"].mean() < 8
+
+
+@pytest.mark.parametrize("institution", ["posted-prices", "call-auction(price_rule=pairs)"])
+def test_the_advice_for_other_institutions_causes_no_further_caution(institution):
+    market = POWER | {"institution": institution}
+    (caution,) = Market.Scenario(**market).cautions()
+    assert caution.endswith('use sellers="shaded"')
+    with pytest.warns(SettingWarning):
+        stuck = Market(**market, rng=1).run()
+    assert Market(**market, sellers="shaded", rng=1).run().outcome()["price"] > stuck.outcome()["price"] + 1

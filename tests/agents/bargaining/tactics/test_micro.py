@@ -123,3 +123,14 @@ def test_forgets_its_offers_if_it_gets_other_offers_or_preferences(see: Callable
     assert tactic.bid(view) == 9
     view = view._replace(mine=Offered([10, 9, 8]))
     assert [tactic.bid(view), tactic.bid(view._replace(profile=view.rivals[0]))] == [7, 0]
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_a_traitor_refuses_no_offer_that_beats_its_own_next_one(seed):
+    model = Negotiation(tactic="micro", traitors=1, placement="first", conduct="equivocating", rng=seed)
+    (table,) = model.run().tables
+    worth = table.bargain.profiles[0].utilities
+    assert table.ending == "agreed"
+    assert all(
+        worth[heard] <= worth[own] for heard, own in zip(table.heard[0], table.mine[0][1:], strict=False)
+    )

@@ -5,8 +5,10 @@ from typing import Any
 
 import numpy as np
 import pytest
+from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.tit_for_tat import TitForTat
+from accord.agents.bargaining.transcript import Transcript
 from accord.agents.bargaining.view import View
 from accord.models import Negotiation
 
@@ -71,3 +73,21 @@ def test_absolute_tit_for_tat_gets_half_from_a_steady_conceder() -> None:
 def test_two_of_them_wait_for_each_other() -> None:
     (deal,) = Negotiation(domain="pie", tactic="tit-for-tat", rivals="tit-for-tat").run().deals
     assert deal.ending == "deadline"
+
+
+@pytest.mark.parametrize("kind", ["absolute", "relative", "averaged"])
+def test_the_different_offers_of_stubborn_rivals_are_no_concession(kind):
+    group = {"domain": "random(parties=3)", "network": "complete(n=3)", "rivals": "stubborn", "deadline": 20}
+    for seed in range(6):
+        (table,) = Negotiation(**group, tactic=f"tit-for-tat(kind={kind})", rng=seed).run().tables
+        assert len(set(table.mine[0])) == 1
+
+
+def test_among_several_rivals_it_matches_the_one_that_offered_last():
+    profile = Profile(np.arange(11.0))
+    transcript = Transcript(["a", "b", "c"])
+    transcript.offers = list(range(6)), [0, 1, 2, 0, 1, 2], [10, 5, 1, 10, 6, 4]
+    view = View(
+        Space([Integer("share", 0, 10)]), profile, 6, 20, [10, 10], [5, 1, 6, 4], transcript=transcript
+    )
+    assert TitForTat().bid(view) == 10 - (4 - 1)

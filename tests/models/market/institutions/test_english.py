@@ -90,3 +90,12 @@ def test_the_clock_shows_only_whole_steps_above_the_ask(
     # with step=3, the clock shows 2, 5, 8, 11
     for trader in ("truthful", Attentive()):
         assert auction(values, institution=f"english(step={step})", trader=trader).deals[0].outcome == price
+
+
+def test_a_random_bidder_draws_one_bid_even_if_somebody_learns():
+    auction = {"valuation": "private-values(buyers=6)", "institution": "english", "trader": "truthful"}
+    liar = {"traitors": 1, "placement": "buyer", "conduct": "random", "periods": 30, "record": ["offers"]}
+    market = Market(**auction, sellers="zip(margin=[0.1, 0.1])", **liar, rng=1).run()
+    (traitor,) = market.traitors.tolist()
+    assert [period for period, _, node, *_ in market.session.offers if node == traitor] == list(range(1, 31))
+    assert any(traitor in deal.parties for deal in market.deals)

@@ -1,0 +1,101 @@
+"""Wrong economics: the conditions of the corrections of negotiators and traders after version 0.12.0."""
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from ...agents.conducts.bluff import Bluff
+from ...agents.conducts.ring import Ring
+from ...agents.conducts.shill import Shill
+from ...agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
+from ...agents.market.traders.zip import Zip
+from ...agents.reputation.rules.accusers import Accusers
+from ...core.by_party import AttributeNumbers
+from ...models.bargaining.checks import collect_tactics
+from ...models.bargaining.domains.trade import Trade
+from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
+from ...models.bargaining.seating import Seating
+from ...models.market.institutions.call_auction import CallAuction
+from ...models.networks.attributes import numbers
+from ...models.networks.built import build_undirected_network
+from ...models.networks.routes import is_complete
+from .affected_runs import list_tactics_named
+
+if TYPE_CHECKING:
+    from ...models.bargaining.scenario import NegotiationScenario
+    from ...models.market.scenario import MarketScenario
+
+__all__ = [
+    "bluffs_under_discounting",
+    "chooses_ring_member",
+    "gossips_on_incomplete_network",
+    "has_belief_traders",
+    "imitates_several_rivals",
+    "learns_beside_public_bans",
+    "widened_price_range",
+]
+
+
+def bluffs_under_discounting(scenario: "NegotiationScenario") -> bool:
+    """Return whether a bluffer or a shill in a discounted trade can meet a party that weighs the cost of delay."""
+    domain = scenario.domain
+    if not (scenario.traitors and isinstance(domain, Trade) and np.min(domain.discount) < 1):
+        return False
+    if any(tactic.speaks for tactic in collect_tactics(scenario).values()):
+        return False
+    weighs_delay = scenario.discounting == "deals" or bool(list_tactics_named(scenario, "equilibrium"))
+    return weighs_delay and any(type(single) in (Bluff, Shill) for single in scenario.conduct.singles)
+
+
+def widened_price_range(scenario: "NegotiationScenario") -> bool:
+    """Return whether the values of sellers or the costs of buyers changed the price range of a trade."""
+    domain = scenario.domain
+    if not isinstance(domain, Trade) or not domain.reads_limits or domain.has_given_range:
+        return False
+    network = Seating(scenario).network
+
+    former_limits = {}
+    for name, choose_extreme in (("value", max), ("cost", min)):
+        limit = getattr(domain, name)
+        if isinstance(limit, AttributeNumbers):
+            former_limits[name] = choose_extreme(numbers(network, limit.attribute))
+    return domain.model_copy(update=former_limits).ends != domain.ends
+
+
+def chooses_ring_member(scenario: "NegotiationScenario") -> bool:
+    """Return whether a ring in a trade must choose among limits that can differ."""
+    domain = scenario.domain
+    if not (scenario.traitors and isinstance(domain, Trade) and (domain.is_random or domain.reads_limits)):
+        return False
+    if scenario.traitors == 1 and scenario.roles is not None:  # it has one limit in all its sessions
+        return False
+    rings = [single for single in scenario.conduct.singles if isinstance(single, Ring)]
+    return any(ring.active < scenario.largest_ring() for ring in rings)
+
+
+def imitates_several_rivals(scenario: "NegotiationScenario") -> bool:
+    """Return whether `tit-for-tat` makes offers in a session of three or more parties."""
+    if not (
+        list_tactics_named(scenario, "tit-for-tat") and isinstance(scenario.procedure, AlternatingOffers)
+    ):
+        return False
+    return len(Seating(scenario).meetings[0]) > 2
+
+
+def has_belief_traders(scenario: "MarketScenario") -> bool:
+    """Return whether some trader has the strategy `gjerstad-dickhaut`."""
+    return any(isinstance(trader, GjerstadDickhaut) for trader in scenario.assigned_strategies)
+
+
+def learns_beside_public_bans(scenario: "MarketScenario") -> bool:
+    """Return whether traders learn from open quotes, and a public record can ban."""
+    has_record = isinstance(scenario.reputation, Accusers) and scenario.reputation.record
+    has_learners = any(isinstance(trader, Zip | GjerstadDickhaut) for trader in scenario.assigned_strategies)
+    return has_record and has_learners and type(scenario.institution).trade is not CallAuction.trade
+
+
+def gossips_on_incomplete_network(scenario: "MarketScenario") -> bool:
+    """Return whether a trader can hear more accusers of itself than any other trader does."""
+    if not isinstance(scenario.reputation, Accusers) or scenario.reputation.record:
+        return False
+    return not is_complete(build_undirected_network(scenario.topology, np.random.default_rng(0)))

@@ -1,0 +1,72 @@
+"""Folders of negotiations and markets that version 0.12.0 wrote. Each sweep had one replicate and the seed 1."""
+
+import tarfile
+from pathlib import Path
+
+import pytest
+from accord import InputError, Result, sweep
+from accord.experiments.past_faults.corrections import CORRECTIONS
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
+
+PEOPLE = {"parties": "people.csv", "roles": "attribute(name=role)"}
+LIMITS = "trade(value=attribute(name=limit), cost=attribute(name=limit))"
+RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
+BLUFF = {"domain": "trade(value=80, cost=30, discount=0.9, steps=100)", "traitors": 1, "conduct": "bluff"}
+RING = {"network": "ring(n=4)", "domain": "trade", "traitors": 2, "conduct": "ring"}
+BANS = {"network": "complete(n=22)", "reputation": "accusers(q=1)", "traitors": 2, "conduct": "breach"}
+BANS |= {"periods": 2, "shouts": 100}
+GOSSIP = {
+    "network": "ring(n=22)",
+    "reputation": "accusers(q=1, record=false)",
+    "accidents": 0.3,
+    "shouts": 300,
+}
+AFFECTED = {
+    "discounted-bluffs": ("negotiation", BLUFF | RATIONAL | {"deadline": 10}),
+    "used-limits": ("negotiation", PEOPLE | {"domain": LIMITS}),
+    "ring-members": ("negotiation", RING),
+    "imitated-rivals": (
+        "negotiation",
+        {"domain": "random(parties=3)", "network": "complete(n=3)", "tactic": "tit-for-tat"},
+    ),
+    "belief-traders": ("market", {"trader": "gjerstad-dickhaut", "periods": 2, "shouts": 50}),
+    "banned-quotes": ("market", BANS | {"trader": "zip"}),
+    "self-bans": ("market", GOSSIP),
+}
+UNAFFECTED = {
+    "late-conceders": ("negotiation", BLUFF),
+    "given-range": ("negotiation", PEOPLE | {"domain": LIMITS, "domain.low": 900, "domain.high": 1200}),
+    "same-ends": ("negotiation", PEOPLE | {"domain": LIMITS, "parties.where": "limit < 1500"}),
+    "equal-members": ("negotiation", RING | {"domain": "trade(value=80, cost=20)"}),
+    "one-rival": ("negotiation", {"tactic": "tit-for-tat"}),
+    "no-learners": ("market", BANS),
+    "no-ban": ("market", BANS | {"trader": "zip", "reputation": "accusers(q=5)"}),
+    "record": ("market", GOSSIP | {"reputation": "accusers(q=1)"}),
+}
+
+
+@pytest.fixture(autouse=True)
+def released(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with tarfile.open(Path(__file__).with_name("released_0120_economics.tar.xz")) as archive:
+        for member in filter(tarfile.TarInfo.isfile, archive):
+            Path(member.name).parent.mkdir(exist_ok=True, parents=True)
+            Path(member.name).write_bytes(archive.extractfile(member).read())
+
+
+@pytest.mark.parametrize("name", AFFECTED)
+def test_an_affected_folder_opens_but_does_not_grow(name, caplog):
+    result = Result.open(name)
+    assert len(result.runs) == 1
+    assert f"{name}: {CORRECTIONS[name].meaning}" in caplog.text
+    assert CORRECTIONS[name].fits_levels(result.manifest["identity"]["factors"])
+    with pytest.raises(InputError, match=CORRECTIONS[name].meaning):
+        sweep(*AFFECTED[name], replicates=2, seed=1, record=(), out=name)
+
+
+@pytest.mark.parametrize("name", UNAFFECTED)
+def test_a_folder_with_similar_settings_grows(name, caplog):
+    Result.open(name)
+    assert len(sweep(*UNAFFECTED[name], replicates=2, seed=1, record=(), out=name).runs) == 2
+    assert "corrected" not in caplog.text

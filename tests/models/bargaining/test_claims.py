@@ -1,0 +1,87 @@
+"""False claims: a bluff is a false price, a ring sends its best member, and no claim is caught."""
+
+from itertools import permutations
+
+import pandas as pd
+import pytest
+from accord.agents.bargaining.tactics import tactics
+from accord.agents.conducts.bluff import Bluff
+from accord.models import Negotiation
+
+RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
+BUILT_IN = [name for name in tactics if name not in ("language-model", "negmas", "person")]
+LIMITS = "trade(value=attribute(name=limit), cost=attribute(name=limit))"
+
+
+def play(value, cost, **settings):
+    domain = f"trade(value={value}, cost={cost}, discount=[0.9, 0.95], low=0, high=100, steps=100)"
+    (table,) = Negotiation(domain=domain, deadline=12, rng=1, **settings).run().tables
+    return table
+
+
+def test_a_bluff_lowers_the_price_in_rubinsteins_game():
+    """The buyer claims the value 64, with which an honest buyer pays 48."""
+    market = {"domain": "trade(value=80, cost=30, discount=0.9, steps=100)", **RATIONAL, "rng": 1}
+    honest = Negotiation(**market).run()
+    lying = Negotiation(**market, traitors=1, placement="buyer", conduct="bluff(share=0.2)").run()
+    assert honest.gains().tolist() == [80 - 57, 57 - 30]
+    assert lying.gains().tolist() == [80 - 48, 48 - 30]
+
+
+@pytest.mark.parametrize(
+    ("tactic", "discounting"),
+    [(name, "all") for name in BUILT_IN] + [(name, "deals") for name in BUILT_IN if name != "equilibrium"],
+)
+def test_a_discounted_lie_makes_the_moves_of_an_honest_party_with_the_false_limit(tactic, discounting):
+    rivals = "equilibrium" if tactic == "equilibrium" else "time-dependent(beta=1)"
+    settings = {"information": "complete", "discounting": discounting}
+    for side, conduct, false_limits in [
+        ("buyer", "bluff(share=0.25)", (60, 20)),
+        ("seller", "bluff(share=0.25)", (80, 40)),
+        ("buyer", "shill(level=0.5)", (90, 20)),
+        ("seller", "shill(level=0.5)", (80, 10)),
+    ]:
+        seats = (
+            {"tactic": tactic, "rivals": rivals} if side == "buyer" else {"tactic": rivals, "rivals": tactic}
+        )
+        lying = play(80, 20, traitors=1, placement=side, conduct=conduct, **seats, **settings)
+        assert list(lying.transcript) == list(play(*false_limits, **seats, **settings).transcript)
+
+
+class OwnBluff(Bluff):
+    """Claim a reservation utility of 16."""
+
+    def claim(self, claims):
+        return claims.truth + 16
+
+
+@pytest.mark.parametrize(("discount", "conduct"), [(1, "bluff(share=0.2)"), (0.9, OwnBluff())])
+def test_other_bluffs_raise_the_reservation_utility(discount, conduct):
+    domain = f"trade(value=80, cost=30, discount={discount})"
+    (table,) = Negotiation(domain=domain, traitors=1, placement="buyer", conduct=conduct, rng=1).tables
+    assert (table.profiles[0].reservation, table.profiles[0].best) == (16, 80)
+
+
+@pytest.mark.parametrize("conduct", ["ring", "bluff(share=0.1) + ring", "misreport + ring"])
+@pytest.mark.parametrize(
+    ("single", "limit", "side", "members", "gain"),
+    [("seller", 30, "buyer", [20, 60, 90], 60), ("buyer", 70, "seller", [85, 50, 25], 45)],
+)
+def test_a_ring_sends_its_best_member_in_any_order(conduct, single, limit, side, members, gain):
+    for limits in list(permutations(members))[::2]:
+        people = pd.DataFrame({"name": [*"SABC"], "limit": [limit, *limits]})
+        ring = {"traitors": 3, "placement": side, "conduct": conduct, "deadline": 20}
+        model = Negotiation(
+            parties=people, roles={"S": single, "*": side}, domain=LIMITS, capacity=1, **ring, rng=1
+        )
+        assert model.run().gains().sum() == pytest.approx(gain)
+
+
+def test_a_party_that_leaves_because_of_its_claim_is_not_caught_like_a_silent_one():
+    settings = {"network": "ring(n=6)", "capacity": 1, "traitors": 2, "deadline": 20}
+    rings = [Negotiation(**settings, conduct="ring", rng=seed).run() for seed in range(6)]
+    assert any(
+        table.ending == "left" and [] in map(list, table.mine) for ring in rings for table in ring.tables
+    )
+    assert [ring.outcome()["caught"] for ring in rings] == [0] * 6
+    assert Negotiation(**settings, conduct="silent", rng=1).run().outcome()["caught"] == 2

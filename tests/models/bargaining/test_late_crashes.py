@@ -1,0 +1,33 @@
+"""A party with `crash(at=k)` is honest for k steps of alternating offers."""
+
+import pytest
+from accord.models import Negotiation
+
+
+@pytest.mark.parametrize("placement", ["first", "last"])
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"domain": "trade(value=80, cost=30)", "deadline": 10},
+        {"domain": "trade(value=80, cost=30)", "deadline": 5},  # the last offer is rejected
+        {"domain": "pie(steps=10)", "tactic": "micro", "rivals": "micro"},
+        {"domain": "random(parties=3)", "network": "complete(n=3)", "deadline": 15},
+    ],
+    ids=str,
+)
+def test_a_crash_after_the_last_step_changes_nothing(settings, placement):
+    honest = Negotiation(**settings, rng=1).run()
+    crash = {"traitors": 1, "placement": placement, "conduct": f"crash(at={honest.clock})"}
+    crashing = Negotiation(**settings, **crash, rng=1).run()
+    assert crashing.deals == honest.deals
+    assert list(crashing.tables[0].transcript) == list(honest.tables[0].transcript)
+
+
+@pytest.mark.parametrize(("placement", "seat"), [("first", 0), ("last", 1)])
+@pytest.mark.parametrize("at", [3, 4])
+def test_a_party_makes_no_offer_after_its_crash(placement, seat, at):
+    crash = {"traitors": 1, "placement": placement, "conduct": f"crash(at={at})"}
+    (table,) = Negotiation(domain="trade(value=80, cost=30)", deadline=10, **crash, rng=1).run().tables
+    rounds = [move.round for move in table.transcript if move.party == seat and move.kind == "offer"]
+    assert rounds == list(range(seat, at, 2))
+    assert table.ending == "left"

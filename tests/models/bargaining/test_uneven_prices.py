@@ -1,0 +1,37 @@
+"""Sealed offers and linear bids compute with prices, and not with their positions in a list."""
+
+import pytest
+from accord.models import Negotiation
+
+UNEVEN = [*range(20), *range(20, 101, 10)]
+
+
+def play(folder, prices, value, cost, k, tactic):
+    path = folder / "sale.toml"
+    path.write_text(f"""
+        [issues]
+        price = {{ ordered = {prices} }}
+        [parties.buyer]
+        utility = "quasi-linear(side=buyer, worth={value})"
+        [parties.seller]
+        utility = "quasi-linear(side=seller, worth={cost})"
+    """)
+    procedure = f"sealed-offers(k={k})"
+    (table,) = (
+        Negotiation(domain=str(path), procedure=procedure, tactic=tactic, rivals=tactic, rng=1).run().tables
+    )
+    return [prices[table.mine[0][0]], prices[table.mine[1][0]], prices[table.agreed]]
+
+
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize(("k", "price"), [(0, 10), (0.2, 12), (0.3, 50), (0.7, 50), (0.8, 90)])
+def test_the_price_is_the_nearest_to_the_weighted_mean(tmp_path, k, price, order):
+    """The bid is 90 and the ask 10, so the mean is 10 + 80 k."""
+    prices = [10, 11, 12, 50, 90][::order]
+    assert play(tmp_path, prices, 95, 5, k, "time-dependent(k=1)") == [90, 10, price]
+
+
+@pytest.mark.parametrize(("k", "offers"), [(0.5, [60, 40, 50]), (0.2, [80, 50, 60])])
+def test_linear_bids_follow_their_formula(tmp_path, k, offers):
+    """The formulas give the bid 68.3 and the ask 31.7 for k = 0.5, and 81.7 and 45.6 for k = 0.2."""
+    assert play(tmp_path, UNEVEN, 90, 10, k, "chatterjee-samuelson") == offers
