@@ -80,13 +80,22 @@ class Issue(Parameters, ABC):
             If the values are not numbers.
         """
 
+    @property
+    def uneven_positions(self) -> tuple[float, ...]:
+        """Where the values lie on a scale from 0 to the last level; empty unless they are unevenly spaced numbers."""
+        return ()
+
     def level_to_position(self, level: int) -> float:
-        """Return where a level lies on a scale from 0 to the last level, whose distances are those of the values."""
-        return level
+        """Return where the value of a level lies on a scale from 0 to the last level."""
+        return self.uneven_positions[level] if self.uneven_positions else level
 
     def position_to_level(self, position: float) -> float:
         """Return the level at a position of this scale. Between two levels, the result is fractional."""
-        return position
+        positions = self.uneven_positions
+        if not positions:
+            return position
+        level = np.interp(position, positions, range(len(positions)))
+        return round(float(level), 9)  # a rounding error must not decide between two equally near values
 
     def _unknown(self, value: Any, known: str) -> InputError:
         return InputError(
@@ -161,8 +170,8 @@ class Ordinal(_Listed):
     """
 
     @cached_property
-    def _uneven_positions(self) -> tuple[float, ...]:
-        """The position of each level if the values are sorted numbers with unequal steps; otherwise empty."""
+    def uneven_positions(self) -> tuple[float, ...]:
+        """The positions of the values, if these are sorted numbers with unequal steps; otherwise empty."""
         if self.size < 3 or any(isinstance(value, str) for value in self.values):
             return ()
         steps = np.diff(self.quantities)
@@ -170,15 +179,6 @@ class Ordinal(_Listed):
         if not is_sorted or np.allclose(steps, steps[0], atol=0):
             return ()
         return (0.0, *(steps.cumsum() / steps.mean()).tolist())
-
-    def level_to_position(self, level: int) -> float:
-        return self._uneven_positions[level] if self._uneven_positions else level
-
-    def position_to_level(self, position: float) -> float:
-        if not self._uneven_positions:
-            return position
-        level = np.interp(position, self._uneven_positions, range(self.size))
-        return round(float(level), 9)  # a rounding error must not decide between two equally near values
 
 
 class Integer(Issue):

@@ -1,11 +1,19 @@
 """Crashes in models without messages, in which a crashed party is a silent one."""
 
+from ...core.parameters import has_own_code
 from . import Conduct, Joined
 from .crash import Crash
 from .honest import Honest
 from .silent import Silent
 
-__all__ = ["changes_quotes", "crashes_after", "has_begun", "is_always_silent", "resolve_crash"]
+__all__ = [
+    "can_be_silent",
+    "changes_quotes",
+    "crashes_after",
+    "has_begun",
+    "is_always_silent",
+    "resolve_crash",
+]
 
 
 def has_begun(conduct: Conduct, step: int) -> bool:
@@ -29,6 +37,12 @@ def _is_pending_crash(single: Conduct, step: int) -> bool:
 def crashes_after(conduct: Conduct, step: int) -> bool:
     """Return whether a step is the last one before a crash."""
     return any(_is_pending_crash(single, step) and has_begun(single, step + 1) for single in conduct.singles)
+
+
+def can_be_silent(conduct: Conduct, step: int) -> bool:
+    """Return whether a traitor may quote nothing in a step. Any conduct of the user that changes quotes may do so."""
+    quoting = [single for single in conduct.singles if changes_quotes(single, step)]
+    return any(isinstance(single, Silent | Crash) or has_own_code(single) for single in quoting)
 
 
 def is_always_silent(conduct: Conduct) -> bool:

@@ -50,7 +50,7 @@ class Breach(Conduct):
     rename: int | None = Field(
         None,
         ge=0,
-        description="periods until it returns under a new name, for which it leaves only when all its partners refuse "
+        description="periods of absence before it returns under a new name; it leaves only when all partners refuse "
         "it; 0: a new name after every breach; none: it keeps its name; only in markets",
     )
     lure: bool = Field(

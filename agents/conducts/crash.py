@@ -9,7 +9,8 @@ crash one after the other, in the order of their ids. With `every`, each traitor
 rounds. Like the times of all conducts, these are multiplied by `pace`, but not by the length of a relay's routes.
 In a model without messages, the party quotes honestly for `at` steps and is then `silent`, and the other
 parameters are refused. In `settlement`, `at` counts the rounds of the price search. In alternating offers, the party
-can still accept an offer in step `at`. A counteroffer would belong to the next step, so the party leaves instead.
+can still accept an offer in step `at`. A counteroffer would belong to the next step, so the party leaves instead,
+even if a rival deal, a breakdown or the step limit would have ended its session in this step.
 **Effect.** If `reach` is above 0, some parties receive the last messages and others do not. For this reason,
 synchronous consensus needs f + 1 rounds if f parties can crash [1]_. A protocol that waits for all parties waits for
 ever. If parties keep all essential data, only the number of parties that are down at the same time matters. All parties

@@ -4,9 +4,10 @@
 other's values or costs. A ring claims only its `active` best values or costs truthfully. For all remaining values, the
 buyers claim the lowest credible value. For all remaining costs, the sellers claim the highest credible cost. A
 ring with no more than `active` values tells the truth. In a negotiation, all traitors form one ring, which has one
-reservation value for each of their sessions. In the domain `trade`, the best limit is the one with the greatest
-possible gain: the highest value, or the lowest cost. If the ring has both sides, it compares their distances from the
-best price.
+reservation value for each of their sessions. So `active` counts sessions, and a member with several uses its first
+ones, even if a later partner would be better. In a `trade` whose limits are random or come from attributes, the ring
+sends the member with the highest value or the lowest cost. If it has both buyers and sellers, it compares the distances
+of their limits from their favourite ends of the price range.
 **Effect.** The members of a ring do not compete with each other, so the price changes in their favour. In a
 second-price auction with ``active=1``, a winner from the ring pays only the best bid from outside the ring. But the
 ring may lose profitable trades. No party can distinguish the lie from weak demand or supply.

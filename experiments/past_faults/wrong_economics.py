@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from ...agents.conducts import Conduct
 from ...agents.conducts.bluff import Bluff
 from ...agents.conducts.ring import Ring
 from ...agents.conducts.shill import Shill
@@ -14,6 +15,8 @@ from ...core.by_party import AttributeNumbers
 from ...models.bargaining.checks import collect_tactics
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
+from ...models.bargaining.procedures.deferred_acceptance import DeferredAcceptance
+from ...models.bargaining.procedures.sealed_offers import SealedOffers
 from ...models.bargaining.seating import Seating
 from ...models.market.institutions.call_auction import CallAuction
 from ...models.networks.attributes import numbers
@@ -35,6 +38,8 @@ __all__ = [
     "widened_price_range",
 ]
 
+_ONE_ROUND = (SealedOffers, DeferredAcceptance)
+
 
 def bluffs_under_discounting(scenario: "NegotiationScenario") -> bool:
     """Return whether a bluffer or a shill in a discounted trade can meet a party that weighs the cost of delay."""
@@ -43,8 +48,15 @@ def bluffs_under_discounting(scenario: "NegotiationScenario") -> bool:
         return False
     if any(tactic.speaks for tactic in collect_tactics(scenario).values()):
         return False
-    weighs_delay = scenario.discounting == "deals" or bool(list_tactics_named(scenario, "equilibrium"))
-    return weighs_delay and any(type(single) in (Bluff, Shill) for single in scenario.conduct.singles)
+    has_rising_reservation = scenario.discounting == "deals" and type(scenario.procedure) not in _ONE_ROUND
+    weighs_delay = has_rising_reservation or bool(list_tactics_named(scenario, "equilibrium"))
+    return weighs_delay and any(map(_claims_false_price, scenario.conduct.singles))
+
+
+def _claims_false_price(conduct: Conduct) -> bool:
+    if type(conduct) is Bluff:
+        return conduct.share > 0
+    return type(conduct) is Shill and conduct.level > 0
 
 
 def widened_price_range(scenario: "NegotiationScenario") -> bool:
@@ -65,12 +77,21 @@ def widened_price_range(scenario: "NegotiationScenario") -> bool:
 def chooses_ring_member(scenario: "NegotiationScenario") -> bool:
     """Return whether a ring in a trade must choose among limits that can differ."""
     domain = scenario.domain
-    if not (scenario.traitors and isinstance(domain, Trade) and (domain.is_random or domain.reads_limits)):
+    if not (scenario.traitors and isinstance(domain, Trade)):
+        return False
+    limits_by_placement = {"buyer": [domain.value], "seller": [domain.cost]}
+    limits = limits_by_placement.get(str(scenario.placement), [domain.value, domain.cost])
+    if not any(map(_can_differ, limits)):
         return False
     if scenario.traitors == 1 and scenario.roles is not None:  # it has one limit in all its sessions
         return False
     rings = [single for single in scenario.conduct.singles if isinstance(single, Ring)]
     return any(ring.active < scenario.largest_ring() for ring in rings)
+
+
+def _can_differ(limit: object) -> bool:
+    """Return whether a value or a cost is random, or an attribute with several numbers."""
+    return limit is None or (isinstance(limit, AttributeNumbers) and len(set(limit.by_node)) > 1)
 
 
 def imitates_several_rivals(scenario: "NegotiationScenario") -> bool:

@@ -25,13 +25,14 @@ def claim_profiles(
     conduct: Conduct, true: list[Profile], domain: Domain | None, *, bluffs_as_prices: bool
 ) -> list[Profile]:
     """Return the profiles that traitors claim. Each part of a conduct changes the claims of the part before it."""
+    has_unequal_limits = isinstance(domain, Trade) and (domain.is_random or domain.reads_limits)
     claimed = true
     for single in conduct.singles:
         # A user's subclass of `Bluff` or `Shill` was written for reservation values.
         claims_price = isinstance(single, Misreport) or (bluffs_as_prices and type(single) in (Bluff, Shill))
         if isinstance(domain, Trade) and claims_price:
             claimed = _claim_limits(single, domain, claimed)
-        elif isinstance(domain, Trade) and isinstance(single, Ring) and type(single).claim is Ring.claim:
+        elif isinstance(single, Ring) and type(single).claim is Ring.claim and has_unequal_limits:
             claimed = _withdraw_weak_members(single, claimed)
         elif single.defines("claim"):
             claimed = _claim_reservations(single, true, claimed)

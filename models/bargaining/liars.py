@@ -5,7 +5,7 @@ see `claims.py`. Some conducts also change the traitor's bids: they choose the u
 the traitor offers an outcome that is worth at least this utility.
 
 A false claim is never caught. A traitor is caught only if it defaults on a deal, cites an unsigned offer, or has a
-conduct that changes bids and leaves without an offer. With `single-text`, only the conduct `silent` counts as silence,
+conduct that can be silent and leaves without an offer. With `single-text`, only the conduct `silent` counts as silence,
 and only if the session has no deal.
 """
 
@@ -51,9 +51,8 @@ def apply_lies(
         places += [(session, seat) for seat, node in enumerate(nodes) if node in traitors]
 
     is_discounted = any(profile.discount < 1 for profile in chain(*profiles))
-    has_speakers = any(
-        tactic.speaks for tactic in chain(*tactics)
-    )  # recorded answers need the same questions
+    # A false price would change the questions to a speaker, and so make its recorded answers useless.
+    has_speakers = any(tactic.speaks for tactic in chain(*tactics))
     true = [profiles[session][seat] for session, seat in places]
     lies = claim_profiles(conduct, true, domain, bluffs_as_prices=is_discounted and not has_speakers)
 

@@ -29,7 +29,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 import numpy as np
 
-from ...agents.conducts._crashes import changes_quotes, is_always_silent
+from ...agents.conducts._crashes import can_be_silent, is_always_silent
 from ...agents.party.dealing import KnownDeal, call
 from ...core.errors import InputError
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
@@ -291,7 +291,7 @@ class Rounds:
 
         step_of_offer = table.latest + 2 if table.heard[seat] else 1
         has_own_agent = stage is not None and node in stage.liars
-        if not (has_own_agent or changes_quotes(conduct, step_of_offer)):
+        if not (has_own_agent or can_be_silent(conduct, step_of_offer)):
             return False  # an honest party with the same claim would have left, too
         return any(move.party == seat and move.kind == "leave" for move in table.transcript)
 

@@ -153,7 +153,10 @@ class NegotiationScenario(DealingScenario):
         return super()._allows_gaps(field) or (is_limit and not fills_gaps)
 
     def _list_node_entries(self, name: str, part: PerParty, network: Network) -> Sequence[Any]:
-        """Ignore the values of sellers and the costs of buyers. A used limit takes their place, and widens no range."""
+        """Return the entry of each node. In a trade, only the values of buyers and the costs of sellers count.
+
+        The other entries become copies of one that counts, so they can be empty, and cannot widen the price range.
+        """
         entries = super()._list_node_entries(name, part, network)
         if not (name in _LIMITS and isinstance(self.domain, Trade) and isinstance(part, FromAttribute)):
             return entries

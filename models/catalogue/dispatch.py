@@ -425,7 +425,8 @@ class Dispatch(DealingModel[DispatchScenario]):
         cautions = (*super().cautions_of_run(), *self._padding.cautions)
         demand = self.units.demand
         is_balanced = abs(self.powers[-1].sum() - demand) <= self.scenario.tolerance * max(abs(demand), 1.0)
-        if is_balanced or self.scenario.payment != "vcg":
+        needs_more_rounds = not self._at_rest and not len(self.liars)  # the step limit has its own caution
+        if is_balanced or needs_more_rounds or self.scenario.payment != "vcg":
             return cautions
         return (*cautions, _UNBALANCED_VCG)
 

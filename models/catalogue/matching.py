@@ -54,7 +54,7 @@ _ROUNDING = 1e-9
 
 _TIES = Caution(
     "ties between matchings kept the parties from a stable outcome, so their gains can hide their bargaining power; "
-    "read the parties' column due, or let the weights of the links differ by a few per cent",
+    "let the weights of the links differ by a few per cent, or record the parties and read their column due",
     CautionKind.DECISIVE_SETTING,
     subject="network",
 )

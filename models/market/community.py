@@ -177,7 +177,7 @@ class Community:
             refused[node] = {names[other] for other in set(session.opposite[node]).difference(partners)}
         session.restrict(self._list_partners(absent, refused))
         if session.learns:  # a banned trader also stays out while it waits for a new name
-            session.excluded = absent & {ban.accused for ban in self.bans}
+            session.excluded = absent & {ban.accused for ban in self.bans if ban.listener is None}
 
     def _change_name(self, node: int, away: int, *, is_absent: bool) -> None:
         """Let a traitor give up its name and its deposit, and return after `away` periods under a new name."""

@@ -54,7 +54,7 @@ class Floor:
     reach : list of lists
         The traders with whom each trader can deal in this period: those of `opposite`, unless one refuses the other.
     excluded : collection of int
-        The traders that a ban keeps out of the market in this period. Nobody learns from their quotes.
+        The traders that a public ban keeps out of the market in this period. Nobody learns from their quotes.
     offers : list or None
         The period, the number of earlier deals, the trader, the listener and the price of each offer, if recorded.
     """

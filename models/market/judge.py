@@ -30,6 +30,7 @@ __all__ = [
 ]
 
 ROUNDING = 1e-5  # in ticks; a smaller loss is only a rounding error
+_ONE_TICK = 1 - ROUNDING  # the smallest gain that counts, in ticks
 _EQUAL = 1e-9  # prices are multiples of the tick, and can differ by exactly the tolerance
 _HELD, _NOT_TESTED = Judgement(Status.HELD), Judgement(Status.HELD, vacuous=True)
 
@@ -203,7 +204,7 @@ class Account:
             return could_gain(worths[None], session.buys, session.tick)[0]
         for buyer in np.flatnonzero(session.buys & ~np.isnan(worths)).tolist():
             costs = worths[session.reach[buyer]]
-            if _is_gain(worths[buyer] - costs, session.tick).any():
+            if (worths[buyer] - costs >= session.tick * _ONE_TICK).any():
                 return buyer, session.reach[buyer][int(np.nanargmin(costs))]
         return ()
 
@@ -223,14 +224,9 @@ def could_gain(worths: Values, buys: NDArray[np.bool_], tick: float) -> list[tup
         The smallest gain that counts.
     """
     costs = np.where(buys | np.isnan(worths), np.inf, worths)
-    gains = buys & _is_gain(worths - costs.min(axis=1, keepdims=True), tick)
+    gains = buys & (worths - costs.min(axis=1, keepdims=True) >= tick * _ONE_TICK)
     pairs = zip(gains.argmax(axis=1).tolist(), costs.argmin(axis=1).tolist(), strict=True)
     return [pair if found else () for pair, found in zip(pairs, gains.any(axis=1).tolist(), strict=True)]
-
-
-def _is_gain(surpluses: Values, tick: float) -> NDArray[np.bool_]:
-    """Return whether each surplus is at least one tick, up to rounding."""
-    return surpluses >= tick * (1 - ROUNDING)
 
 
 def select_honoured_deals(deals: Iterable[Deal]) -> list[Deal]:

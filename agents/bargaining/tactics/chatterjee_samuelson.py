@@ -22,6 +22,7 @@ References
 from math import ceil, floor
 from typing import ClassVar
 
+import numpy as np
 from pydantic import Field
 
 from ....core.parameters import Derived
@@ -78,6 +79,9 @@ class ChatterjeeSamuelson(Tactic):
             return int(profile.order[0])
         worth = (first - profile.reservation) / (first - last)  # the price at which the party gains nothing
         steps = len(profile) - 1
+        if issue.uneven_positions and 0 < worth < 1:  # utilities can have equal steps although prices do not
+            shares = (first - profile.utilities) / (first - last)
+            worth = float(np.interp(worth, shares, issue.uneven_positions)) / steps
         if first > last:
             price = min(worth / (1 + k) + k * (1 - k) / (2 * (1 + k)), worth)
             return min(max(floor(issue.position_to_level(price * steps) + _ROUNDING), 0), steps)

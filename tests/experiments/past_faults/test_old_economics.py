@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from accord import InputError, Result, sweep
 from accord.experiments.past_faults.corrections import CORRECTIONS
+from accord.models import Negotiation
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
 
@@ -70,3 +71,18 @@ def test_a_folder_with_similar_settings_grows(name, caplog):
     Result.open(name)
     assert len(sweep(*UNAFFECTED[name], replicates=2, seed=1, record=(), out=name).runs) == 2
     assert "corrected" not in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("name", "settings"),
+    [
+        (
+            "ring-members",
+            RING | {"domain": "trade(value=80)", "roles": "{0: seller, '*': buyer}", "placement": "buyer"},
+        ),
+        ("discounted-bluffs", BLUFF | RATIONAL | {"conduct": "bluff(share=0)"}),
+        ("discounted-bluffs", BLUFF | {"discounting": "deals", "procedure": "sealed-offers"}),
+    ],
+)
+def test_a_correction_does_not_concern_settings_that_it_cannot_change(name, settings):
+    assert not CORRECTIONS[name].concerns(Negotiation.Scenario(**settings))

@@ -85,3 +85,19 @@ def test_a_party_that_leaves_because_of_its_claim_is_not_caught_like_a_silent_on
     )
     assert [ring.outcome()["caught"] for ring in rings] == [0] * 6
     assert Negotiation(**settings, conduct="silent", rng=1).run().outcome()["caught"] == 2
+
+
+@pytest.mark.parametrize(
+    ("conduct", "caught"), [("bluff(share=1) + stubborn", 0), ("bluff(share=1) + crash(at=1)", 1)]
+)
+def test_only_a_conduct_that_can_be_silent_is_caught(conduct, caught):
+    settings = {"domain": "pie(discount=0.9)", "discounting": "deals", "traitors": 1, "placement": "last"}
+    model = Negotiation(**settings, conduct=conduct, deadline=10, rng=1).run()
+    assert (model.tables[0].ending, model.outcome()["caught"]) == ("left", caught)
+
+
+def test_with_a_fixed_value_and_cost_the_price_range_does_not_choose_the_side_of_a_ring():
+    hub = {"network": "path(n=3)", "traitors": 1, "placement": "highest-degree", "conduct": "ring", "rng": 1}
+    for high in (100, 140):
+        model = Negotiation(domain=f"trade(value=90, cost=40, high={high})", **hub).run()
+        assert [table.agreed is not None for table in model.tables] == [True, False]

@@ -35,3 +35,25 @@ def test_the_price_is_the_nearest_to_the_weighted_mean(tmp_path, k, price, order
 def test_linear_bids_follow_their_formula(tmp_path, k, offers):
     """The formulas give the bid 68.3 and the ask 31.7 for k = 0.5, and 81.7 and 45.6 for k = 0.2."""
     assert play(tmp_path, UNEVEN, 90, 10, k, "chatterjee-samuelson") == offers
+
+
+def test_linear_bids_find_the_limit_if_utilities_have_equal_steps(tmp_path):
+    """The 29 levels give the buyer the value 72 (level 25.2), and the seller the cost 8.4."""
+    path = tmp_path / "levels.toml"
+    path.write_text(f"""
+        [issues]
+        price = {{ ordered = {UNEVEN} }}
+        [parties.buyer]
+        utility = "additive(values=[[1, 0]])"
+        reservation = 0.1
+        [parties.seller]
+        utility = "additive(values=[[0, 1]])"
+        reservation = 0.3
+    """)
+    linear = {
+        "tactic": "chatterjee-samuelson",
+        "rivals": "chatterjee-samuelson",
+        "procedure": "sealed-offers",
+    }
+    (table,) = Negotiation(domain=str(path), **linear, rng=1).run().tables
+    assert [UNEVEN[offers[0]] for offers in table.mine] == [50, 40]  # from 56.3 and 30.6

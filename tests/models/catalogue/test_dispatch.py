@@ -340,3 +340,4 @@ def test_vcg_gets_a_caution_only_if_the_schedule_misses_the_demand():
     advised = Dispatch(**market, conduct="stubborn(value=2)", payment="uniform").run()
     assert (advised.gains()[3], advised.cautions_of_run()) == (0, ())
     assert not Dispatch(**market, conduct="misreport", payment="vcg").run().cautions_of_run()
+    assert not Dispatch(case=market["case"], payment="vcg", max_steps=3, rng=1).run().cautions_of_run()

@@ -41,9 +41,10 @@ def test_nobody_hears_a_trader_after_its_ban(conduct, institution):
         assert not any(thief in speakers for speakers in mind.speakers[period:])
 
 
-def test_a_trader_that_waits_for_a_new_name_without_a_ban_is_still_heard():
+@pytest.mark.parametrize("reputation", ["own", "accusers(q=1, record=false)"])
+def test_a_trader_that_waits_for_a_new_name_without_a_public_ban_is_still_heard(reputation):
     settings = THIEVES | {"network": "ring(n=22)", "shouts": 200, "conduct": "breach(rename=9, lure=true)"}
-    market = Market(**settings, trader=Listener(), reputation="own", rng=2).run()
+    market = Market(**settings, trader=Listener(), reputation=reputation, rng=2).run()
     (mind,) = market.session.population.all
     assert market.outcome()["traitor_names"] > 2
     assert set(market.traitors.tolist()) <= mind.speakers[-1]
