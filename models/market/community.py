@@ -68,6 +68,8 @@ class Community:
     accusations : list of Complaint
     """
 
+    _hides_banned_quotes = False  # the pickles of version 0.12.0 and earlier continue as they began
+
     def __init__(
         self,
         session: Session,
@@ -82,6 +84,7 @@ class Community:
         self._session = session
         self._periods = periods
         self._first_deal = 0  # of the current period
+        self._hides_banned_quotes = session.learns
 
         n = len(session.buys)
         self.rule = rule.model_copy(deep=True)
@@ -176,7 +179,7 @@ class Community:
         for node, partners in chosen.items():
             refused[node] = {names[other] for other in set(session.opposite[node]).difference(partners)}
         session.restrict(self._list_partners(absent, refused))
-        if session.learns:  # a banned trader also stays out while it waits for a new name
+        if self._hides_banned_quotes:  # a banned trader also stays out while it waits for a new name
             session.excluded = absent & {ban.accused for ban in self.bans if ban.listener is None}
 
     def _change_name(self, node: int, away: int, *, is_absent: bool) -> None:

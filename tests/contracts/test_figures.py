@@ -508,6 +508,7 @@ def in_memory(result: Result) -> Result:
 @pytest.mark.parametrize("name", SHOWN)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 @pytest.mark.filterwarnings("ignore:the tactic chatterjee-samuelson")  # its k varies without the procedure's
+@pytest.mark.filterwarnings("ignore:with payment=vcg")
 def test_levels_are_separated_or_named(name: str) -> None:
     figure, (model, own) = figures[name], SHOWN[name]
     result = varied(model, tuple(own.items()))

@@ -356,6 +356,10 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     ):  # see test_old_conducts.py
         assert "0.12.0" in versions[name]
         newer.add(name)
+    negotiations = ["discounted-bluffs", "used-limits", "ring-members", "imitated-rivals"]
+    for name in (*negotiations, "belief-traders", "banned-quotes", "self-bans"):  # see test_old_economics.py
+        assert "0.12.0" in versions[name]
+        newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
