@@ -80,23 +80,6 @@ class Issue(Parameters, ABC):
             If the values are not numbers.
         """
 
-    @property
-    def uneven_positions(self) -> tuple[float, ...]:
-        """Where the values lie on a scale from 0 to the last level; empty unless they are unevenly spaced numbers."""
-        return ()
-
-    def level_to_position(self, level: int) -> float:
-        """Return where the value of a level lies on a scale from 0 to the last level."""
-        return self.uneven_positions[level] if self.uneven_positions else level
-
-    def position_to_level(self, position: float) -> float:
-        """Return the level at a position of this scale. Between two levels, the result is fractional."""
-        positions = self.uneven_positions
-        if not positions:
-            return position
-        level = np.interp(position, positions, range(len(positions)))
-        return round(float(level), 9)  # a rounding error must not decide between two equally near values
-
     def _unknown(self, value: Any, known: str) -> InputError:
         return InputError(
             f"issue {quote_value(self.name)} has no value {quote_value(value)}; its values are {known}"
@@ -164,21 +147,7 @@ class Ordinal(_Listed):
 
     >>> Ordinal("delivery", ["this week", "this month", "some day"]).size
     3
-    >>> price = Ordinal("price", [10, 20, 50])
-    >>> price.level_to_position(1), price.position_to_level(1.25)
-    (0.5, 1.5)
     """
-
-    @cached_property
-    def uneven_positions(self) -> tuple[float, ...]:
-        """The positions of the values, if these are sorted numbers with unequal steps; otherwise empty."""
-        if self.size < 3 or any(isinstance(value, str) for value in self.values):
-            return ()
-        steps = np.diff(self.quantities)
-        is_sorted = (steps > 0).all() or (steps < 0).all()
-        if not is_sorted or np.allclose(steps, steps[0], atol=0):
-            return ()
-        return (0.0, *(steps.cumsum() / steps.mean()).tolist())
 
 
 class Integer(Issue):

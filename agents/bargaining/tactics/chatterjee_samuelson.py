@@ -26,7 +26,7 @@ import numpy as np
 from pydantic import Field
 
 from ....core.parameters import Derived
-from ..outcomes import Issue
+from ..price_scale import PriceScale
 from ..profile import Profile
 from ..view import View
 from . import Tactic
@@ -65,28 +65,28 @@ class ChatterjeeSamuelson(Tactic):
         If that price is unacceptable to the party, the result is the party's worst acceptable outcome.
         """
         profile = view.profile
-        price = self._price(profile, view.space.issues[0])
+        price = self._price(profile, PriceScale(view.space.issues[0]))
         return (
             price
             if profile.utilities[price] >= profile.reservation
             else int(profile.above(profile.reservation))
         )
 
-    def _price(self, profile: Profile, issue: Issue) -> int:
+    def _price(self, profile: Profile, scale: PriceScale) -> int:
         k = self.weight
         first, last = float(profile.utilities[0]), float(profile.utilities[-1])
         if first == last:  # all prices are worth the same to the party
             return int(profile.order[0])
         worth = (first - profile.reservation) / (first - last)  # the price at which the party gains nothing
         steps = len(profile) - 1
-        if issue.uneven_positions and 0 < worth < 1:  # utilities can have equal steps although prices do not
+        if scale.uneven_positions and 0 < worth < 1:  # utilities can have equal steps although prices do not
             shares = (first - profile.utilities) / (first - last)
-            worth = float(np.interp(worth, shares, issue.uneven_positions)) / steps
+            worth = float(np.interp(worth, shares, scale.uneven_positions)) / steps
         if first > last:
             price = min(worth / (1 + k) + k * (1 - k) / (2 * (1 + k)), worth)
-            return min(max(floor(issue.position_to_level(price * steps) + _ROUNDING), 0), steps)
+            return min(max(floor(scale.position_to_level(price * steps) + _ROUNDING), 0), steps)
         price = max(worth / (2 - k) + (1 - k) / 2, worth)
-        return min(max(ceil(issue.position_to_level(price * steps) - _ROUNDING), 0), steps)
+        return min(max(ceil(scale.position_to_level(price * steps) - _ROUNDING), 0), steps)
 
 
 ChatterjeeSamuelson.k = Derived(lambda tactic: tactic.weight)  # type: ignore[assignment]

@@ -20,6 +20,7 @@ References
 from pydantic import Field
 
 from ....agents.bargaining.outcomes import Space
+from ....agents.bargaining.price_scale import PriceScale
 from ....agents.bargaining.transcript import ONE_ROUND
 from ....agents.bargaining.view import Answer
 from ....core.errors import InputError
@@ -88,9 +89,9 @@ class SealedOffers(Stepwise):
         if not (first_agrees and second_agrees):
             return None
 
-        (issue,) = table.space.issues
-        first, second = issue.level_to_position(first_offer), issue.level_to_position(second_offer)
-        price = round(issue.position_to_level(self.k * first + (1 - self.k) * second))
+        scale = PriceScale(table.space.issues[0])
+        first, second = scale.level_to_position(first_offer), scale.level_to_position(second_offer)
+        price = round(scale.position_to_level(self.k * first + (1 - self.k) * second))
 
         # If a party accepts two prices, it accepts every price between them. For other issues, this can be false, so
         # check the agreed value, too. A party that speaks is bound by its offer, even if it loses.

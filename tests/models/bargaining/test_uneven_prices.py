@@ -6,21 +6,23 @@ from accord.models import Negotiation
 UNEVEN = [*range(20), *range(20, 101, 10)]
 
 
-def play(folder, prices, value, cost, k, tactic):
+def play(folder, prices, buyer, seller, k, tactic):
+    """Return the bid, the ask and the price. `buyer` and `seller` are their lines in a domain file."""
     path = folder / "sale.toml"
-    path.write_text(f"""
-        [issues]
-        price = {{ ordered = {prices} }}
-        [parties.buyer]
-        utility = "quasi-linear(side=buyer, worth={value})"
-        [parties.seller]
-        utility = "quasi-linear(side=seller, worth={cost})"
-    """)
-    procedure = f"sealed-offers(k={k})"
-    (table,) = (
-        Negotiation(domain=str(path), procedure=procedure, tactic=tactic, rivals=tactic, rng=1).run().tables
+    issues = f"[issues]\nprice = {{ ordered = {prices} }}"
+    path.write_text(f"{issues}\n[parties.buyer]\n{buyer}\n[parties.seller]\n{seller}")
+    model = Negotiation(
+        domain=str(path), procedure=f"sealed-offers(k={k})", tactic=tactic, rivals=tactic, rng=1
     )
+    (table,) = model.run().tables
     return [prices[table.mine[0][0]], prices[table.mine[1][0]], prices[table.agreed]]
+
+
+def write_limits(value, cost):
+    return [
+        f'utility = "quasi-linear(side={side}, worth={limit})"'
+        for side, limit in (("buyer", value), ("seller", cost))
+    ]
 
 
 @pytest.mark.parametrize("order", [1, -1])
@@ -28,32 +30,18 @@ def play(folder, prices, value, cost, k, tactic):
 def test_the_price_is_the_nearest_to_the_weighted_mean(tmp_path, k, price, order):
     """The bid is 90 and the ask 10, so the mean is 10 + 80 k."""
     prices = [10, 11, 12, 50, 90][::order]
-    assert play(tmp_path, prices, 95, 5, k, "time-dependent(k=1)") == [90, 10, price]
+    assert play(tmp_path, prices, *write_limits(95, 5), k, "time-dependent(k=1)") == [90, 10, price]
 
 
 @pytest.mark.parametrize(("k", "offers"), [(0.5, [60, 40, 50]), (0.2, [80, 50, 60])])
 def test_linear_bids_follow_their_formula(tmp_path, k, offers):
     """The formulas give the bid 68.3 and the ask 31.7 for k = 0.5, and 81.7 and 45.6 for k = 0.2."""
-    assert play(tmp_path, UNEVEN, 90, 10, k, "chatterjee-samuelson") == offers
+    assert play(tmp_path, UNEVEN, *write_limits(90, 10), k, "chatterjee-samuelson") == offers
 
 
 def test_linear_bids_find_the_limit_if_utilities_have_equal_steps(tmp_path):
     """The 29 levels give the buyer the value 72 (level 25.2), and the seller the cost 8.4."""
-    path = tmp_path / "levels.toml"
-    path.write_text(f"""
-        [issues]
-        price = {{ ordered = {UNEVEN} }}
-        [parties.buyer]
-        utility = "additive(values=[[1, 0]])"
-        reservation = 0.1
-        [parties.seller]
-        utility = "additive(values=[[0, 1]])"
-        reservation = 0.3
-    """)
-    linear = {
-        "tactic": "chatterjee-samuelson",
-        "rivals": "chatterjee-samuelson",
-        "procedure": "sealed-offers",
-    }
-    (table,) = Negotiation(domain=str(path), **linear, rng=1).run().tables
-    assert [UNEVEN[offers[0]] for offers in table.mine] == [50, 40]  # from 56.3 and 30.6
+    buyer = 'utility = "additive(values=[[1, 0]])"\nreservation = 0.1'
+    seller = 'utility = "additive(values=[[0, 1]])"\nreservation = 0.3'
+    *offers, _ = play(tmp_path, UNEVEN, buyer, seller, 0.5, "chatterjee-samuelson")
+    assert offers == [50, 40]  # from 56.3 and 30.6
