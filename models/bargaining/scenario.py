@@ -1,7 +1,6 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
 from collections.abc import Mapping, Sequence
-from itertools import compress
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -26,7 +25,7 @@ from ..limits import UTILITIES, Sizes
 from ..networks.built import count_nodes_and_edges
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
-from ..parties.gaps import refuse_gaps
+from ..parties.gaps import check_answers
 from ..parties.hooks import Calls, list_agent_calls, list_hook_calls
 from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
@@ -46,13 +45,12 @@ from .side_cautions import list_side_cautions
 from .split_cautions import list_split_cautions
 from .tactics import OwnTactics
 from .tactics import choice as own_tactics
+from .used_limits import ROLE_OF_LIMIT, replace_unused_limits
 
 __all__ = ["NegotiationScenario"]
 
 # Since Python 3.14, annotations are evaluated after the class body, in which the field `tactics` hides the catalogue.
 _TacticChoice = Annotated[Tactic, *tactics.choice]
-
-_LIMITS = ("domain.value", "domain.cost")  # in the order of the roles of `trade`
 
 
 class NegotiationScenario(DealingScenario):
@@ -146,28 +144,24 @@ class NegotiationScenario(DealingScenario):
         seating = Seating(self)
         return seating.network, seating.node_roles
 
+    def _is_limit(self, field: str) -> bool:
+        return field in ROLE_OF_LIMIT and isinstance(self.domain, Trade)
+
     def _allows_gaps(self, field: str) -> bool:
-        """Also let the join pass empty values and costs, because `_list_node_entries` knows which ones are needed."""
+        """Also allow empty values and costs here, because only `_list_node_entries` knows which ones are needed."""
         fills_gaps = self.table is not None and self.table.missing is not None
-        is_limit = field in _LIMITS and isinstance(self.domain, Trade)
-        return super()._allows_gaps(field) or (is_limit and not fills_gaps)
+        return super()._allows_gaps(field) or (self._is_limit(field) and not fills_gaps)
 
     def _list_node_entries(self, name: str, part: PerParty, network: Network) -> Sequence[Any]:
-        """Return the entry of each node. In a trade, only the values of buyers and the costs of sellers count.
-
-        The other entries become copies of one that counts, so they can be empty, and cannot widen the price range.
-        """
+        """Return the entry of each node. In a trade, only the values of buyers and the costs of sellers count."""
         entries = super()._list_node_entries(name, part, network)
-        if not (name in _LIMITS and isinstance(self.domain, Trade) and isinstance(part, FromAttribute)):
+        if not (self._is_limit(name) and isinstance(part, FromAttribute)):
             return entries
 
-        roles = assign_roles(self.roles, network, self.domain)
-        is_used = [roles is None or roles[node] == _LIMITS.index(name) for node in range(network.n)]
-        used = [entry for entry in compress(entries, is_used) if entry is not None]
-        if used:
-            entries = [entry if is_used[node] else used[0] for node, entry in enumerate(entries)]
+        if roles := assign_roles(self.roles, network, self.domain):
+            entries = replace_unused_limits(entries, roles, ROLE_OF_LIMIT[name])
         if self.table is not None and self.table.roster.column(part.attribute):
-            refuse_gaps(network.node_labels, entries, part.attribute, self.table.roster.name)
+            check_answers(network.node_labels, entries, part.attribute, self.table.roster.name)
         return entries
 
     def find_changed(self) -> set[str]:

@@ -16,7 +16,7 @@ from ..networks.everybody import Everybody, is_unlisted
 from ..networks.network import Network
 from ..spreadsheets.decimals import number_in, reason_against_comma
 
-__all__ = ["Missing", "listed", "refuse_gaps", "without_gaps"]
+__all__ = ["Missing", "check_answers", "listed", "without_gaps"]
 
 _FILLS: Final[dict[str, Any]] = {"mean": fmean, "median": median}
 
@@ -61,27 +61,22 @@ def without_gaps(
     is_kept = np.ones(network.n, dtype=bool)
     for column in columns:
         values = attributes[column]
+        if missing is None:
+            check_answers(labels, values, column, title)
+            continue
+
         answers = [value for value in values if value is not None]
         _refuse_ambiguous_commas(answers, column, title)
         if len(answers) == len(values):
             continue
-
-        labels_with_gaps = [label for label, value in zip(labels, values, strict=True) if value is None]
-        gap_note = f"{title} has no value for {listed(labels_with_gaps)} in the column {quote_value(column)}"
-        # The gaps stay if the column has words and `missing` is not "drop", or if it is empty and `missing` is None.
-        has_only_numbers = all(isinstance(value, float) and isfinite(value) for value in answers)
         if not answers:
-            if missing is not None:
-                raise InputError(f"{title}: the column {quote_value(column)} is empty; choose another column")
-        elif missing == "drop":
+            raise InputError(f"{title}: the column {quote_value(column)} is empty; choose another column")
+
+        gap_note = _describe_gaps(labels, values, column, title)
+        if missing == "drop":
             is_kept &= [value is not None for value in values]
             notes.append(f"{gap_note}; these parties and their links are left out")
-        elif has_only_numbers:
-            if missing is None:
-                raise InputError(
-                    f"{gap_note}; add the values, leave these parties out with parties.missing=drop, "
-                    "or fill the gaps with parties.missing=mean (or median, or a number)"
-                )
+        elif _are_numbers(answers):  # the gaps in a column of words stay
             fill = float(_FILLS[missing](answers) if isinstance(missing, str) else missing)
             attributes[column] = tuple(fill if value is None else value for value in values)
             notes.append(f"{gap_note}; they get {fill:g}")
@@ -91,10 +86,24 @@ def without_gaps(
     return _keep_nodes(network, is_kept, attributes), notes
 
 
-def refuse_gaps(labels: Sequence[str], entries: Sequence[Any], column: str, title: str) -> None:
-    """Raise the errors of `without_gaps` for the entries of one column, if no treatment of gaps was chosen."""
-    parties = Everybody(len(labels), title, tuple(labels), {column: tuple(entries)})
-    without_gaps(parties, [column], None, title)
+def check_answers(labels: Sequence[str], values: Sequence[Any], column: str, title: str) -> None:
+    """Raise InputError if a column of numbers has a gap, or if the comma of a number has two readings."""
+    answers = [value for value in values if value is not None]
+    _refuse_ambiguous_commas(answers, column, title)
+    if 0 < len(answers) < len(values) and _are_numbers(answers):
+        raise InputError(
+            f"{_describe_gaps(labels, values, column, title)}; add the values, leave these parties out with "
+            "parties.missing=drop, or fill the gaps with parties.missing=mean (or median, or a number)"
+        )
+
+
+def _describe_gaps(labels: Sequence[str], values: Sequence[Any], column: str, title: str) -> str:
+    labels_with_gaps = [label for label, value in zip(labels, values, strict=True) if value is None]
+    return f"{title} has no value for {listed(labels_with_gaps)} in the column {quote_value(column)}"
+
+
+def _are_numbers(answers: Sequence[Any]) -> bool:
+    return all(isinstance(value, float) and isfinite(value) for value in answers)
 
 
 def _refuse_ambiguous_commas(answers: list[Any], column: str, title: str) -> None:
