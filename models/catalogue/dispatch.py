@@ -423,12 +423,11 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def cautions_of_run(self) -> tuple[str, ...]:
         cautions = (*super().cautions_of_run(), *self._padding.cautions)
-        demand = self.units.demand
-        is_balanced = abs(self.powers[-1].sum() - demand) <= self.scenario.tolerance * max(abs(demand), 1.0)
         needs_more_rounds = not self._at_rest and not len(self.liars)  # the step limit has its own caution
-        if is_balanced or needs_more_rounds or self.scenario.payment != "vcg":
+        if self.scenario.payment != "vcg" or needs_more_rounds:
             return cautions
-        return (*cautions, _UNBALANCED_VCG)
+        mismatch = abs(self.powers[-1].sum() - self.units.demand)
+        return (*cautions, _UNBALANCED_VCG) if mismatch > self._account().allowed_mismatch else cautions
 
     def gains(self) -> Values:
         """Return each unit's payment minus its true variable cost, (n,)."""

@@ -92,6 +92,11 @@ class Account:
     earlier: Sequence[Units] = ()
 
     @property
+    def allowed_mismatch(self) -> float:
+        """The greatest difference from the demand with which it still counts as met, in MW."""
+        return self.tolerance * max(abs(self.units.demand), 1.0)
+
+    @property
     def delivered(self) -> Values:
         """The delivered power of each unit, (n,)."""
         return np.where(self.kept, self.powers[-1], 0.0)
@@ -155,7 +160,7 @@ def _judge_validity(account: Account) -> Judgement:
 def _judge_balance(account: Account) -> Judgement:
     demand = account.units.demand
     supply = float(account.delivered.sum())
-    allowed_error = account.tolerance * max(abs(demand), 1.0)
+    allowed_error = account.allowed_mismatch
     if abs(supply - demand) > allowed_error:
         reason = f"{supply:.6g} MW are delivered, but the demand is {demand:.6g} MW"
         fails_to_deliver = ~account.kept
