@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from itertools import compress
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -410,12 +411,14 @@ class MarketScenario(DealingScenario, FittedScenario):
 
     @property
     def assigned_strategies(self) -> list[Trader]:
-        """The strategies of `used_strategies`, without those that have the share 0 in `mix`."""
-        assigned = list(self.used_strategies)
-        for strategy, share in zip(self.mix.strategies, self.mix.shares, strict=True):
-            if not share:
-                assigned.remove(strategy)
-        return assigned
+        """The strategies of `used_strategies`, without those to which `mix` leaves no share."""
+        mix = self.mix
+        if not mix.shares:
+            return list(self.used_strategies)
+
+        is_mixed = self.does_mix_apply_to_each_side(build(self.valuation, np.random.default_rng(0)))
+        of_sides = [usual for usual, mixed in zip(self.sides, is_mixed, strict=True) if mix.rest or not mixed]
+        return [*of_sides, *compress(mix.strategies, mix.shares), *self.traders.by_name.values()]
 
     @property
     def interventions(self) -> Interventions:

@@ -58,6 +58,11 @@ def test_runs_together_equal_single_runs(monkeypatch: pytest.MonkeyPatch, parame
     assert are_played_together(monkeypatch, **parameters)
 
 
+@pytest.mark.slow
+def test_gjerstad_dickhaut_traders_leave_the_batch_and_keep_the_results_of_single_runs(monkeypatch):
+    assert not are_played_together(monkeypatch, trader="zip", sellers="gjerstad-dickhaut")
+
+
 class Own(Valuation):
     """Random values and costs, without the method `draw`."""
 

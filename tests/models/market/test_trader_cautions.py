@@ -24,6 +24,8 @@ def measure_efficiency(**settings):
         ({"sellers": GD, "institution": "posted-prices"}, True),
         ({"mix": {GD: 0.5}, "institution": "english"}, True),
         ({"mix": {GD: 0}, "institution": "english"}, False),
+        ({"trader": GD, "mix": {"shaded": 1.0}, "institution": "english"}, False),
+        ({"trader": GD, "mix": {"shaded": 1.0}, "mix_side": "buyers", "institution": "english"}, True),
         # Smith's values span 2.5
         ({"trader": "zip", "tick": 0.05}, True),
         ({"trader": "zip", "tick": 0.049}, False),
