@@ -89,8 +89,8 @@ class Slander(Conduct):
         """Return the traders that are worth an accusation, the closest to a ban first."""
         # `tally.missing` is the number of further accusers that would ban a trader.
         max_missing = 1 if self.patient else tally.q
-        # A traitor can accuse each trader only once under one name.
         name = outlook.get_name
+        # A traitor can accuse each trader only once under one name.
         unaccused = (trader for trader in honest if outlook.name not in tally.against.get(name(trader), ()))
         ranked = sorted((tally.missing(name(trader)), trader) for trader in unaccused)
         return [trader for missing, trader in ranked if 0 < missing <= max_missing]

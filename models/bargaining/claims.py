@@ -52,11 +52,13 @@ def _withdraw_weak_members(ring: Ring, profiles: list[Profile]) -> list[Profile]
 def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
     """Return the profiles with the reservation values that a conduct claims. `true` has the profiles without lies."""
     reservations = [profile.reservation for profile in true]
+    least_utilities = [profile.utilities.min() for profile in profiles]
+    greatest_utilities = [profile.best for profile in profiles]
     claims = Claims(
         truth=np.array([profile.reservation for profile in profiles]),
         buys=np.zeros(len(profiles), dtype=np.bool_),
-        low=np.minimum([profile.utilities.min() for profile in profiles], reservations),
-        high=np.maximum([profile.best for profile in profiles], reservations),
+        low=np.minimum(least_utilities, reservations),
+        high=np.maximum(greatest_utilities, reservations),
     )
     claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
     return [replace(profile, reservation=reservation) for profile, reservation in claimed]

@@ -3,7 +3,7 @@
 __all__ = ["OWN_RANGES", "range_text"]
 
 OWN_RANGES = "in a sweep, each value or cost needs its own range"
-"""The end of any advice on `low` and `high` that follows from the value and the cost of one setting."""
+"""The clause that ends any advice on `low` and `high`, because such advice suits only one value and one cost."""
 
 
 def range_text(name: str, low: float, high: float, *steps: float) -> str:

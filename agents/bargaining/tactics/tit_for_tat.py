@@ -68,7 +68,7 @@ class TitForTat(Aspiring):
 
 
 def _list_offers_of_latest_rival(view: View, count: int) -> Sequence[int]:
-    """Return at least the last `count` offers of the rival that made the latest one, or all, in order of time."""
+    """Return the offers of the rival that offered last, in order of time. Only the last `count` must be included."""
     if view.transcript is None or len(view.transcript.names) <= 2:
         return view.heard
 
