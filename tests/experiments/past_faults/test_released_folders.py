@@ -353,11 +353,11 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
         "random-floods",
         "switching-lies",
         "stale-queues",
-    ):  # see test_old_conducts.py
+    ):  # see test_folders_of_0120.py
         assert "0.12.0" in versions[name]
         newer.add(name)
     negotiations = ["discounted-bluffs", "used-limits", "ring-members", "imitated-rivals"]
-    for name in (*negotiations, "belief-traders", "banned-quotes", "self-bans"):  # see test_old_economics.py
+    for name in (*negotiations, "belief-traders", "banned-quotes", "self-bans"):
         assert "0.12.0" in versions[name]
         newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
