@@ -3,7 +3,7 @@
 import re
 from typing import Any
 
-from ..records import find_price_column, list_entry_names
+from ..records import find_price_column, has_traitors, list_entry_names
 
 __all__ = ["choose_headlines", "choose_lead"]
 
@@ -32,10 +32,13 @@ def choose_lead(runs: Any) -> str | None:
     """Return the gain of the first side if both play the equilibrium: they agree at once, and only the split varies.
 
     If the reservation values vary, this gain would fall as the party's position improves, so it does not lead.
+    With traitors, their gain leads, because the gain of the first side would fall if the other side lies successfully.
     """
     is_equilibrium = list_entry_names(runs, "tactic") == list_entry_names(runs, "rivals") == {"equilibrium"}
     if not is_equilibrium or _varies_reservation(runs):
         return None
+    if has_traitors(runs):
+        return "traitor_gain"
     return "first_role_gain" if "roles" in runs.columns else "first_party_gain"
 
 
@@ -52,11 +55,11 @@ def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...
     has_roles = select_columns_with_values("first_role_gain") and (
         "roles" in runs.columns or "capacity" in runs.columns
     )
-    has_traitors = select_columns_with_values("traitor_gain")
+    has_traitor_gains = select_columns_with_values("traitor_gain")
 
     sides: tuple[str, ...] = ("first_role_gain", "other_roles_gain") if has_roles else ()
     pooled: tuple[str, ...] = usual[2:]
-    if has_roles and not has_traitors:
+    if has_roles and not has_traitor_gains:
         pooled = tuple(name for name in pooled if name != "honest_gain")
 
     tactics = [name for name in runs.columns if _is_tactic_column(name)]
@@ -67,7 +70,7 @@ def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...
         return (*advantage, *sides, *price, "possible_deal_share", "blocking_pairs", usual[0], *pooled)
 
     sides = sides or select_columns_with_values("first_party_gain", "other_parties_gain")
-    gains = (*pooled, *sides) if has_traitors else (*sides, *pooled)
+    gains = (*pooled, *sides) if has_traitor_gains else (*sides, *pooled)
     first = (*advantage, usual[0], *price)
     if len(first) == 2:  # short summaries have four of these, and must not separate the first two gains
         return (*first, *gains[:2], *usual[1:2], *gains[2:])

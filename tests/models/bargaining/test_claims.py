@@ -4,8 +4,10 @@ from itertools import permutations
 
 import pandas as pd
 import pytest
+from accord import sweep
 from accord.agents.bargaining.tactics import tactics
 from accord.agents.conducts.bluff import Bluff
+from accord.analysis.runs.headlines import find_headlines
 from accord.models import Negotiation
 
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
@@ -101,3 +103,13 @@ def test_with_a_fixed_value_and_cost_the_price_range_does_not_choose_the_side_of
     for high in (100, 140):
         model = Negotiation(domain=f"trade(value=90, cost=40, high={high})", **hub).run()
         assert [table.agreed is not None for table in model.tables] == [True, False]
+
+
+@pytest.mark.slow
+def test_a_sweep_of_rubinsteins_game_leads_with_the_gain_from_the_bluff_on_either_side():
+    game = {"domain": "trade(value=80, cost=30, discount=0.9, steps=100)", "deadline": 10, **RATIONAL}
+    result = sweep(
+        "negotiation", game, traitors=[0, 1], conduct="bluff", placement=["buyer", "seller"], workers=1
+    )
+    assert find_headlines(result).names[0] == "traitor_change"
+    assert (result.runs.query("traitors == 1")["traitor_change"] > 0).all()
