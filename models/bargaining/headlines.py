@@ -32,13 +32,13 @@ def choose_lead(runs: Any) -> str | None:
     """Return the gain of the first side if both play the equilibrium: they agree at once, and only the split varies.
 
     If the reservation values vary, this gain would fall as the party's position improves, so it does not lead.
-    With traitors, their gain leads, because the gain of the first side would fall if the other side lies successfully.
+    With traitors, the gain of the honest parties leads, because the first side can be either the liar or its victim.
     """
     is_equilibrium = list_entry_names(runs, "tactic") == list_entry_names(runs, "rivals") == {"equilibrium"}
     if not is_equilibrium or _varies_reservation(runs):
         return None
     if has_traitors(runs):
-        return "traitor_gain"
+        return "honest_gain"
     return "first_role_gain" if "roles" in runs.columns else "first_party_gain"
 
 

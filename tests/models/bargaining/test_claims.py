@@ -106,10 +106,11 @@ def test_with_a_fixed_value_and_cost_the_price_range_does_not_choose_the_side_of
 
 
 @pytest.mark.slow
-def test_a_sweep_of_rubinsteins_game_leads_with_the_gain_from_the_bluff_on_either_side():
+def test_a_sweep_of_rubinsteins_game_leads_with_the_harm_of_a_bluff_on_either_side():
     game = {"domain": "trade(value=80, cost=30, discount=0.9, steps=100)", "deadline": 10, **RATIONAL}
     result = sweep(
         "negotiation", game, traitors=[0, 1], conduct="bluff", placement=["buyer", "seller"], workers=1
     )
-    assert find_headlines(result).names[0] == "traitor_change"
+    assert find_headlines(result).names[0] == "honest_change"
+    assert (result.runs.query("traitors == 1")["honest_change"] < 0).all()
     assert (result.runs.query("traitors == 1")["traitor_change"] > 0).all()
