@@ -5,7 +5,7 @@
 every deal that is worse than its claim.
 **In a negotiation.** The traitor claims a higher reservation utility. In a `trade` with discounting, it instead acts
 like an honest party with the false value or cost, as does a `shill`. This does not apply to your own subclasses, or to
-runs with language models or persons. There, a bluff can have no effect on the tactic `equilibrium`.
+runs with language models or persons. There, the tactic `equilibrium` may not react to a bluff, so a sweep warns.
 **Effect.** The traitor gains more from each deal, but loses some deals that would have been profitable. If all
 parties bluff, less is traded. No party can distinguish the lie from the truth.
 **Names.** Bluffing, feigned reservation price, strategic misrepresentation, demand reduction.

@@ -7,7 +7,8 @@ ring with no more than `active` values tells the truth. In a negotiation, all tr
 reservation value for each of their sessions. So `active` counts sessions, and a member with several uses its first
 ones, even if a later partner would be better. In a `trade` whose limits are random or come from attributes, the ring
 sends the member with the highest value or the lowest cost. If it has both buyers and sellers, it compares the distances
-of their limits from their favourite ends of the price range.
+of their limits from their favourite ends of the price range. With limits from attributes, a sweep warns if the member
+misses a better partner.
 **Effect.** The members of a ring do not compete with each other, so the price changes in their favour. In a
 second-price auction with ``active=1``, a winner from the ring pays only the best bid from outside the ring. But the
 ring may lose profitable trades. No party can distinguish the lie from weak demand or supply.

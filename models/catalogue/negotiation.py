@@ -40,6 +40,7 @@ from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, has_binding_capacity
 from ..bargaining.asking import let_agent_play_seat
 from ..bargaining.assumptions import NegotiationAssumptions, describe_earlier_node
+from ..bargaining.claim_cautions import generate_claim_cautions
 from ..bargaining.deadlock_cautions import list_deadlock_cautions
 from ..bargaining.deal_quality import solve_bargain
 from ..bargaining.headlines import choose_headlines, choose_lead
@@ -167,7 +168,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
                     issue_caution(sentence)
 
     def cautions_of_run(self) -> tuple[str, ...]:
-        return (*super().cautions_of_run(), *list_price_war_warnings(self))
+        return (*super().cautions_of_run(), *list_price_war_warnings(self), *generate_claim_cautions(self))
 
     def run(self) -> Self:
         """Run the model to its end and return it.

@@ -114,3 +114,40 @@ def test_a_sweep_of_rubinsteins_game_leads_with_the_harm_of_a_bluff_on_either_si
     assert find_headlines(result).names[0] == "honest_change"
     assert (result.runs.query("traitors == 1")["honest_change"] < 0).all()
     assert (result.runs.query("traitors == 1")["traitor_change"] > 0).all()
+
+
+def test_a_discounted_bluff_that_is_no_false_price_gets_a_caution_whose_advice_works():
+    game = {
+        "domain": "trade(value=80, cost=30, discount=0.9, steps=100)",
+        "traitors": 1,
+        "placement": "buyer",
+    }
+    weak, advised, built_in = (
+        Negotiation(**game, **RATIONAL, conduct=conduct, rng=1).run()
+        for conduct in (OwnBluff(), "misreport(factor=1.25)", "bluff")
+    )
+    (caution,) = weak.cautions_of_run()
+    assert caution.endswith("use conduct=misreport")
+    assert (weak.gains()[0], advised.gains()[0]) == (80 - 57, 80 - 48)
+    assert advised.cautions_of_run() == built_in.cautions_of_run() == ()
+    assert not Negotiation(**game, conduct=OwnBluff(), rng=1).run().cautions_of_run()
+
+
+@pytest.mark.parametrize(
+    ("costs", "conduct", "gain", "warns"),
+    [((30, 95), "ring", 60, False), ((95, 30), "ring", 0, True), ((95, 30), "ring(active=2)", 60, False)],
+)
+def test_a_ring_gets_a_caution_if_the_order_of_its_partners_loses_a_deal(costs, conduct, gain, warns):
+    people = pd.DataFrame(
+        {"name": [*"ABCD"], "role": ["buyer", "buyer", "seller", "seller"], "limit": [90, 20, *costs]}
+    )
+    market = {
+        "parties": people,
+        "roles": "attribute(name=role)",
+        "domain": LIMITS,
+        "capacity": 1,
+        "deadline": 20,
+    }
+    model = Negotiation(**market, traitors=2, placement="buyer", conduct=conduct, rng=1).run()
+    assert model.gains().sum() == gain
+    assert ["conduct.active" in caution for caution in model.cautions_of_run()] == [True] * warns
