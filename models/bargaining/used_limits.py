@@ -18,7 +18,8 @@ def replace_unused_limits(entries: Sequence[Any], roles: Sequence[int], role: in
     [80, 80, 62, 80]
     """
     pairs = list(zip(entries, roles, strict=True))
-    used = [entry for entry, own_role in pairs if own_role == role and entry is not None]
+    of_role = [entry for entry, own_role in pairs if own_role == role]
+    used = [entry for entry in of_role if entry is not None]
     if not used:
         return entries
     return [entry if own_role == role else used[0] for entry, own_role in pairs]
