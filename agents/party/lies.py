@@ -16,8 +16,8 @@ __all__ = ["NO_LIE", "Lies"]
 
 NO_LIE = Caution(
     "no lie reached an honest agent, so these runs say nothing about liars; let the agents read self.heard or "
-    "self.inbox, give a Traitor a method quote or step, or use another conduct, such as extreme (in generals, "
-    "corrupting)",
+    "self.inbox, give a Traitor a method quote or step, use another conduct, such as extreme (in generals, "
+    "corrupting), or wait for a late liar with a greater max_steps (in price-ledger, also patience)",
     CautionKind.NO_LIES,
     subject="conduct",
 )

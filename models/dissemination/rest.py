@@ -7,30 +7,36 @@ nothing has happened for `patience` rounds. The second kind of end proves nothin
 A run waits for all honest messages that are under way, unless they only repeat earlier ones or all servers had already
 decided. It also waits for delayed lies that can change an entry, and up to `patience` rounds for lost ones. Under a
 faulty channel, `patience` ends the runs of servers that keep repeating themselves, and averaging over a link that
-delivers nothing.
+delivers nothing. It also ends trimmed averaging if the lies change for ever, but can no longer make an entry false.
 """
 
 from collections.abc import Collection
 from math import inf
 
 from ...agents.conducts import Conduct
+from ...agents.conducts.drift import Drift
+from ...agents.conducts.random import Random
 from ...agents.mechanisms import Mechanism
 from ...agents.mechanisms.signed_median import SignedMedian
+from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ...agents.party.parts import Agents
 from ...core.parameters import has_own_code, is_of_accord
 from ..messages.borders import Border
 from ..messages.channels import Row
 from .arrays.post import ArrayPost
+from .convergence import ROUNDING, estimate_duration_of_movements, has_converged, is_creeping
 from .history import Ending, History
 from .lies import Quotes
 from .post import Post
-from .task import NEVER, Task, round_up_to_rounds
+from .task import NEVER, Task, Values, round_up_to_rounds
 
-__all__ = ["Rest", "has_converged", "has_no_plan_for_later_rounds"]
+__all__ = ["Rest", "has_no_plan_for_later_rounds", "trims_endless_lies"]
 
 
 class Rest:
     """The rule that ends one run. `lies` has those of all traitors."""
+
+    _recent_entries: tuple[Values, ...] = ()  # after each of the last three rounds
 
     def __init__(
         self, task: Task, history: History, post: Post | ArrayPost, lies: Collection[Quotes]
@@ -88,6 +94,7 @@ class Rest:
         if not task.prices:
             return Ending.AT_REST
 
+        self._recent_entries = (*self._recent_entries[-2:], history.audit.recorded)
         noticeable = task.tolerance / 1000 if task.mechanism.converges else 0
         if self._changed_at == history.clock - 1:  # the tally has already made this comparison
             movement = history.tallies[-1].movement
@@ -140,19 +147,36 @@ class Rest:
     def _find_ending_of_opinions(self) -> Ending | None:
         """Apply the rule for servers that revise their opinions, and therefore never fall silent."""
         history, post = self._history, self._post
-        earlier, latest = (tally.movement for tally in history.tallies[-2:])
-        if not has_converged(earlier, latest, self._task.tolerance):
+        if not self._have_opinions_converged():
             return None
 
         if self._is_predictable:
             if self._have_lies_changed():
-                return None
+                return self._find_ending_under_changing_lies()
             if post.channel is None:
                 return Ending.AT_REST if post.busy_until <= history.clock + 1 else None
             # opinions also stand still while the news is lost or late
             has_waited = history.clock > max(self._changed_at, self._delivered_at)
             if has_waited and post.have_links_delivered_since(self._changed_at):
                 return Ending.AT_REST
+        return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
+
+    def _have_opinions_converged(self) -> bool:
+        earlier, latest = (tally.movement for tally in self._history.tallies[-2:])
+        if not has_converged(earlier, latest, self._task.tolerance):
+            return False
+        if latest < ROUNDING or len(self._recent_entries) < 3:
+            return True
+
+        oldest, before, now = self._recent_entries
+        duration = estimate_duration_of_movements(self._task)
+        return not is_creeping(before - oldest, now - before, self._history.audit.limits, duration).any()
+
+    def _find_ending_under_changing_lies(self) -> Ending | None:
+        """End the run only if all entries are true, and trimming keeps them within their present range."""
+        conducts = self._task.conducts.values()
+        if self._history.tallies[-1].false or not trims_endless_lies(self._task.mechanism, conducts):
+            return None
         return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
 
     def _have_lies_changed(self) -> bool:
@@ -183,8 +207,8 @@ def has_no_plan_for_later_rounds(part: Mechanism | Conduct) -> bool:
     return part._has_constant_quotes() or not has_own_code(part)
 
 
-def has_converged(earlier: float, latest: float, tolerance: float) -> bool:
-    """Return whether opinions with these two last movements are within a hundredth of the tolerance of their limits."""
-    # Small steps are not enough on a network that mixes slowly, so also add up the geometric series of all steps.
-    remaining = latest * latest / (earlier - latest) if latest < earlier else inf
-    return latest < 1e-14 or (latest < tolerance / 1000 and remaining < tolerance / 100)
+def trims_endless_lies(mechanism: Mechanism, conducts: Collection[Conduct]) -> bool:
+    """Return whether a lie changes for ever, but the mechanism trims all traitors. `conducts` has one for each."""
+    if type(mechanism) is not TrimmedAveraging or len(conducts) > mechanism.f:
+        return False
+    return any(isinstance(single, Drift | Random) for conduct in conducts for single in conduct.singles)

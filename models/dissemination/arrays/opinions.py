@@ -1,6 +1,7 @@
 """Plain and trimmed averaging in compiled loops, for runs with constant lies and a perfect channel.
 
-Each link then holds the previous opinion of its speaker, and the rule of `Rest` reduces to `has_converged`.
+Each link then holds the previous opinion of its speaker, and the rule of `Rest` reduces to the tests in
+`convergence.py`.
 
 Trimming is discontinuous at ties, so every sum has the order in which `Averaging.learn` adds its terms. Each deal has a
 row of opinions: first those of the servers, and then the prices of the liars' claims, which never change.
@@ -12,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....core.compiled import callable_in_loops, compiled
-from ..rest import has_converged
+from ..convergence import ROUNDING, Duration, has_converged, is_creeping
 from .layout import Servers, Truth, Values
 from .tallies import Row, tally_entries
 
@@ -22,7 +23,7 @@ Places = NDArray[np.uint32]
 
 _MAX_DEGREE_FOR_INSERTION = 2_000
 
-callable_in_loops(has_converged)
+callable_in_loops(has_converged, is_creeping)
 
 
 @compiled
@@ -34,6 +35,7 @@ def average_opinions(
     sources: Places,
     trim: int,
     tolerance: float,
+    duration: Duration,
 ) -> tuple[Values, list[Row], bool]:
     """Return the final opinions, the tally of each round, and whether the opinions have converged.
 
@@ -55,6 +57,7 @@ def average_opinions(
             rows.append(tally_entries(truth, missing, now if clock == servers.first_round else missing))
             continue
 
+        oldest = before.copy() if clock > servers.first_round + 1 else missing
         if clock > last_round:  # at the start, and after a crash
             movers, last_round = _list_movers(servers, clock)
             before = now.copy()
@@ -68,9 +71,25 @@ def average_opinions(
                 _average_trimmed(movers, starts, sorted_sources[deal], before[deal], now[deal], trim, ranked)
 
         rows.append(tally_entries(truth, before, now))
-        if has_converged(rows[-2][5], rows[-1][5], tolerance):
+        earlier, latest = rows[-2][5], rows[-1][5]
+        if not has_converged(earlier, latest, tolerance):
+            continue
+        if latest < ROUNDING or not _is_any_entry_creeping(truth, oldest, before, now, duration):
             return now, rows, True
     return now, rows, False
+
+
+@compiled
+def _is_any_entry_creeping(
+    truth: Truth, oldest: Values, before: Values, now: Values, duration: Duration
+) -> bool:
+    for deal in range(len(now)):
+        for node in truth.learners:
+            earlier = before[deal, node] - oldest[deal, node]
+            latest = now[deal, node] - before[deal, node]
+            if is_creeping(earlier, latest, truth.limits[deal], duration):
+                return True
+    return False
 
 
 @compiled

@@ -5,6 +5,7 @@ import numpy as np
 from ....agents.mechanisms.merkle import Merkle
 from ....agents.mechanisms.quorum import Quorum
 from ..audit import Tally
+from ..convergence import estimate_duration_of_movements
 from ..history import Ending, History
 from ..task import NEVER, Task
 from .claims import Claims, are_witnesses_believed
@@ -61,8 +62,9 @@ def _play_opinions(task: Task, servers: Servers, truth: Truth, claims: Claims) -
     hearing = order_by_first_hearing(task.network.rows, first_heard, task.network.n)
     starts = hearing.starts.astype(np.uint32)
     sources = places[hearing.sources].astype(np.uint32)
+    duration = estimate_duration_of_movements(task)
     opinions, rows, is_at_rest = average_opinions(
-        servers, truth, opinions, starts, sources, get_trim(task), task.tolerance
+        servers, truth, opinions, starts, sources, get_trim(task), task.tolerance, duration
     )
 
     # a witness speaks once, and any other server in every round of its life
