@@ -114,7 +114,9 @@ class Batch:
 
         self.clock = 0
         self.opinions = engine or Opinions(settings, rule, conduct, joined=joined, padding=padding)
-        self._endings = Endings(self.opinions, rule, self._tolerance, may_be_disturbed=may_be_disturbed)
+        self._endings = Endings(
+            self.opinions, rule, conduct, self._tolerance, may_be_disturbed=may_be_disturbed
+        )
         self._monitor = Monitor(self.opinions)
         self._rates: dict[int, float] = {}  # spectral rates, by the identity of the weight matrix
 

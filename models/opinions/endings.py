@@ -11,7 +11,9 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
+from .changing_lies import ChangingLies, find_changing_lies
 from .columns import HIGH, LOW
 from .engine import Opinions
 from .finality import Finality
@@ -53,8 +55,16 @@ class Endings:
     `Batch` explains the parameters.
     """
 
+    _changing_lies: ChangingLies | None = None
+
     def __init__(
-        self, engine: Opinions, rule: Rule, tolerance: float, *, may_be_disturbed: bool = False
+        self,
+        engine: Opinions,
+        rule: Rule,
+        conduct: Conduct,
+        tolerance: float,
+        *,
+        may_be_disturbed: bool = False,
     ) -> None:
         self._engine = engine
         self._rule = rule
@@ -62,6 +72,7 @@ class Endings:
         self._has_traitors: Flags = np.count_nonzero(~engine.honest, axis=0) > 0
         self._initial_scales = np.maximum(engine.high - engine.low, tolerance)
 
+        self._changing_lies = find_changing_lies(engine, rule, conduct)
         self._finality = None
         if engine.is_changing and not may_be_disturbed:
             self._finality = Finality(engine, rule, tolerance)
@@ -142,6 +153,11 @@ class Endings:
             unsure = np.flatnonzero((moves <= limit) & ~has_new_quotes & ~is_at_rest)
             if len(unsure) and self._is_time_to_test_contacts(stretch.first_step):
                 is_at_rest[unsure] = engine.are_absorbed(columns[unsure], limit)
+        elif self._changing_lies is not None:  # a lie that is ignored now may count later
+            unsure = np.flatnonzero(is_at_rest & has_new_quotes)
+            is_at_rest[unsure] = ~self._changing_lies.mark_threatened_runs(
+                stretch, steps[unsure], places[unsure]
+            )
 
         if engine.faults.is_any_pending and is_at_rest.any():
             is_at_rest &= ~self._mark_runs_with_news_from_traitors()[columns]

@@ -446,6 +446,15 @@ class Opinions:
         said[true] = self.now[self.speakers[true], self.runs[true]]
         return self._layout.by_run(self._compute_next_state(self._state, said, self._before) - self._state)
 
+    def mark_runs_moved_by(self, lie: float) -> NDArray[np.bool_]:
+        """Return for each run whether honest parties that agree on 0 would move if all traitors told this lie, (R,)."""
+        agreed = np.zeros_like(self._state)
+        said = np.zeros_like(self._list_said_opinions())
+        said[: len(self.quotes)] = lie
+        after = self._layout.by_run(self._compute_next_state(agreed, said, agreed))
+        is_moved: NDArray[np.bool_] = ((after != 0) & self.honest).any(axis=0)
+        return is_moved
+
     def get_opinions_after(self, step: int, run: int) -> Values:
         """Return the opinions in a run after one of the last steps, (n,)."""
         if self._states is None:

@@ -1,0 +1,90 @@
+"""Changing lies: whether a later quote of `drift` or `random` may still move parties that agree and are at rest.
+
+A rule may ignore a lie below the common opinion, and yet heed it above, where it joins another lie. The run must
+therefore wait while a lie can still cross the common opinion, or enter a bound of confidence. It need not wait if the
+rule ignores all traitors together, which a trial with a small lie shows. A user's rule may count its calls, so it is
+never tried.
+"""
+
+from math import inf
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.conducts import Conduct
+from ...agents.conducts.drift import Drift
+from ...agents.conducts.random import Random
+from ...agents.opinions.confidence import BoundedConfidence
+from ...agents.opinions.rules import Rule
+from ...core.parameters import has_own_code
+from .columns import HIGH, LOW
+from .engine import Opinions
+from .stretch import Stretch
+
+__all__ = ["ChangingLies", "find_changing_lies"]
+
+Values = NDArray[np.float64]
+Indices = NDArray[np.intp]
+
+_SMALL_LIE = 1e-6  # within every usual bound of confidence
+
+
+class ChangingLies:
+    """The changing lies of some runs. They must be created before the engine's first step."""
+
+    def __init__(self, engine: Opinions, rule: Rule, conducts: list[Drift | Random]) -> None:
+        self._engine = engine
+        self._reach = _find_reach(rule, len(engine.honest))
+        self._conducts = conducts
+        self._openings = np.where(engine.honest, np.nan, engine.now)  # of the traitors, (n, runs)
+        self._initial_low = engine.low.copy()
+        self._initial_high = engine.high.copy()
+
+    def mark_threatened_runs(self, stretch: Stretch, steps: Indices, places: Indices) -> NDArray[np.bool_]:
+        """Return for each pair of a step and a place whether a later quote may still move the honest parties."""
+        honest_low = stretch.after[LOW, steps, places]
+        honest_high = stretch.after[HIGH, steps, places]
+
+        is_threatened = np.zeros(len(places), dtype=np.bool_)
+        for conduct in self._conducts:
+            lowest, highest = self._bound_later_quotes(
+                conduct, stretch.first_step + steps, stretch.runs[places]
+            )
+            least_distances = np.maximum(lowest - honest_high, honest_low - highest)
+            can_arrive = least_distances <= self._reach
+            for lie, can_pass in ((-_SMALL_LIE, lowest < honest_low), (_SMALL_LIE, highest > honest_high)):
+                can_cross = (can_arrive & can_pass).any(axis=0)
+                if can_cross.any():
+                    is_threatened |= can_cross & self._engine.mark_runs_moved_by(lie)[stretch.columns[places]]
+        return is_threatened
+
+    def _bound_later_quotes(
+        self, conduct: Drift | Random, steps: Indices, runs: Indices
+    ) -> tuple[Values, Values]:
+        """Return the lowest and the highest quote from these steps on, with one column for each of the runs."""
+        if isinstance(conduct, Random):
+            low, high = self._initial_low[None, runs], self._initial_high[None, runs]
+            high = np.where(high > low, high, low + 1)  # as in `View.width`
+            margin = conduct.reach * (high - low)
+            return low - margin, high + margin
+
+        centres = self._openings[:, runs] + conduct.rate * steps
+        below = inf if conduct.rate < 0 else abs(conduct.swing)
+        above = inf if conduct.rate > 0 else abs(conduct.swing)
+        return centres - below, centres + above
+
+
+def _find_reach(rule: Rule, nodes: int) -> float:
+    """Return the distance from which a lie that approaches the common opinion can begin to count."""
+    if not isinstance(rule, BoundedConfidence):
+        return 0.0
+    return float(rule.epsilon if rule.bounds is None else np.max(rule.reach(np.arange(nodes))))
+
+
+def find_changing_lies(engine: Opinions, rule: Rule, conduct: Conduct) -> ChangingLies | None:
+    """Return the changing lies for which runs wait; None if there are none."""
+    if has_own_code(rule):
+        return None
+    changing = [single for single in conduct.singles if isinstance(single, Drift | Random)]
+    built_in = [single for single in changing if not has_own_code(single)]
+    return ChangingLies(engine, rule, built_in) if built_in else None

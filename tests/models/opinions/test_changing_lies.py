@@ -1,0 +1,72 @@
+"""A run waits for a changing lie only if the lie can still move the parties."""
+
+import numpy as np
+import pytest
+from accord import sweep
+from accord.agents.opinions.rules.trimmed_mean import TrimmedMean
+from accord.models import Averaging, Vectors
+
+OUTNUMBERED = {"rule": "trimmed-mean(f=1)", "network": "complete(n=10)", "traitors": 2, "conduct": "drift"}
+
+
+@pytest.mark.parametrize("model", ["averaging", "vectors"])
+def test_trimming_one_opinion_never_tolerates_two_drifting_traitors(model):
+    runs = sweep(model, OUTNUMBERED | {"max_steps": 250}, replicates=6, seed=1, record=()).runs
+    assert runs["validity"].eq("violated").all()
+
+
+def test_a_batch_waits_like_its_single_runs():
+    settings = OUTNUMBERED | {"rule": "hegselmann-krause", "conduct": "drift(rate=0.3)", "max_steps": 60}
+    result = sweep("averaging", settings, replicates=8, seed=1, record=())
+    assert result.runs["steps"].tolist() == [result.replay(run).run().clock for run in range(8)]
+
+
+@pytest.mark.parametrize(
+    ("rule", "conduct", "traitors"),
+    [
+        ("trimmed-mean(f=2)", "drift", 2),
+        ("w-msr", "random(reach=1)", 2),
+        ("max", "drift(rate=-0.01)", 1),  # this traitor begins below the highest opinion
+        ("max", "random", 2),  # no quote exceeds the highest opinion
+    ],
+)
+@pytest.mark.parametrize("kind", [Averaging, Vectors])
+def test_a_run_does_not_wait_for_a_lie_that_cannot_move_it(kind, rule, conduct, traitors):
+    model = kind(**OUTNUMBERED | {"rule": rule, "conduct": conduct, "traitors": traitors}, rng=3).run()
+    assert model.verdict.termination == model.verdict.validity == "held"
+    assert model.clock < 30
+
+
+def test_a_swing_waits_only_if_it_reaches_the_common_opinion():
+    settings = {
+        "rule": "max",
+        "network": "complete(n=3)",
+        "traitors": 1,
+        "placement": "first",
+        "max_steps": 40,
+    }
+    settings["initial"] = {"name": "given", "values": [0.0, 0.4, 0.95]}
+    short, far = (
+        Averaging(conduct=f"drift(rate=0, swing={swing})", **settings).run() for swing in (0.9, 0.97)
+    )
+    assert (short.clock, short.verdict.validity) == (2, "held")
+    assert far.verdict["validity"].step == np.argmax(0.97 * np.sin(np.arange(40)) > 0.95)
+
+
+def test_a_users_rule_keeps_its_ending():
+    class Own(TrimmedMean):
+        def __call__(self, own, heard, weights):
+            return super().__call__(own, heard, weights)
+
+    model = Averaging(**OUTNUMBERED | {"rule": Own(f=1)}, rng=0).run()
+    assert (model.verdict.termination, model.verdict.validity) == ("held", "held")
+    assert Averaging(**OUTNUMBERED, max_steps=250, rng=0).run().verdict.validity == "violated"
+
+
+@pytest.mark.parametrize(("swing", "validity"), [(0.405, "violated"), (0.39, "held")])
+def test_a_swing_waits_if_it_enters_the_confidence_bound(swing, validity):
+    settings = {"rule": "hegselmann-krause(epsilon=0.2)", "network": "complete(n=3)", "max_steps": 40}
+    settings |= {"traitors": 1, "placement": "first", "initial": {"name": "given", "values": [0.3, 0.9, 0.9]}}
+    model = Averaging(conduct=f"drift(rate=0, swing={swing})", **settings).run()
+    assert model.verdict.validity == validity
+    assert (model.clock == 1) == (validity == "held")
