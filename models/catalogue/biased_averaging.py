@@ -20,6 +20,7 @@ from pydantic import Field, model_validator
 from scipy.sparse import csr_array
 
 from ...agents.regulation.controllers import Controller, State, controllers
+from ...agents.regulation.controllers.average_estimator import AverageEstimator
 from ...core.errors import InputError
 from ...core.fields import Number
 from ..agreement import AgreementModel
@@ -263,13 +264,26 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         self._still = self._still + 1 if rests else 0
         # Deviations can pause while an integrator still changes. They follow a linear recurrence, with one order for
         # each part of the state and one for the bias, so after as many steps without a change they rest.
-        if self._still > len(self._state):
+        if self._still > len(self._state) and self._is_validity_decided():
             self._end = "settled"
         elif self._steps[-1][0] > _DIVERGED * max(self._steps[0][0], scenario.tolerance, abs(scenario.bias)):
             self._end = "diverged"
         elif self.clock >= scenario.max_steps:
             self._end = "limit"
         self.running = self._end == "running"
+
+    def _is_validity_decided(self) -> bool:
+        """Return whether the mean opinion is at rest, or has left its tolerance and will move on for ever."""
+        scenario = self.scenario
+        if scenario.kind == "sensor" or not self.bias.any():  # nothing moves the mean
+            return True
+
+        earlier, mean = (mean for _, mean in self._steps[-2:])
+        if (
+            isinstance(self.controller, AverageEstimator) and scenario.kind == "constant"
+        ):  # the mean has a limit
+            return abs(mean - earlier) <= _REST * scenario.tolerance
+        return abs(mean - float(self._initial.mean())) > scenario.tolerance
 
     @property
     def opinions(self) -> Values:

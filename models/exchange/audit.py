@@ -62,9 +62,13 @@ class Audit:
             worse = self._utility < before - _ROUNDING
             self._check("rationality", np.flatnonzero(~terms.lies)[worse], clock)
             agreed = self.apart[-1] <= self._tolerance
+            # Small differences between neighbours add up along a path, so near agreement they are not negligible.
+            parties = units.shape[1]
+            is_near = not agreed and self.apart[-1] <= parties * self._tolerance
+            negligible = self._tolerance / parties if is_near else self._tolerance
             if agreed and not terms.lies.any():
                 self.settled = "prices agree"
-            elif (agreed or not step.signed.any()) and terms.nothing_left(units, self._tolerance, clock):
+            elif (agreed or not step.signed.any()) and terms.nothing_left(units, negligible, clock):
                 self.settled = "no two parties can both gain from an exchange"
 
     def _check(self, name: str, witnesses: NDArray[np.integer], clock: int) -> None:

@@ -93,3 +93,15 @@ def test_unstable_gains_are_possible_on_request() -> None:
     controller = "integral(proportional=0.2, integral=0.3)"
     model = BiasedAveraging(controller=controller, allow_unstable=True, max_steps=9000, **PETERSEN).run()
     assert model.verdict["termination"].reason == "the opinions diverged"
+
+
+def test_the_estimator_waits_until_its_mean_has_arrived():
+    controller = "average-estimator(proportional=0.1, memory=0.01)"
+    model = BiasedAveraging(network="petersen", controller=controller, bias=0.3, rng=1).run()
+    assert model.verdict.termination == "held"
+    assert model.outcome()["mean_error"] == pytest.approx(0.3 / 10 / 0.01, abs=1e-5)
+
+
+def test_a_mean_that_creeps_for_ever_does_not_end_the_run_within_its_tolerance():
+    model = BiasedAveraging(network="path(n=3)", bias=1e-5, tolerance=0.1, max_steps=200, rng=1).run()
+    assert (model.clock, model.verdict.termination) == (200, "inconclusive")
