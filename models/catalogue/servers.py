@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.stores.command import Command
+from ...agents.stores.protocols.raft import Raft
 from ..declarations import Alternative
 from ..messages.assumptions import MessageAssumptions, describe_first_node
 from ..parties.numbering import declare_shuffling
@@ -47,7 +48,7 @@ class Servers(StoreModel[ServersScenario]):
     history : list of Operation
         The commands of the clients, with their results. Times are event numbers.
     operations : DataFrame
-        The commands of the clients, with their results and their times in rounds.
+        The commands that the clients have sent, with their results and their times in rounds.
     leaders : DataFrame
         The history of leaders.
 
@@ -75,7 +76,11 @@ class Servers(StoreModel[ServersScenario]):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,
-        "entries": Column("int64", "entries", "number of entries in the longest ledger of an honest server"),
+        "entries": Column(
+            "int64",
+            "entries",
+            "greatest number of entries that an honest server has ever committed, even if it has since lost them",
+        ),
         "reigns": Column(
             "int64",
             "1",
@@ -198,8 +203,23 @@ class Servers(StoreModel[ServersScenario]):
             ledgers={node: self.ledger(node) for node in self.truthful_servers},
             faulty=self.traitors.tolist(),
             name_client=self._name_client,
+            logged=self._find_logged_commands(),
         )
         return judge(account)
+
+    def _find_logged_commands(self) -> set[Command | None] | None:
+        """Return the commands that are now in the log of a judged server; None if the logs are unknown."""
+        protocol = self.scenario.protocol
+        if not isinstance(protocol, Raft):
+            return None
+
+        logged: set[Command | None] = set()
+        for node in self.truthful_servers:
+            log = protocol.read_log(honest_state(self.simulation.states[node]))
+            if log is None:
+                return None
+            logged.update(log)
+        return logged
 
     def _name_client(self, node: int) -> str:
         """Return the name of a client. An invented command can name any node."""

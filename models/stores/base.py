@@ -301,7 +301,9 @@ class StoreModel(MessageModel[_Scenario_co]):
     def _measure_performance(self) -> dict[str, float]:
         """Return the numbers of commands and answers of honest clients, their latencies, and the throughput."""
         asked = self.scenario.asked
-        duration = self.simulation.now - self.scenario.warmup
+        # while servers wait for long timeouts, the last event can lie far before the step limit
+        end = self.clock if self._describe_why_run_ended() == "step-limit" else self.simulation.now
+        duration = end - self.scenario.warmup
         latencies = [
             response.time - self._get_request_time(command) for command, response in self.returned.items()
         ]

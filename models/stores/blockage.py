@@ -5,7 +5,11 @@ from collections.abc import Sequence
 import numpy as np
 
 from ...agents.conducts.crash import Crash
+from ...agents.conducts.hunting import Hunting
 from ...agents.conducts.silent import Silent
+from ...agents.messages.base import Faults
+from ...agents.messages.faulty_machine import Puppet
+from ...agents.messages.machine import Machine, State
 from ...agents.messages.protocols import Problem
 from ...agents.stores.registers.base import QuorumProtocol
 from ..chains.cuts import groups_without
@@ -44,16 +48,27 @@ def explain_blockage(model: MessageModel, waiting: Sequence[int]) -> str:
 
 def _find_silent_servers(model: MessageModel) -> list[int]:
     """Return the servers that will never send a message again."""
-    scenario = model.scenario
     faulty = [node for node in model.traitors.tolist() if node < model.network.n]
-    rounds = model.clock / scenario.pace  # timers count the rounds of the protocol
+    return [node for place, node in enumerate(faulty) if _is_silent_for_good(model, node, place)]
 
-    silent = []
-    for place, node in enumerate(faulty):
-        conduct = scenario.conduct.of(node, None).singles[-1]
-        stays_down = False
+
+def _is_silent_for_good(model: MessageModel, node: int, place: int) -> bool:
+    """Return whether a conduct has silenced a server, and no later conduct can invent messages for it."""
+    scenario, simulation = model.scenario, model.simulation
+    rounds = model.clock / scenario.pace  # timers count the rounds of the protocol
+    for conduct in reversed(scenario.conduct.of(node, None).singles):
+        is_silent = isinstance(conduct, Silent)
         if isinstance(conduct, Crash) and conduct.recover is None:
-            stays_down = conduct.at + place * conduct.stagger < rounds
-        if isinstance(conduct, Silent) or stays_down:
-            silent.append(node)
-    return silent
+            is_silent = conduct.at + place * conduct.stagger < rounds
+        elif isinstance(conduct, Hunting):
+            is_silent = _has_stopped(simulation.machines[node], simulation.states[node])
+        if is_silent or conduct.faults is Faults.BYZANTINE:
+            return is_silent
+    return False
+
+
+def _has_stopped(machine: Machine, state: State) -> bool:
+    """Return whether a faulty machine, or one that it wraps, has stopped."""
+    if not isinstance(machine, Puppet) or state is None:
+        return False
+    return machine.is_stopped(state) or _has_stopped(machine.honest, state.inner)

@@ -66,7 +66,8 @@ OUTCOMES = {
     "quorum_lost": Column(
         "bool",
         "1",
-        "whether a waiting client cannot reach a quorum without the servers that are silent or have crashed for good",
+        "whether a waiting client cannot reach a quorum without the servers that are silent or have crashed for good; "
+        "False does not prove that it can, because other faults and the channel do not count",
     ),
 }
 
@@ -85,7 +86,8 @@ PARTY_OUTCOMES = {
     "entries": Column(
         "int64",
         "entries",
-        "number of entries that a server stores; for a client, number of answered commands",
+        "number of entries that a server stores, or in `servers` has ever committed; for a client, number of answered "
+        "commands",
     ),
     "messages": Column("int64", "messages", "messages that the party sent to others"),
 }

@@ -212,6 +212,12 @@ class Raft(Protocol):
         """Return the server's term."""
         return state.kept.term
 
+    def read_log(self, state: Any) -> list[Command | None] | None:
+        """Return the commands in a server's present log; None if a subclass or a fault has a state of its own."""
+        if state is None:  # the server has not started
+            return []
+        return [entry.command for entry in state.kept.log] if isinstance(state, _State) else None
+
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         return {"quorum": at_least(n // 2 + 1)}
 

@@ -50,7 +50,8 @@ PROPERTIES = (
     Property(
         "durability",
         Kind.SAFETY,
-        "when the run ends, every answered command is in a ledger",
+        "when the run ends, every answered command is in a ledger; Raft is judged by its present logs, but other "
+        "protocols by all that their servers have committed, even if they have since lost it",
         "a client was answered",
         violation="a client got a confirmation for a command that is now in no ledger",
     ),
@@ -80,6 +81,8 @@ class Account:
         The servers that can fail, and may thus have lost entries that they had made.
     name_client
         A function that returns the name of the client at a node.
+    logged
+        The commands that are now in the log of a judged server; None if the logs are unknown.
     """
 
     answers: stores.Account
@@ -90,6 +93,7 @@ class Account:
     ledgers: Mapping[int, Sequence[Command | None]]
     faulty: Container[int] = ()
     name_client: Callable[[int], str] = "node {}".format
+    logged: Collection[Command | None] | None = None
 
     @property
     def idle(self) -> bool:
@@ -187,7 +191,11 @@ def _judge_durability(account: Account) -> Judgement:
     the first answer to such a command.
     """
     answered = account.answers.returned
-    entries = {entry for ledger in account.ledgers.values() for entry in ledger}
+    if account.logged is None:
+        entries = {entry for ledger in account.ledgers.values() for entry in ledger}
+    else:  # `ledgers` keeps the first entry of each place, even if it was lost and replaced
+        committed = {command for node in account.ledgers for _, _, command in account.entered[node]}
+        entries = committed.intersection(account.logged)
     lost = [command for command in answered if command not in entries]
     if not lost:
         return Judgement(Status.HELD, vacuous=not answered)

@@ -1,7 +1,7 @@
 """Properties of registers, and a judge that checks them with the clients' results."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ....agents.stores.registers.base import Consistency
 from ...verdict import Judgement, Kind, Property, Status
@@ -36,9 +36,10 @@ PROPERTIES = (
     Property(
         "durability",
         Kind.SAFETY,
-        "when the run ends, no acknowledged write has been lost",
+        "the last reads of a key do not all miss a write that was acknowledged before them; only these reads decide, "
+        "whatever the servers still store",
         "a read followed a write",
-        violation="the run ended, and a confirmed write was lost",
+        violation="the last reads of a key missed a confirmed write",
     ),
     *stores.PROPERTIES,
 )
@@ -58,14 +59,22 @@ class Account:
 
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
-    history, overlapping = account.history, account.promise > Consistency.SAFE
+    history = account.history
     return [
         stores.in_rounds(CHECKS[account.promise](history, initial=0), account.answers),
         _if_promised(read_your_writes(history, initial=0), Consistency.REGULAR, account),
         _if_promised(monotonic_reads(history, initial=0), Consistency.ATOMIC, account),
-        stores.in_rounds(durable(history, initial=0, overlapping=overlapping), account.answers),
+        _judge_durability(account),
         *stores.judge(account.answers),
     ]
+
+
+def _judge_durability(account: Account) -> Judgement:
+    finding = durable(account.history, initial=0, overlapping=account.promise > Consistency.SAFE)
+    judgement = stores.in_rounds(finding, account.answers)
+    if judgement.status is not Status.VIOLATED:
+        return judgement
+    return replace(judgement, reason=f"the last reads missed a write: {judgement.reason}")
 
 
 def _if_promised(finding: Finding, least: Consistency, account: Account) -> Judgement:

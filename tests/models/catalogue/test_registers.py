@@ -189,3 +189,10 @@ def test_a_violating_run_is_made_again_and_shrunk() -> None:
     short = shrink(model, "consistency")
     assert 0 < len(short) < len(Schedule.of(model))
     assert "consistency" in short.replay(model).verdict.violated
+
+
+def test_a_violation_of_durability_names_the_last_reads():
+    settings = {"protocol": "abd(read_quorum=1, write_quorum=1)", "channel": "exponential(mean=2)"}
+    judgements = (Registers(**settings, rng=seed).run().verdict["durability"] for seed in range(100))
+    violation = next(judgement for judgement in judgements if judgement.status == "violated")
+    assert "the last reads missed a write" in violation.reason

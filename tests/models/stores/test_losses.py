@@ -1,0 +1,58 @@
+"""What the stores report after they have lost disks, leaders or time."""
+
+import pytest
+from accord.agents.messages.faulty_machine import honest_state
+from accord.models import Servers
+
+pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
+
+LOST_DISKS = {"network": "complete(n=3)", "traitors": 2, "placement": "first", "max_steps": 300}
+LOST_DISKS |= {
+    "conduct": "crash(at=50, recover=1, loses=disk)",
+    "channel": "partition(groups=[[2]], until=51)",
+}
+
+
+def test_raft_violates_durability_exactly_if_an_answered_command_is_in_no_log():
+    statuses = set()
+    for seed in range(8):
+        model = Servers(**LOST_DISKS, rng=seed).run()
+        logs = [honest_state(state).kept.log for state in model.simulation.states[:3]]
+        lost = set(model.returned) - {entry.command for log in logs for entry in log}
+        assert model.verdict.durability == ("violated" if lost else "held")
+        statuses.add(model.verdict.durability)
+    assert statuses == {"held", "violated"}
+
+
+def test_a_server_that_crashes_at_the_start_has_an_empty_log():
+    assert Servers(traitors=2, conduct="crash(at=0)", rng=1).run().verdict.durability == "held"
+
+
+@pytest.mark.parametrize("network", ["complete(n=5)", "wheel(n=5)"])
+@pytest.mark.parametrize(("conduct", "is_lost"), [("hunting", True), ("hunting(recover=500)", False)])
+def test_hunted_leaders_cost_the_quorum_unless_they_restart(network, conduct, is_lost):
+    model = Servers(network=network, traitors=3, conduct=conduct, max_steps=300, rng=1).run()
+    assert len(model.traitors) == 3
+    assert model.outcome()["quorum_lost"] is is_lost
+
+
+@pytest.mark.parametrize("first", ["hunting", "silent", "crash(at=5)"])
+def test_a_delay_does_not_hide_a_lost_quorum(first):
+    for conduct in (f"{first} + delaying", f"delaying + {first}"):
+        model = Servers(network="complete(n=3)", traitors=2, conduct=conduct, max_steps=300, rng=1).run()
+        assert model.outcome()["quorum_lost"]
+
+
+@pytest.mark.parametrize("warmup", [0, 7])
+def test_the_throughput_of_a_cut_run_counts_all_rounds_after_the_warm_up(warmup):
+    settings = {
+        "protocol": "hotstuff",
+        "rate": 0.5,
+        "traitors": 3,
+        "conduct": "crash(at=30)",
+        "max_steps": 400,
+    }
+    model = Servers(warmup=warmup, rng=1, **settings).run()
+    outcome = model.outcome()
+    assert model.simulation.now < 390
+    assert outcome["throughput"] == outcome["answered"] / (400 - warmup) > 0
