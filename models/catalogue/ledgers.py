@@ -12,13 +12,14 @@ or one block in each shard:
 
 Each node handles one message at a time. Voting nodes start a block when the client has the answer about the last one.
 Without faults, all nodes do the same in each phase of a vote, and the model computes the times of all messages of a
-phase at once. The results are those of the model `servers`, as long as its timers do not expire.
+phase at once. The results equal those of the model `servers` only on a complete network, and only as long as its
+timers do not expire.
 
 Some nodes can lie. They do not change the performance, but the run says whether they could replace final transactions
 (safety) or stop the ledger (liveness). For proof of work, they try once to spend money twice, and the run also reports
-how often this succeeds. For Snowball, they balance the votes. The run tests this with two equally popular blocks, and
-with a single block that all honest nodes prefer. For shards, the run draws one assignment of the nodes. For the others,
-the proven bounds answer the question.
+how often this would succeed without delays. For Snowball, they balance the votes. The run tests this with two equally
+popular blocks, and with a single block that all honest nodes prefer. For shards, the run draws one assignment of the
+nodes. For the others, the proven bounds answer the question.
 
 On a sparse network, liars also take the nodes at which they divide the honest nodes most, and forward only the messages
 that suit them. They cannot change messages, which are signed. A vote then needs a connected group with a quorum, and
@@ -88,7 +89,9 @@ class LedgersScenario(Scenario):
         json_schema_extra={"unit": "rounds"},
     )
     shard_size: int = Field(50, ge=4, description="smallest number of nodes in a shard")
-    liars: float = Field(0.1, ge=0, description="share of the nodes that lie, less than one half")
+    liars: float = Field(
+        0.1, ge=0, description="share of the nodes that lie, less than one half; their number is rounded down"
+    )
     max_steps: int = Field(20, ge=1, le=10_000_000, description="number of blocks")
 
     ignores_weights: ClassVar[bool] = True
@@ -175,8 +178,8 @@ class Ledgers(AgreementModel[LedgersScenario]):
         Property(
             "validity",
             Kind.SAFETY,
-            "without liars, every final transaction stays final",
-            "no node lies",
+            "without liars, every final transaction stays final; only proof of work can violate this, through delays",
+            "no node lies, or delays have undone a final block",
             violation="a final transaction disappeared",
         ),
         Property(
@@ -210,8 +213,8 @@ class Ledgers(AgreementModel[LedgersScenario]):
         "attack_success": Column(
             "float64",
             "1",
-            "probability that liars replace a final transaction; for proof of work, this is exact without delays, and "
-            "1 if the liars divide the network; for other ledgers, it is 0 or 1, as in `safe`",
+            "probability that liars replace a final transaction; for proof of work, it is computed without the delays, "
+            "and is 1 if the liars divide the network; for other ledgers, it is 0 or 1, as in `safe`",
         ),
         "live": Column(
             "bool",
@@ -355,7 +358,13 @@ class Ledgers(AgreementModel[LedgersScenario]):
         return np.full(self.network.n, self.clock - self._steps[-1][0])
 
     def judge(self) -> list[Judgement]:
-        return self._attacks.judge_properties(self.clock)
+        agreement, validity, termination = self._attacks.judge_properties(self.clock)
+        if self.scenario.ledger == "proof-of-work":
+            # this chain has no liars, but delays can undo its final blocks
+            finality = self._chain.verdict["agreement"]
+            if finality.status is Status.VIOLATED or not len(self.traitors):
+                validity = finality
+        return [agreement, validity, termination]
 
     # Columns ------------------------------------------------------------------------------------
 

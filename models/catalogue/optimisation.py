@@ -95,7 +95,10 @@ class OptimisationScenario(PartyScenario):
         "random", "placement of the traitors in the network"
     )
     tolerance: float = Field(
-        1e-6, gt=0, description="largest distance between estimates that counts as zero, in units of opinion"
+        1e-6,
+        gt=0,
+        description="largest distance between estimates that counts as zero, in units of opinion; a tighter tolerance "
+        "needs a smaller rest, or else the run ends too early to meet it",
     )
     rest: float = Field(
         1e-10,
@@ -264,7 +267,11 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         "nodes": Column("int64", "parties", "parties in the network"),
-        "messages": Column("int64", "messages", "vectors that parties sent to their neighbours"),
+        "messages": Column(
+            "int64",
+            "messages",
+            "vectors that parties sent to their neighbours; those that silent traitors withheld count too",
+        ),
         "step_size": Column("float64", "1", "step size of the algorithm"),
         "distance": Column(
             "float64",
@@ -387,7 +394,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
 
     def judge(self) -> list[Judgement]:
         last = self.estimates[self._is_honest]
-        middle = np.broadcast_to(last.mean(axis=0), last.shape)
+        gradients, curvature = self._honest_losses.scale_gradients(last.mean(axis=0))
         return judge(
             Account(
                 steps=self.clock,
@@ -397,8 +404,8 @@ class Optimisation(AgreementModel[OptimisationScenario]):
                 last=last,
                 nodes=np.flatnonzero(self._is_honest),
                 optimum=self.best.coefficients,
-                gradients=self._honest_losses.gradient(middle),
-                curvature=self.losses.curvature,
+                gradients=gradients,
+                curvature=curvature,
                 lied=self._exchange.lied,
             )
         )

@@ -6,7 +6,8 @@ the same answer, the round is a success for this opinion. The rules of the Snow 
 - **Slush**: the voter adopts the opinion. It decides after beta rounds.
 - **Snowflake**: the voter adopts the opinion. It decides after beta successes in a row for the same opinion.
 - **Snowball**: the voter counts all successes of each opinion, and adopts an opinion if it has had more successes than
-  its own. It decides after beta successes in a row for the same opinion.
+  its own. After beta successes in a row for the same opinion, it decides for this opinion, even if the other one has
+  had more successes in total. Descriptions of Snowball differ in this point; this is the variant of AvalancheGo.
 
 Some voters can lie. The strongest lie is to support the less frequent opinion with just enough answers that both
 opinions get equally many. This keeps the votes balanced, so that nobody decides.
@@ -181,7 +182,7 @@ class Sampling(AgreementModel[SamplingScenario]):
         "label": Column("str", "1", "name of the voter"),
         "role": Column("str", "1", "negotiator or traitor"),
         "opinion": Column("float64", "1", "opinion of the voter: 0 or 1"),
-        "successes": Column("int64", "1", "successes in a row for the same opinion"),
+        "successes": Column("int64", "1", "successes in a row for the same opinion, up to the decision"),
         "decided": Column("bool", "1", "whether the voter has decided"),
     }
 
@@ -310,7 +311,8 @@ class Sampling(AgreementModel[SamplingScenario]):
         success = for_one | for_zero
         # A success for the other opinion starts a new streak at 1, and a round without success resets it to 0.
         continues_streak = success & (for_one == self._last_success_opinion)
-        self._streak = np.where(continues_streak, self._streak + 1, success.astype(np.int64))
+        streak = np.where(continues_streak, self._streak + 1, success.astype(np.int64))
+        self._streak = np.where(active, streak, self._streak)
         self._last_success_opinion = np.where(success, for_one, self._last_success_opinion)
         if scenario.rule == "snowball":
             self._lead += for_one
@@ -321,7 +323,9 @@ class Sampling(AgreementModel[SamplingScenario]):
             self._holds_one = np.where(success, for_one, self._holds_one)
 
         if scenario.rule != "slush":
-            self.decided |= active & (self._streak >= scenario.beta)
+            decides = active & (self._streak >= scenario.beta)
+            self._holds_one = np.where(decides, for_one, self._holds_one)  # the opinion of the streak
+            self.decided |= decides
         elif self.clock >= scenario.beta:
             self.decided |= active
 

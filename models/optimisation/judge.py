@@ -67,9 +67,9 @@ class Account:
     optimum : (coefficients,)
         The coefficients that minimise the mean of the honest losses.
     gradients : (h, coefficients)
-        The gradients of the honest parties' losses at the mean of their estimates.
+        The gradients of the honest parties' losses at the mean of their estimates, divided by the mean curvature.
     curvature
-        The greatest curvature of the losses.
+        The greatest curvature of the losses, on the same scale.
     lied
         Whether a traitor sent a false value or stayed silent.
     """
@@ -103,7 +103,7 @@ def judge(account: Account) -> list[Judgement]:
             account,
             _imbalance(account.gradients),
             (),
-            "every weighted mean of the honest losses has a gradient of at least",
+            "every weighted mean of the honest losses has a scaled gradient of at least",
             scale=account.curvature,
         ),
         _judge_final_size(

@@ -82,6 +82,18 @@ class PrivateLosses:
         slopes = self.loss.slope(predicted, targets)[:, None] * features
         return np.asarray(self._sums @ slopes) + self.ridge * points
 
+    def scale_gradients(self, point: Values) -> tuple[Values, float]:
+        """Return each party's gradient at a common point, (n, coefficients), and the greatest curvature.
+
+        Both are divided by the mean curvature, as in Newton's method. The gradients then have the units of the
+        coefficients, so that a large feature cannot hide an error in the coefficient of a small one.
+        """
+        curvatures = self.loss.greatest_curvature * self._squares + self.ridge * np.eye(len(point))
+        inverse = np.linalg.inv(curvatures.mean(axis=0))
+        gradients = self.gradient(np.broadcast_to(point, (self.n, len(point))))
+        greatest_curvature = np.linalg.eigvals(inverse @ curvatures).real.max()
+        return gradients @ inverse, float(greatest_curvature)
+
     def values(self, points: Values) -> Values:
         """Return the loss of each party at its own point, (n,)."""
         features, targets, owners = self.samples
@@ -176,7 +188,8 @@ class PrivateLosses:
         if not bends[0] > _FLAT * bends[-1] or np.abs(one - other).max() > _APART * reach:
             raise InputError(
                 f"several coefficients have the same least loss={self.loss}, because the honest parties have too few "
-                "samples, or features that depend on each other; use more samples, fewer features, or ridge=0.01"
+                "samples, features that depend on each other, or features as large as years or incomes; use more "
+                "samples, fewer features, ridge=0.01, or for large features data=file(path=..., standardise=true)"
             )
         exact = root(slope, one, jac=curvature, tol=_ROUNDING).x
         return Optimum(exact, self.mean(exact))

@@ -208,4 +208,5 @@ def _termination(account: Account) -> Judgement:
         return Judgement(
             Status.INCONCLUSIVE, reason=f"{reason}; this is not guaranteed: {account.unguaranteed}"
         )
+    reason += "; they may need longer, for example to replace faulty leaders, so raise patience"
     return Judgement(Status.VIOLATED, account.missing[0], reason=reason)

@@ -151,3 +151,15 @@ def test_two_camps_decide_differently_by_snowball() -> None:
 def test_liveness_needs_a_proof_that_no_cut_is_worse() -> None:
     for network, status in {"grid": "inconclusive", "random-regular(n=100, d=8)": "held"}.items():
         assert Ledgers(network=network, liars=0.05, max_steps=1, rng=1).run().verdict.termination == status
+
+
+@pytest.mark.parametrize("liars", [0, 0.1])
+def test_proof_of_work_violates_validity_if_delays_undo_final_blocks(liars):
+    statuses = set()
+    for seed in range(4):
+        shared = {"network": "ring(n=40)", "interval": 7, "max_steps": 100, "rng": seed}
+        ledger = Ledgers(ledger="proof-of-work", liars=liars, service=0, **shared).run()
+        has_lost_blocks = Chain(delay=1, **shared).run().outcome()["longest_branch"] >= 6
+        assert ledger.verdict.validity == ("violated" if has_lost_blocks else "held")
+        statuses.add(ledger.verdict.validity)
+    assert statuses == {"held", "violated"}

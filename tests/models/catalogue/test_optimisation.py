@@ -172,3 +172,25 @@ def test_the_geometric_median_combines_the_vectors_of_neighbours() -> None:
     corners = np.array([[0.9, 0.3], [0.2, 0.7], [0.9, 0.1], [0.8, 0.4]])
     crossing = [139 / 170, 59 / 170]  # of the diagonals
     assert model._exchange.mean(corners) == pytest.approx(np.tile(crossing, (4, 1)))
+
+
+def write_houses(path, smallest, largest):
+    sizes = np.linspace(smallest, largest, 30)
+    path.write_text("size,target\n" + "".join(f"{size},{4 + size / 2000}\n" for size in sizes))
+    return {"name": "file", "path": str(path)}
+
+
+@pytest.mark.parametrize(("smallest", "largest"), [(800, 3000), (1000, 1200)])
+def test_a_large_feature_does_not_hide_a_wrong_intercept(smallest, largest, tmp_path):
+    data = write_houses(tmp_path / "houses.csv", smallest, largest)
+    model = Optimisation(data=data, tolerance=0.01, max_steps=300, rng=1).run()
+    assert abs(model.opinions.mean() - 4) > 1
+    assert model.verdict.validity == "inconclusive"
+    assert Optimisation(data=data | {"standardise": True}, rng=1).run().verdict.validity == "held"
+
+
+def test_the_refusal_of_years_names_the_cure(tmp_path):
+    data = write_houses(tmp_path / "houses.csv", 1990, 2020)
+    with pytest.raises(InputError, match="standardise=true"):
+        Optimisation(data=data, rng=1)
+    assert Optimisation(data=data | {"standardise": True}, rng=1).run().verdict.optimality == "held"

@@ -72,3 +72,26 @@ def test_a_run_computes_only_the_chances_that_it_needs() -> None:
     assert _chances.cache_info().misses <= 12  # each round needs four chances
     for answers in (0, 31, 32, 2500, 4999):
         assert model._chance(answers) == hypergeom.sf(13, 4999, answers, 20)
+
+
+def test_a_snowball_voter_decides_for_its_streak_even_against_more_successes():
+    model = Sampling(voters=4, k=2, alpha=2, beta=3, split=1, rng=1)
+    everybody, nobody = np.ones(4, dtype=bool), np.zeros(4, dtype=bool)
+    for winner in "11-11-00":  # a dash is a poll without a success
+        model._update_voters(everybody & (winner == "1"), everybody & (winner == "0"), everybody)
+    assert model.opinions.all()
+    assert not model.decided.any()
+    model._update_voters(nobody, everybody, everybody)
+    assert model.decided.all()
+    assert not model.opinions.any()
+
+
+def test_no_lone_snowball_voter_decides_against_all_others():
+    verdicts = [Sampling(traitors=60, max_steps=300, rng=seed).run().verdict for seed in range(12)]
+    assert not any(verdict.violated for verdict in verdicts)
+
+
+@pytest.mark.parametrize("rule", ["snowflake", "snowball"])
+def test_a_voter_keeps_its_successes_after_its_decision(rule):
+    model = Sampling(rule=rule, beta=7, rng=1).run()
+    assert set(model.party_columns()["successes"]) == {7}

@@ -389,3 +389,10 @@ def test_only_settled_deals_are_agreed() -> None:
 )
 def test_false_prices_count_in_each_period_until_a_conviction(conduct: str, lies: int) -> None:
     assert Settlement(traitors=3, conduct=conduct, periods=4, rng=1).run().outcome()["lies"] == lies
+
+
+def test_a_missed_deadline_names_the_patience_that_cures_it():
+    settings = {"protocol": "hotstuff", "servers": 10, "faulty_servers": 3, "server_conduct": "silent"}
+    settings |= {"server_placement": "first", "periods": 1, "rng": 0}
+    assert "raise patience" in Settlement(**settings).run().verdict["termination"].reason
+    assert Settlement(patience=1000, **settings).run().verdict.termination == "held"
