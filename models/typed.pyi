@@ -461,7 +461,7 @@ class Dispatch(_Dispatch):
             payment: payment of a unit: the median price for each MWh (uniform), or the costs that the other units avoid because this unit takes part (vcg)
             events: changes during the run, joined by +: demand(at=ROUND, to=MW), unit-fails(at=ROUND, unit=NAME) and link-fails(at=ROUND, between=[NAME, NAME]); the run goes on until prices rest after the last event
             rest: the run ends when every price changes by less than this number in a round, in money per MWh
-            tolerance: largest relative error of prices, power balance and costs with which a property still holds
+            tolerance: largest relative error of prices, power balance and costs with which a property still holds; a tighter tolerance needs a smaller rest, or else the run ends too early to meet it
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
         """
 
@@ -617,7 +617,7 @@ class Ledgers(_Ledgers):
             block: number of transactions in a block
             interval: mean time between two blocks with proof of work
             shard_size: smallest number of nodes in a shard
-            liars: share of the nodes that lie, less than one half
+            liars: share of the nodes that lie, less than one half; their number is rounded down
         """
 
 class _ExactlyLegislature(Protocol):
@@ -953,7 +953,7 @@ class Optimisation(_Optimisation):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: which vectors they send
             placement: placement of the traitors in the network
-            tolerance: largest distance between estimates that counts as zero, in units of opinion
+            tolerance: largest distance between estimates that counts as zero, in units of opinion; a tighter tolerance needs a smaller rest, or else the run ends too early to meet it
             rest: the run ends when every honest estimate changes by at most this number in a step, in units of opinion
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
         """
@@ -1384,7 +1384,7 @@ class Swarm(_Swarm):
             sight: greatest distance at which robots see each other
             speed: greatest distance that a robot moves in a step
             noise: in each step, each robot turns by a random angle of at most half of this number
-            clearance: smallest distance that robots keep from each other; 0: they do not avoid collisions
+            clearance: smallest distance that robots keep, traitors too; 0: they do not avoid collisions
             traitors: number of traitors: robots that move differently
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: it chooses both parts of their velocity
@@ -1449,7 +1449,7 @@ class Treaty(_Treaty):
             allow_below_bound: whether to allow a run with too few parties or too many traitors for the protocol's guarantees
             max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
-            domain: issues of the deal and preferences of the countries; the domain needs one party for each node
+            domain: issues of the deal and preferences of the countries; the domain needs one party for each node, and its discount is ignored
             draft: deal that country 0 drafts: its best deal among those that a quorum would accept (passable), its best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)
             relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
         """

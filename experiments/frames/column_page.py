@@ -34,7 +34,7 @@ python -m accord.experiments.frames.column_page docs
   `Averaging`, `Exchange`, `Legislature`, `Matching`, `Negotiation` and `Vectors` record parties at several steps, and
   `PriceLedger` does so only for trajectories. The other models record them at the last step.
 - `result.steps_with(["mean"])` reads only some columns of the steps, which saves time and memory in a large sweep.
-- `Servers`, `Registers` and `Disks` also have the frame `result.operations`, with one row for each command of a client,
+- `Servers`, `Registers` and `Disks` also have the frame `result.operations`, with one row for each command sent,
   and `Servers` has `result.leaders`, with one row for each new leader. To record them, use
   `record=["operations", "leaders"]`. `Settlement` has `result.evidence`, with one row for each party that signed two
   statements that contradict each other. To record it, use `record=["evidence"]`.

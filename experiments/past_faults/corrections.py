@@ -35,6 +35,7 @@ from ..folders.layout import Layout
 from . import (
     affected_runs,
     broken_conducts,
+    early_endings,
     late_faults,
     stored_parts,
     truthful_traitors,
@@ -939,6 +940,21 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         symptom=lambda runs: bool(runs.filter(["banned_honest"]).gt(0).any(axis=None)),
         fits_levels=lambda factors: "accusers" in repr(factors) and stored_parts.may_lack_links(factors),
         ignores_conduct=True,
+    ),
+    "late-drift": Correction(
+        "averaging",
+        "a run waits for a drifting lie that can still move the parties",
+        early_endings.can_drift_arrive_late,
+        symptom=early_endings.has_settled_with_validity,
+        other_models=("vectors",),
+        fits_levels=lambda factors: "rule" in factors and stored_parts.may_mention_conduct(factors, "drift"),
+    ),
+    "snowball-streaks": Correction(
+        "sampling",
+        "a voter of Snowball decides for the opinion of its successes in a row",
+        lambda scenario: scenario.rule == "snowball",
+        symptom=lambda runs: bool(runs["agreement"].eq("violated").any()),
+        fits_levels=lambda factors: "snowball" in factors.get("rule", ["snowball"]),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -6,7 +6,8 @@ transactions at the same time, but each shard is smaller, and by chance it can h
 liars can then spend money twice.
 
 A transaction moves money between two random accounts. If they belong to different shards, both shards must process it.
-All shards always have enough transactions to work on.
+Each of them counts it as half a transaction, even if the other shard is unsafe. All shards always have enough
+transactions to work on.
 
 **Emergence.** The number of shards determines the throughput and the risk together.
 **Objectives.** Nodes pursue no goal. Liars break the rules of a shard as soon as it has too many of them.

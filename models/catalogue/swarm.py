@@ -64,7 +64,7 @@ class SwarmScenario(Scenario):
     clearance: float = Field(
         0.0,
         ge=0,
-        description="smallest distance that robots keep from each other; 0: they do not avoid collisions",
+        description="smallest distance that robots keep, traitors too; 0: they do not avoid collisions",
     )
     traitors: int = Field(0, ge=0, description="number of traitors: robots that move differently")
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(

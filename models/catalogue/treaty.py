@@ -73,7 +73,8 @@ class TreatyScenario(MessageScenario, FittedScenario):
     )
     domain: Annotated[Domain, *domains.choice] = domains.option(
         "random(parties=4, reservation=0.4)",
-        "issues of the deal and preferences of the countries; the domain needs one party for each node",
+        "issues of the deal and preferences of the countries; the domain needs one party for each node, and its "
+        "discount is ignored",
     )
     draft: Drafting = Field(
         "passable",
@@ -183,8 +184,8 @@ class Treaty(MessageModel[TreatyScenario]):
         "deal": Column(
             "Int64",
             "1",
-            "number of the ratified draft; missing if no deal or more than one deal was ratified, or if traitors "
-            "invented the deal",
+            "number of the ratified deal among the outcomes of the domain; missing if no deal or more than one deal "
+            "was ratified, or if traitors invented the deal",
         ),
         "deals": Column("int64", "deals", "different deals that honest parties ratified"),
         "ratified": Column("int64", "parties", "honest parties that ratified a deal"),
@@ -221,7 +222,7 @@ class Treaty(MessageModel[TreatyScenario]):
             "bool", "1", "whether the proposer's draft is worth at least as much to the party as no deal"
         ),
         "deal": Column(
-            "float64", "1", "number of the draft that the party ratified; missing if it ratified no draft"
+            "float64", "1", "number of the outcome that the party ratified; missing if it ratified no draft"
         ),
         "time": Column(
             "float64", "rounds", "time of the ratification; missing if the party ratified no deal"
@@ -283,7 +284,7 @@ class Treaty(MessageModel[TreatyScenario]):
 
     @property
     def opinions(self) -> NDArray[np.float64]:
-        """The number of the draft that each party has ratified, (n,); NaN if it has ratified no draft."""
+        """The number of the outcome that each party has ratified, (n,); NaN if it has ratified no draft."""
         by_party = self.simulation.decisions
         drafts = [self._read_deal_number(decisions[0]) if decisions else np.nan for decisions in by_party]
         return np.array(drafts, dtype=np.float64)

@@ -66,11 +66,23 @@ UNAFFECTED |= {
     "record": ("market", GOSSIP | {"reputation": "accusers(q=1)"}),
 }
 
+# endings
+DRIFT = {"rule": "trimmed-mean(f=1)", "network": "complete(n=10)", "traitors": 2, "conduct": "drift"}
+SNOWBALL = {"voters": 100, "traitors": 20, "beta": 3, "k": 5, "alpha": 4}
+AFFECTED |= {"late-drift": ("averaging", DRIFT), "snowball-streaks": ("sampling", SNOWBALL)}
+UNAFFECTED |= {
+    "trimmed-drift": ("averaging", DRIFT | {"rule": "trimmed-mean(f=2)"}),
+    "cut-drift": ("averaging", DRIFT | {"max_steps": 1}),
+    "falling-drift": ("vectors", DRIFT | {"rule": "max", "conduct": "drift(rate=-0.01)"}),
+    "agreeing-snowball": ("sampling", {"voters": 100}),
+    "snowflake": ("sampling", SNOWBALL | {"rule": "snowflake"}),
+}
+
 
 @pytest.fixture(autouse=True)
 def released(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    for subject in ("conducts", "economics"):
+    for subject in ("conducts", "economics", "endings"):
         with tarfile.open(Path(__file__).with_name(f"released_0120_{subject}.tar.xz")) as archive:
             for member in filter(tarfile.TarInfo.isfile, archive):
                 Path(member.name).parent.mkdir(exist_ok=True, parents=True)

@@ -357,7 +357,14 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
         assert "0.12.0" in versions[name]
         newer.add(name)
     negotiations = ["discounted-bluffs", "used-limits", "ring-members", "imitated-rivals"]
-    for name in (*negotiations, "belief-traders", "banned-quotes", "self-bans"):
+    for name in (
+        *negotiations,
+        "belief-traders",
+        "banned-quotes",
+        "self-bans",
+        "late-drift",
+        "snowball-streaks",
+    ):
         assert "0.12.0" in versions[name]
         newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
