@@ -36,9 +36,12 @@ def name_nodes_by_id(network: Network, topology: Topology | None, names: Sequenc
 
 
 def describe_ignored_ids(
-    network: Network, topology: Topology, names: Sequence[str], *, has_random_seats: bool
+    network: Network, topology: Topology, names: Sequence[str], *, has_random_seats: bool, accepts_table: bool
 ) -> list[str]:
-    """Return a warning if the parties and the user's nodes have the same ids, but the seats do not follow them."""
+    """Return a warning if the parties and the user's nodes have the same ids, but the seats do not follow them.
+
+    `accepts_table` says whether a table of the ids as `parties` would seat the parties by id.
+    """
     if not _could_ids_decide(network, topology, names) or _is_file_of_edges(topology):
         return []
     are_in_order = spelled_like(names, network.node_labels) == list(network.node_labels)
@@ -46,10 +49,12 @@ def describe_ignored_ids(
         return []
 
     seats = "random nodes" if has_random_seats else "the nodes in the order in which they are listed"
+    fix = "give the network as a file of edges, or use ids from 1 for both parties and nodes"
+    if accepts_table:
+        fix = f'add a table of the ids such as parties=pd.DataFrame({{"id": range({network.n})}}), {fix}'
     return [
         f"the parties get {seats}, because the ids 0 to {network.n - 1} of a matrix or a Python network may only "
-        "count its nodes; to seat each party at the node with its id, give the network as a file of edges, or use ids "
-        "from 1 for both parties and nodes"
+        f"count its nodes; to seat each party at the node with its id, {fix}"
     ]
 
 

@@ -305,6 +305,38 @@ def test_parties_in_the_order_of_their_ids_need_no_warning(model):
     assert list_linked_people(run, IDS["from-0"]) == set(map(frozenset, LINKS))
 
 
+@pytest.mark.parametrize("model", SEATED_MODELS)
+def test_the_first_advice_seats_the_parties_by_id(model):
+    ids = IDS["from-0"]
+    settings = {"network": pd.DataFrame(LINKS, columns=["source", "target"]), **write_parties(model, ids)}
+    with pytest.warns(SettingWarning) as caught:
+        getattr(models, model)(**settings, rng=1)
+    assert 'its id, add a table of the ids such as parties=pd.DataFrame({"id": range(6)}),' in str(
+        caught[0].message
+    )
+
+    seated = getattr(models, model)(**settings, parties=pd.DataFrame({"id": range(6)}), rng=1)
+    assert list_linked_people(seated, ids) == set(map(frozenset, LINKS))
+
+
+def test_a_market_with_roles_gets_no_advice_that_it_would_refuse():
+    graph = nx.wheel_graph(6)
+    nx.set_node_attributes(graph, dict(enumerate(SIDES)), "side")
+    with pytest.warns(SettingWarning, match="its id, give the network as a file of edges"):
+        models.Market(network=graph, roles="side", **write_parties("Market", IDS["from-0"]), rng=1)
+
+
+def test_a_sweep_warns_once_of_ids_from_zero_even_if_a_network_has_two_sides():
+    networks = [
+        pd.DataFrame(links, columns=["source", "target"]) for links in (LINKS, list(nx.path_graph(6).edges))
+    ]
+    with pytest.warns(SettingWarning, match="parties=") as caught:
+        accord.sweep(
+            "market", network=networks, **write_parties("Market", IDS["from-0"]), periods=1, replicates=2
+        )
+    assert len(caught) == 1
+
+
 def test_the_advice_on_random_sides_suits_named_traders():
     with pytest.warns(SettingWarning, match="a file of edges with the names of the traders"):
         build_model("Market", IDS["letters"], nx.path_graph(6))
