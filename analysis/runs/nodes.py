@@ -4,7 +4,6 @@ A sweep does not store its networks, so they are built again from the settings a
 come from the record instead, because some conducts corrupt parties during a run.
 """
 
-import shlex
 from collections.abc import Iterator, Sequence
 
 import numpy as np
@@ -28,12 +27,13 @@ from ...models.deals.party_gains import drop_rounding_errors
 from ...models.networks.built import build
 from ...models.networks.everybody import Everybody
 from ...models.networks.network import Network
-from ...models.records import Detail, choose_unused_column_names
+from ...models.records import choose_unused_column_names
 from ...models.scenario import Scenario
 from ...models.seeds import Purpose
 from ...models.society.run import SocietyRun
 from ...models.society.scenario import SocietyScenario
 from .frames import select_last_steps
+from .recorded_traitors import RecordedTraitors, has_recorded_parties
 
 __all__ = ["build_nodes_frame", "has_nodes_table"]
 
@@ -68,7 +68,7 @@ def build_nodes_frame(result: Result) -> pd.DataFrame:
 
     nodes = pd.concat(frames, ignore_index=True)
     roles = nodes.pop("role")
-    if not {Detail.PARTIES, Detail.TRAJECTORIES}.isdisjoint(result.manifest["identity"]["record"]):
+    if has_recorded_parties(result):
         nodes = _join_last_values(nodes, result)
 
     # a reporter keeps its name
@@ -84,8 +84,7 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
     folder = result._require_folder()
     runs = result.runs.reindex(columns=["run", "replicate", "traitor_nodes", "edges"])
     runs = runs.dropna(subset="traitor_nodes")
-    # the first versions recorded node ids even if the nodes had names
-    records_names = "names" in result.columns["runs"]["traitor_nodes"].meaning
+    recorded_traitors = RecordedTraitors(result)
 
     compared: set[str] = set()
     has_warned = False
@@ -107,7 +106,7 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
                     "sweep in another folder"
                 )
 
-            is_traitor = _mark_traitors(traitors, labels, records_names=records_names)
+            is_traitor = recorded_traitors.mark_nodes(run, traitors, labels)
             role_cells: list[str | None] = [*roles] if roles else [None] * network.n
             yield pd.DataFrame(
                 {
@@ -152,15 +151,6 @@ def _rebuild_network(
     if isinstance(model, Negotiation) and model.seating.roles is not None:
         return model.network, labels, model.node_roles
     return model.network, labels, ()
-
-
-def _mark_traitors(recorded: str, labels: Sequence[str], *, records_names: bool) -> NDArray[np.bool_]:
-    """Return whether a cell of `traitor_nodes` lists each node. The cell can also list clients, which have no node."""
-    listed = set(shlex.split(recorded))
-    are_names = records_names and listed <= set(labels)
-    if not are_names and all(word.isdecimal() for word in listed):
-        return np.isin(np.arange(len(labels)), [int(word) for word in listed])
-    return np.array([label in listed for label in labels])
 
 
 def _measure_distances(network: Network, is_traitor: NDArray[np.bool_]) -> NDArray[np.float64]:

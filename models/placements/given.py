@@ -31,6 +31,8 @@ class Given(Placement):
     """The nodes of a list."""
 
     is_fixed: ClassVar[bool] = True
+    _ids: ClassVar[tuple[int, ...] | None] = None
+    """`at` gives an object its own value, which replaces `nodes`, if one of the ids would be read as a label."""
 
     nodes: tuple[int | str, ...] = Field(
         description="node ids or labels; the traitors get the first nodes of this list"
@@ -40,9 +42,20 @@ class Given(Placement):
     def at(cls, ids: Iterable[int], network: Network) -> Self:
         """Return the placement on the nodes with the given ids.
 
-        If the network has labels, the placement uses them, because an id could also be the label of another node.
+        If the network has labels, the placement uses them, because an id could also be the label of another node. But
+        a label stands for the first node that has it, so its namesakes keep their ids.
         """
-        return cls(nodes=tuple(ids if network.labels is None else (network.labels[node] for node in ids)))
+        ids = tuple(ids)
+        labels = network.labels
+        if labels is None:
+            return cls(nodes=ids)
+
+        first_ids = index_labels(labels)
+        namesakes = {node for node in ids if first_ids[labels[node]] != node}
+        placement = cls(nodes=tuple(node if node in namesakes else labels[node] for node in ids))
+        if any(str(node) in first_ids for node in namesakes):
+            vars(placement)["_ids"] = ids
+        return placement
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return the first nodes of the list."""
@@ -51,6 +64,9 @@ class Given(Placement):
                 f"traitors={traitors}, but placement {self} has only {len(self.nodes)} nodes; add nodes, or use fewer "
                 "traitors"
             )
+        if self._ids is not None:
+            return np.array(self._ids[:traitors], dtype=np.intp).reshape(1, traitors)
+
         has_names = network.labels is not None or any(isinstance(node, str) for node in self.nodes)
         ids = index_labels(network.node_labels) if traitors and has_names else {}
         noun = f"node of {network.name}"

@@ -23,6 +23,12 @@ def test_ids_are_told_apart_from_labels_that_are_numbers() -> None:
         assert Given.at([2, 0], network).candidates(network, 2, RNG).tolist() == [[2, 0]]
 
 
+@pytest.mark.parametrize("labels", [("lee", "bob", "lee", "lee"), ("2", "3", "2", "3")])
+def test_namesakes_keep_their_positions(labels: tuple[str, ...]) -> None:
+    network = Network.from_edges(4, [0, 1, 2], [1, 2, 3], labels=labels, name="namesakes")
+    assert Given.at([3, 0, 2], network).candidates(network, 3, RNG).tolist() == [[3, 0, 2]]
+
+
 @pytest.mark.parametrize(
     ("nodes", "traitors", "message"),
     [
