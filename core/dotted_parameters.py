@@ -1,5 +1,6 @@
 """Dotted parameters: a name such as ``network.n`` sets one parameter of a part of a scenario."""
 
+import re
 from collections.abc import Mapping
 from os import PathLike
 from typing import Any
@@ -22,6 +23,8 @@ from .settings_objects import replace_entries
 from .text_form import parse_text_form, text_to_value
 
 __all__ = ["get_default_or_none", "holds_user_settings", "merge_dotted_parameters"]
+
+_STORED_LABEL = re.compile(r"given\(.*#[0-9a-f]{8}", re.DOTALL)  # as in given(table#1a2b3c4d)
 
 
 def merge_dotted_parameters(
@@ -97,13 +100,17 @@ def _find_network_that_converts_n(fields: Mapping[str, FieldInfo], parameters: M
 
 
 def _wrap_user_data_in_reader(field: FieldInfo, chosen: Any) -> Any:
-    """Return the part that reads a path or an object of the user, such as a data frame. Other choices do not change."""
+    """Return the part that reads a path, an object such as a data frame, or the label of a stored object.
+
+    Other choices do not change.
+    """
+    is_label = isinstance(chosen, str) and _STORED_LABEL.match(chosen) is not None
     is_path = isinstance(chosen, str) and _is_data_path(chosen)
     is_object = not isinstance(chosen, str | Mapping | Parameters | None)
     if is_object and not isinstance(chosen, PathLike) and {"given", "ring"} <= set(list_entry_names(field)):
         # parameters such as network.weight say how the object becomes a network, so it is not converted yet
         return {"name": "given", "network": chosen}
-    return _resolve_choice_in_catalogue(field, chosen) if is_path or is_object else chosen
+    return _resolve_choice_in_catalogue(field, chosen) if is_path or is_label or is_object else chosen
 
 
 def _is_data_path(text: str) -> bool:

@@ -11,6 +11,7 @@ from typing import Any, Literal, NamedTuple
 
 import pandas as pd
 
+from ...agents.opinions.resilient import ResilientRule
 from ...core.errors import InputError
 from ...core.typed_text import format_as_typed
 from ...experiments.user_code.file_paths import without_folders
@@ -27,7 +28,9 @@ from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.fault_thresholds import describe_fault_threshold
 from ..runs.frames import number_groups
+from ..runs.object_texts import merge_object_texts
 from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.stored_fields import read_field_values
 from ..runs.stored_scenarios import read_partial_scenario
 from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
 from .escaping import format_code
@@ -50,7 +53,10 @@ class _Points(NamedTuple):
     scenarios: Mapping[Hashable, Scenario]
     """All parameters of the model. Invalid points are missing, and a large sweep has only a sample."""
     unknown: Mapping[Hashable, list[str]]
-    """The parameters that name a user's class that is not loaded. The scenario has defaults in their place."""
+    """The parameters that name a user's class that is not loaded. The scenario has defaults in their place.
+
+    A point that cannot be rebuilt at all has an entry here too.
+    """
     first_run: Mapping[Any, Any]
     """The cells of the first run, which also have the names of such classes."""
 
@@ -66,7 +72,7 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
 
     points = _rebuild_points(model, runs)
     choices = _list_assumed_choices(model, points, "brief" if brief else "full")
-    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
+    sentences = _write_assumptions(model, points, choices)
     sentences += describe_dependent_defaults(
         points.scenarios, points.levels, points.unknown, model.reported_assumptions
     )
@@ -82,18 +88,21 @@ def state_assumptions_for_paper(runs: pd.DataFrame, manifest: Mapping[str, Any])
     typed_runs = runs
     if typed := find_typed_networks(manifest):
         typed_runs = runs.assign(network=runs["network"].map(lambda label: typed.get(label, label)))
-    choices = _list_assumed_choices(model, _rebuild_points(model, typed_runs), "paper")
+    points = _rebuild_points(model, typed_runs)
+    choices = _list_assumed_choices(model, points, "paper")
     if clause := describe_fault_threshold(model, runs):
         choices.append(clause)
-    return [f"Assumptions: {', '.join(choices)}."] if choices else []
+    return _write_assumptions(model, points, choices)
 
 
 def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> bool:
-    """Return whether the number of traitors decides `f` or `rule.f` in the runs of one setting."""
+    """Return whether the number of traitors decides `f` or `rule.f` in the runs of one setting.
+
+    If the setting cannot be rebuilt, every threshold that the user has not fixed counts as following the traitors.
+    """
     scenarios = list(_rebuild_points(model, runs).scenarios.values())
-    if not scenarios:  # the default protocol does not always fit in the place of a user's class
-        has_number = "f" in runs.columns and runs["f"].notna().all()
-        return "f" in model.Scenario.model_fields and not has_number
+    if not scenarios:
+        return _has_unset_threshold(model, runs)
 
     with suppress(InputError):  # the sweep may have only one number of traitors
         scenarios.append(scenarios[0].but(traitors=0))
@@ -101,6 +110,30 @@ def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> b
         fingerprint_fault_thresholds(model.reported_assumptions, scenario) for scenario in scenarios
     }
     return len(thresholds) > 1
+
+
+def _has_unset_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> bool:
+    """Return whether the model or its rule has a parameter `f` for which the cells of the runs give no number."""
+    if "f" in model.Scenario.model_fields:
+        return "f" not in runs.columns or bool(pd.to_numeric(runs["f"], errors="coerce").isna().any())
+    rules = read_field_values(merge_object_texts(runs, ["rule"]), "rule")
+    return any(isinstance(rule, ResilientRule) and rule.f is None for rule in rules)
+
+
+def _write_assumptions(model: type[AgreementModel], points: _Points, choices: list[str]) -> list[str]:
+    """Return the sentence that lists the choices, and say if some points could not be rebuilt to find theirs."""
+    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
+    are_all_rebuilt = points.scenarios.keys() == points.unknown.keys()
+    if are_all_rebuilt or not _list_declared_choices(model):
+        return sentences
+    if not sentences:
+        return ["Assumptions: unknown, because a setting cannot be rebuilt from the results."]
+    return [*sentences, "The assumptions are unknown where a setting cannot be rebuilt from the results."]
+
+
+def _list_declared_choices(model: type[AgreementModel]) -> list[str]:
+    """Return the parameters that the model has, and declares as worth stating."""
+    return [name for name in model.reported_assumptions.list_choices() if name in model.Scenario.model_fields]
 
 
 def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:
@@ -133,9 +166,8 @@ def _list_assumed_choices(model: type[AgreementModel], points: _Points, form: _F
     left_out = varied | unknown
 
     declared = model.reported_assumptions
-    names = [name for name in declared.list_choices() if name in model.Scenario.model_fields]
     choices: list[str] = []
-    for name in names:
+    for name in _list_declared_choices(model):
         has_only_varied_parameters = name in varied and name not in points.levels.columns
         if name not in left_out:
             choices += _describe_choice(declared, name, points, form)

@@ -16,9 +16,11 @@ from pydantic.fields import FieldInfo
 
 from ...core.errors import InputError
 from ...core.parameters import Parameters
+from ...core.text_form import written
 from ...experiments.designs.factors import build_part
 from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
+from ...models.networks.topologies.given import Given
 from .setting_columns import Row, find_design_points, find_model_class, get_field_name, list_settings
 from .stored_fields import find_stored_files, read_field
 from .stored_levels import build_from_cells
@@ -85,7 +87,7 @@ def _merge_text(model_class: type[AgreementModel], field: str, row: Row) -> Any:
         merged = build_from_cells(build_object, row, columns)
     except InputError:
         return row.get(field)
-    return _match_paths_to_row(str(merged), row, files)
+    return _match_paths_to_row(_format_object(merged, row), row, files)
 
 
 def value_to_cell(info: FieldInfo, field: str, value: Any, row: Row) -> Any:
@@ -94,7 +96,25 @@ def value_to_cell(info: FieldInfo, field: str, value: Any, row: Row) -> Any:
         return value
     if isinstance(row.get(field), str) and read_field(info, field, row) == value:
         return row[field]
-    return _match_paths_to_row(str(value), row, find_stored_files(row))
+    return _match_paths_to_row(_format_object(value, row), row, find_stored_files(row))
+
+
+def _format_object(value: Parameters, row: Row) -> str:
+    """Return a text that gives the same object again, even together with the row's columns such as "network.reverse".
+
+    The usual label of a graph from Python identifies its links after a change of directions, so the column would
+    reverse them a second time. Such a graph keeps its original label, followed by the change.
+    """
+    if not isinstance(value, Given):
+        return str(value)
+    swept = [name for name in ("reverse", "undirected") if f"network.{name}" in row]
+    changes = [name for name in swept if getattr(value, name)]
+    if not changes:
+        return str(value)
+
+    original_label = str(value.but(reverse=False, undirected=None))
+    settings = ", ".join(f"{name}={written(getattr(value, name))}" for name in changes)
+    return f"{original_label.removesuffix(')')}, {settings})"
 
 
 def _match_paths_to_row(text: str, row: Row, files: StoredFiles) -> str:

@@ -330,6 +330,7 @@ def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Opti
             Store(folder, plan, options.study, retry, options.overwrite, limit) as store,
         ):
             _store_networks(folder / NETWORKS, plan)
+            store.record_choices()
             store.add_answers(test_answers, job.answers)
 
             missing = int((plan.layout.wanted & ~store.done).sum())

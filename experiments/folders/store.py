@@ -140,7 +140,6 @@ class Store:
                 self._record_fingerprints()
                 self._write_manifest_and_copies()
             with self._writing():
-                self._record_choices()
                 self._open_journal()
         except BaseException:
             self._lock.release()
@@ -339,8 +338,8 @@ class Store:
         if self.plan.points.builders and not self.done[self._layout.wanted].all():
             self._session[FINGERPRINTS] = take_fingerprints(self.plan, self._time_limit)
 
-    def _record_choices(self) -> None:
-        """Store the assumptions of a user's model for readers without its class. This can read the copies of files."""
+    def record_choices(self) -> None:
+        """Store the assumptions of a user's model for readers without its class. This reads the stored inputs."""
         if ":" not in self._layout.model:
             return
         choices = {}
@@ -348,7 +347,8 @@ class Store:
             choices = serialise_choices(self.folder, self._layout)
         if choices != self._manifest.get("choices", {}):
             self._manifest["choices"] = choices
-            write_manifest(self.folder, self._manifest)
+            with self._writing():
+                write_manifest(self.folder, self._manifest)
 
     def _write_manifest_and_copies(self) -> None:
         """Write the manifest with the origins of the user's code, and then copies of the user's files and code."""

@@ -1,0 +1,76 @@
+"""Settings that were made in Python keep their assumptions, or the report says that these are unknown."""
+
+import networkx as nx
+import pandas as pd
+import pytest
+from accord import models, sweep
+from accord.analysis.reports.assumptions import describe_assumptions, does_f_follow_traitors
+
+PEOPLE = pd.DataFrame({"name": list("ABCD"), "x": [0.1, None, 0.5, 0.9]})
+UNKNOWN = "Assumptions: unknown, because a setting cannot be rebuilt from the results."
+
+
+class OwnAveraging(models.Averaging):
+    pass
+
+
+def draw_complete(seed):
+    return nx.complete_graph(7)
+
+
+def sweep_people(table, model="averaging"):
+    factors = {"parties.missing": "drop", "initial": "attribute(name=x)"}
+    return sweep(model, factors, parties=table, replicates=2, seed=1)
+
+
+def test_a_data_frame_with_a_dotted_setting_has_the_assumptions_of_a_file(tmp_path):
+    PEOPLE.to_csv(tmp_path / "people.csv", index=False)
+    from_frame = sweep_people(PEOPLE)
+    expected = describe_assumptions(sweep_people(tmp_path / "people.csv").runs)
+    assert describe_assumptions(from_frame.runs) == expected
+    assert "Assumptions: rule=linear" in str(from_frame.summary())
+    assert r"Assumptions: \texttt{rule=linear}" in from_frame.latex()
+
+
+def test_the_folder_of_an_own_model_stores_the_assumptions_of_a_graph():
+    result = sweep(OwnAveraging, network=nx.lollipop_graph(4, 7), max_steps=2)
+    assert "11 nodes and 13 links" in result.manifest["choices"]["full"][0]
+
+
+def test_a_function_makes_the_assumptions_unknown():
+    result = sweep("averaging", network=draw_complete, replicates=2, seed=1)
+    assert UNKNOWN in str(result.summary())
+    assert UNKNOWN in result.latex()
+
+
+def test_the_assumptions_of_the_other_settings_remain():
+    result = sweep("averaging", network=[draw_complete, "ring"], max_steps=2)
+    assert describe_assumptions(result.runs) == [
+        "Assumptions: `rule=linear`.",
+        "The assumptions are unknown where a setting cannot be rebuilt from the results.",
+    ]
+
+
+def test_tolerance_calls_a_number_safe_only_if_f_does_not_follow_the_traitors():
+    factors = {"rule": ["w-msr", "w-msr(f=1)"], "traitors": range(3), "conduct": "extreme", "max_steps": 30}
+    limits = sweep("averaging", factors, network=draw_complete, replicates=1, seed=1).tolerance()
+    assert limits["safe"].tolist() == [pd.NA, 1]
+    assert UNKNOWN in str(limits)
+
+
+@pytest.mark.parametrize(
+    ("model", "cells", "follows"),
+    [
+        (models.Averaging, {}, False),
+        (models.Averaging, {"rule": "trimmed-mean"}, True),
+        (models.Averaging, {"rule": "w-msr", "rule.f": 2}, False),
+        (models.Averaging, {"rule": "w-msr", "rule.f": None}, True),
+        (models.Generals, {}, True),
+        (models.Generals, {"f": 1}, False),
+        (models.Servers, {"f": "traitors"}, True),
+    ],
+)
+def test_without_a_scenario_the_cells_show_whether_f_is_fixed(model, cells, follows):
+    name = model.__name__.lower()
+    runs = pd.DataFrame({"model": name, "network": "function(lambda)", "traitors": [0, 1], **cells})
+    assert does_f_follow_traitors(model, runs) is follows
