@@ -25,6 +25,7 @@ from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, read_seed_of_row
+from .python_networks import warn_of_replaced_graphs, warn_of_uncertain_attributes
 from .setting_columns import Row, find_design_points, list_settings
 from .stored_levels import warn_of_lost_types
 from .stored_scenarios import read_scenario, sample_scenarios
@@ -53,7 +54,9 @@ def rebuild_model(row: Row, record: Iterable[str] = ()) -> AgreementModel:
         scenario. Also if a file has changed, and the results folder has no copy.
     """
     model_class = _require_model_class(row)
-    return _start_model(model_class, read_scenario(model_class, row), read_seed_of_row(row), record, row)
+    scenario = read_scenario(model_class, row)
+    warn_of_uncertain_attributes(row)
+    return _start_model(model_class, scenario, read_seed_of_row(row), record, row)
 
 
 @contextmanager
@@ -86,6 +89,8 @@ def rebuild_models(
     call_id = identify_call()
     with enter_call(call_id):
         scenarios = [read_scenario(model_class, row) for row in points.rows]
+    for row in points.rows:
+        warn_of_uncertain_attributes(row)
     seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
 
     for point, seed in zip(points.point_of_run, map(read_seed_of_row, seed_rows), strict=True):
@@ -98,7 +103,8 @@ def rebuild_models(
 
 
 def warn_of_changed_parts(result: Result) -> None:
-    """Warn, once in each call, if the user's parts that the rows name no longer build what the runs had."""
+    """Warn if the user's parts or graphs that the rows name no longer build what the runs had."""
+    warn_of_replaced_graphs(result)
     if has_fingerprints(result.manifest):
         whole = result if result._whole is None else result._whole
         cache_on_part(whole, "comparison", lambda: _compare_builders(whole), has_user_code=True)

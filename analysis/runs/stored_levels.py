@@ -18,6 +18,7 @@ from ...experiments.designs.level_forms import level_to_label, list_possible_lev
 from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import read_manifest_and_layout
 from ...experiments.folders.restored_levels import list_ambiguous_factors, restore_typed_level
+from .python_networks import prefer_own_networks
 
 __all__ = ["build_from_cells", "list_cell_levels", "warn_of_lost_types"]
 
@@ -29,11 +30,13 @@ _MAX_READINGS = 64  # largest number of ways to read a row
 def list_cell_levels(row: Mapping[Any, Any], column: str) -> list[Any]:
     """Return the levels for which a cell can stand, the most likely one first.
 
-    If the row names its results folder, the manifest says how the level was typed.
+    If the row names its results folder, the manifest says how the level was typed. A network that was made in Python
+    remains a text, and the caller must build it before reading the next row.
 
     >>> list_cell_levels({"deadline": "None"}, "deadline")
     [None, 'None']
     """
+    prefer_own_networks(row, column)
     return _read_typed_levels(row, column, lambda _: None) or list_possible_levels_of_cell(row[column])
 
 

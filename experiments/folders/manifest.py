@@ -24,7 +24,7 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
-from ...models.networks.stored import search_in
+from ...models.networks.stored import has_node_attributes, search_in
 from ...models.records import Column
 from ..designs.design import Design
 from ..designs.level_forms import has_doubtful_texts
@@ -264,12 +264,14 @@ def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
 def _do_rows_need_folder(folder: Path, manifest: Mapping[str, Any]) -> bool:
     """Return whether the cells of a run's row are not enough to rebuild it, so that the row must name its folder.
 
-    This is so if the runs read files of the user, or if the text in a cell does not determine its level.
+    This is so if the runs read files of the user, or if the text in a cell does not determine its level. For example,
+    the label of a graph identifies its links, but not the attributes of its nodes.
     """
     return bool(
         get_stored_files(folder, manifest).checksums
         or has_doubtful_texts(manifest["identity"]["factors"])
         or list_ambiguous_factors(manifest)
+        or has_node_attributes(folder.absolute() / NETWORKS)
     )
 
 

@@ -15,11 +15,12 @@ from typing import Any, Self
 import numpy as np
 
 from ...core.errors import InputError
+from ...models.networks.stored import search_in
 from ..maintenance.growing import keeps_run_numbers
 from .file_names import MANIFEST
 from .kept_path import KeptPath
 from .layout import Growth, Layout
-from .manifest import read_manifest_and_layout
+from .manifest import NETWORKS, read_manifest_and_layout
 from .sessions import has_same_first_session
 
 __all__ = ["OpenFolder", "PickledState"]
@@ -87,6 +88,9 @@ class OpenFolder:
         if not (folder / MANIFEST).exists():
             raise InputError(f"the results in {folder.absolute()} have been moved or deleted; {remedy}")
 
+        search_in(
+            folder.absolute() / NETWORKS
+        )  # another folder can have the same links with other attributes
         written = (folder / MANIFEST).stat().st_mtime_ns
         if written != self._written:
             manifest, layout = read_manifest_and_layout(folder)

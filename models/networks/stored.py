@@ -2,12 +2,13 @@
 
 The text form of such a network has its name and the beginning of its digest, such as ``given(trade#95074eb2)``. The
 digest leads to the file, which scipy can also read as an adjacency matrix. accord searches all folders that this
-process has opened. It begins with the latest, because the digest does not cover the attributes of nodes, which can
-differ between folders. Networks that follow from other parameters, such as the links of a trust matrix, have no file.
-The process keeps the latest ones.
+process has opened. The digest does not cover the attributes of nodes, which can differ between folders, so the reader
+of a run first puts the right folder at the front. Networks that follow from other parameters, such as the links of a
+trust matrix, have no file. The process keeps the latest ones.
 """
 
 import json
+import re
 import zlib
 from collections.abc import Iterable
 from dataclasses import replace
@@ -26,12 +27,22 @@ from .formats.matrix import matrix_in
 from .network import Network
 from .roster import Roster
 
-__all__ = ["find", "is_network_file_intact", "remember_network", "search_in", "serialise_networks"]
+__all__ = [
+    "find",
+    "has_node_attributes",
+    "is_network_file_intact",
+    "list_digest_prefixes",
+    "prefer_copies_without_attributes",
+    "remember_network",
+    "search_in",
+    "serialise_networks",
+]
 
 _DETAILS: Final = "details"  # the array with everything that is not in the matrix, as JSON
 _folders: list[Path] = []  # the folders that `find` searches, the latest first
 _kept: dict[str, Network] = {}  # the networks without files, by their digests, the oldest first
 _MAX_REMEMBERED: Final = 100
+_GIVEN_LABEL: Final = re.compile(r"\bgiven\(.*?#([0-9a-f]{8})", re.DOTALL)
 
 
 def serialise_networks(networks: Iterable[Network]) -> dict[str, bytes]:
@@ -43,6 +54,28 @@ def search_in(folder: Path) -> None:
     """Let `find` search a folder before all others."""
     if folder.is_dir():
         _folders[:] = [folder, *(other for other in _folders if other != folder)]
+
+
+def prefer_copies_without_attributes(digest_prefix: str) -> None:
+    """Let `find` begin with a folder in which a network has no attributes of nodes, if there is such a folder."""
+    for folder in _folders:
+        if any(not _stores_node_attributes(file) for file in folder.glob(f"{digest_prefix}*.npz")):
+            search_in(folder)
+            return
+
+
+def list_digest_prefixes(text: str) -> list[str]:
+    """Return the beginnings of the digests of the given networks that a text names.
+
+    >>> list_digest_prefixes("shuffled(of=given(trade#95074eb2))"), list_digest_prefixes("given(nodes=[3])")
+    (['95074eb2'], [])
+    """
+    return _GIVEN_LABEL.findall(text)
+
+
+def has_node_attributes(folder: Path) -> bool:
+    """Return whether the nodes of some network in a folder have attributes, including positions."""
+    return any(map(_stores_node_attributes, folder.glob("*.npz")))
 
 
 def remember_network(network: Network) -> Network:
@@ -79,6 +112,22 @@ def find(text: str) -> Network | None:
 def is_network_file_intact(file: Path) -> bool:
     """Return whether a file contains the network that its name says."""
     return _read(file, file.stem) is not None
+
+
+def _stores_node_attributes(file: Path) -> bool:
+    """Return whether a file has attributes or positions that its digest does not cover. A table's digest covers all."""
+    try:
+        return _read_cached_presence(file, file.stat().st_mtime_ns)
+    except OSError:
+        return False
+
+
+@lru_cache(maxsize=4096)  # a manifest is read many times, and its sweep can have many networks
+def _read_cached_presence(file: Path, _modified: int) -> bool:
+    network = _read(file, file.stem)
+    if network is None or isinstance(network, Roster):
+        return False
+    return bool(network.attributes) or network.positions is not None
 
 
 def _serialise_network(network: Network) -> bytes:

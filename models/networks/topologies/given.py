@@ -92,6 +92,11 @@ def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
         network = find(value)  # searches the stored networks
         if network is not None:
             return network
+        if ") (#" in value:  # a checksum follows the labels of different levels that print alike
+            raise InputError(
+                "the sweep has graphs that differ only in the attributes of their nodes, and its folder stores only "
+                "one of them; make one sweep for each graph"
+            )
         raise InputError(
             f"the network {value:.80} was made in Python, and no open folder of results has a copy; open "
             "the folder, or pass the graph itself"
