@@ -86,7 +86,7 @@ def attack(
     folder = out or Path("results") / file_name(name)
     found = attack_(
         model,
-        with_own_parts(levels_of(settings, more) or {}),
+        with_own_parts(levels_of(settings, more, is_search=True) or {}),
         response,
         smallest=smallest,
         budget=budget,
@@ -130,7 +130,7 @@ def incentives(
     from accord.analysis.questions.incentives_report import write_incentives
 
     folder = out or Path("results") / file_name(f"incentives-{model.rpartition(':')[2].lower()}")
-    factors = with_own_parts(levels_of(settings, more) or {})
+    factors = with_own_parts(levels_of(settings, more, is_search=True) or {})
     sizes: dict[str, Any] = {"budget": budget, "replicates": replicates, "checks": checks, "seed": seed or 0}
     found = search(
         model, factors, **sizes, workers=workers, out=folder, overwrite=overwrite, time_limit=time_limit

@@ -45,6 +45,8 @@ __all__ = [
     "with_own_parts",
 ]
 
+_RANGE_WITHOUT_STEP = re.compile(r"-?\d+(\.\d+)?\.\.-?\d+(\.\d+)?")
+
 
 # A factor is a parameter of a model, and its levels are the values that the user gives it. In the functions below,
 # `settings` has the values of --set, and `more` has the settings that were written without it.
@@ -201,11 +203,11 @@ Model = Annotated[
 
 
 def levels_of(
-    settings: list[str] | None, more: list[str] | None, design: Any = None
+    settings: list[str] | None, more: list[str] | None, design: Any = None, *, is_search: bool = False
 ) -> dict[str, Any] | None:
     """Return the levels of each factor that the user set; None if there are none.
 
-    If the design is a sample, ranges such as "0.1..0.9" stay texts.
+    In a sample or a search, ranges such as "0.1..0.9" stay texts.
     """
     from accord.commands.commas import check_commas
     from accord.experiments.designs.levels import read_levels
@@ -221,7 +223,8 @@ def levels_of(
             )
         if factor in levels:
             raise InputError(f"{factor} is set twice; write all its levels in one setting")
-        if read_range is not None and read_range(factor, text):
+        is_searched_range = is_search and _RANGE_WITHOUT_STEP.fullmatch(text)
+        if is_searched_range or (read_range is not None and read_range(factor, text)):
             levels[factor] = text
             continue
         levels[factor] = list(read_levels(text, factor))

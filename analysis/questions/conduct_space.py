@@ -9,7 +9,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import reduce
-from math import ceil, floor
+from math import ceil, floor, log10
 from operator import add
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, Self, Union, get_args, get_origin
@@ -144,8 +144,8 @@ class _SingleSpace:
     def read(cls, level: Any) -> Self:
         """Return the space of a conduct or of its text form."""
         if isinstance(level, Conduct):
-            changed = {name: getattr(level, name) for name in list_changed_parameters(level)}
-            return cls(type(level), changed, {}, {})
+            given = list_changed_parameters(level) | level.model_fields_set
+            return cls(type(level), {name: getattr(level, name) for name in given}, {}, {})
 
         name, positional, arguments = parse_text_form(level)
         # `OWN` has the classes from the user's own files, and `conducts` is the catalogue of accord.
@@ -162,13 +162,18 @@ class _SingleSpace:
         return cls(conduct_class, fixed, ranges, {})
 
     def with_range(self, field: str, text: str) -> Self:
-        """Return the space in which a parameter has a range, if the conduct has this parameter."""
+        """Return the space in which a parameter has a range, if the conduct has this parameter.
+
+        The range replaces a fixed value only if this is the default.
+        """
         if field not in self.conduct_class.model_fields:
             return self
-        if field in self.fixed or field in self.ranges:
+        is_changed = field in self.fixed and field in list_changed_parameters(self.build_conduct())
+        if is_changed or field in self.ranges:
             raise InputError(f"conduct.{field} is given twice; give it once")
         ends: Any = _parse_range(self.conduct_class, field, text, self.fixed)
-        return replace(self, ranges={**self.ranges, field: ends})
+        fixed = {name: value for name, value in self.fixed.items() if name != field}
+        return replace(self, fixed=fixed, ranges={**self.ranges, field: ends})
 
     def with_options(self, options: Options) -> Self:
         """Return the space in which the listed values are those that `options` has for this conduct."""
@@ -317,8 +322,21 @@ def _suggest_value(
     low, high = _find_searched_range(info) if limits is None else limits
     if float not in forms:
         return trial.suggest_int(name, ceil(low), floor(high))
-    # Three significant digits are enough, and easier to read.
-    return float(f"{trial.suggest_float(name, low, high):.3g}")
+    return _round_within_range(trial.suggest_float(name, low, high), low, high)
+
+
+def _round_within_range(value: float, low: float, high: float) -> float:
+    """Return a value with three significant digits, which are easy to read, or with more if its range is narrow.
+
+    >>> _round_within_range(0.12345, 0, 1), _round_within_range(1004.321, 1001, 1009)
+    (0.123, 1004.32)
+    """
+    digits = 3
+    is_narrow = 0 < high - low < abs(value) / 20  # three digits could leave fewer than five values
+    if is_narrow:
+        digits += ceil(log10(abs(value) / (high - low)))
+    rounded = float(f"{value:.{digits}g}")
+    return min(max(rounded, low), high)
 
 
 def _can_be_inner(candidate: type[Conduct], owner: type[Conduct]) -> bool:

@@ -13,10 +13,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import conducts
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import get_name_for_errors
 from ...core.standard_attacks import explain_misplaced_byzantine
 from ...experiments.designs.attack_levels import has_byzantine_level
+from ...experiments.designs.design import Design
+from ...experiments.designs.doubtful_ranges import describe_range_of_two_values
 from ...experiments.designs.level_forms import levels_to_labels
 from ...experiments.designs.levels import expand_levels
 from ...experiments.user_code.own_parts import import_classes_and_rename_levels
@@ -64,6 +67,8 @@ class Strategies:
         The nodes that they can choose, in the order of their degrees; empty if they choose no nodes.
     network
         The network of these nodes.
+    cautions
+        The cautions about ranges of which only the ends are tried.
     """
 
     model: type[AgreementModel]
@@ -72,6 +77,7 @@ class Strategies:
     levels: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     nodes: NDArray[np.intp] = field(default_factory=lambda: np.empty(0, dtype=np.intp))
     network: Network | None = None
+    cautions: Sequence[Caution] = ()
 
     @classmethod
     def of(cls, model: type[AgreementModel], factors: Mapping[str, Any]) -> Self:
@@ -107,6 +113,7 @@ class Strategies:
             for factor, levels in factors.items()
             if factor not in continuous
         }
+        listed = Design(dict(levels_by_factor))
 
         # The user gives either the number of traitors or their share of the parties.
         has_share = SHARE in levels_by_factor and has_traitor_share(model.Scenario)
@@ -137,20 +144,24 @@ class Strategies:
         ):  # with a share and a number, the model refuses any strategy that would change the number
             settings["traitors"] = scenario.traitors
 
+        cautions: list[Caution] = []
+        for factor in listed.levels:
+            cautions += describe_range_of_two_values(model, listed, factor, factors[factor])
+
         if "placement" not in fields or "placement" in levels_by_factor:
-            return cls(model, settings, candidates, choices)
+            return cls(model, settings, candidates, choices, cautions=cautions)
 
         # If a scenario has a `topology`, this is its `network` with the changes that a table of parties makes.
         topology = getattr(scenario, "topology", getattr(scenario, "network", None))
         if topology is not None and not topology.is_random:
             network = build(topology, np.random.default_rng(0), changing=True)
             nodes = np.argsort(-network.out_degrees, kind="stable")
-            return cls(model, settings, candidates, choices, nodes, network)
+            return cls(model, settings, candidates, choices, nodes, network, cautions)
 
         choices["placement"] = {name: name for name in _list_placements(topology, scenario.traitors)}
         if scenario.has_witnesses:
             choices["placement"][_WITNESSES] = _WITNESSES
-        return cls(model, settings, candidates, choices)
+        return cls(model, settings, candidates, choices, cautions=cautions)
 
     @property
     def traitors(self) -> int:

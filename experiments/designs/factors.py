@@ -232,6 +232,31 @@ def find_field_of_factor(model: type[AgreementModel], design: Design, factor: st
     return declared
 
 
+def takes_only_integers(field: FieldInfo | None) -> bool | None:
+    """Return whether a field takes whole numbers, but no others; None if the ends of its range show this."""
+    kinds = _list_accepted_types(None if field is None else field.annotation)
+    if field is None or not kinds & {int, float}:
+        return None
+    # an untyped parameter of a Mesa model accepts all numbers, even if its default is a whole number
+    # the same applies to a parameter such as a quota, which is a count, a share or a word
+    if {int, float} <= kinds and type(field.default) in (int, str):
+        return None
+    return float not in kinds
+
+
+def _list_accepted_types(annotation: Any) -> set[Any]:
+    """Return the types that a field accepts.
+
+    >>> _list_accepted_types(int | None) == {int, type(None)}
+    True
+    """
+    if get_origin(annotation) is Annotated:
+        return _list_accepted_types(get_args(annotation)[0])
+    if get_origin(annotation) in (Union, UnionType):
+        return set().union(*map(_list_accepted_types, get_args(annotation)))
+    return {annotation}
+
+
 def _reject_mistyped_ranges(factor: str, levels: Sequence[Any], field: FieldInfo | None) -> None:
     """Raise InputError if a field that takes numbers has a level such as "0-3", "0:3" or "0..3"."""
     if field is None or not _takes_numbers(field.annotation) or set(map(type, levels)) <= PLAIN:

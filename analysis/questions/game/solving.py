@@ -19,6 +19,7 @@ import numpy as np
 import pandas as pd
 
 from ....core.errors import InputError
+from ....core.user_line import warn_at_user_line
 from ...labels import plural
 from ...subjects.games import Equilibrium, Game
 from ..stages import Stage
@@ -62,6 +63,10 @@ class Solving:
                 f"{next(iter(lies))} has no effect, because it fits no search for a best reply; remove it, or give a "
                 "budget and a conduct with this parameter"
             )
+        for caution in dict.fromkeys(
+            caution for space in self._spaces.values() for caution in space.cautions
+        ):
+            warn_at_user_line(caution.to_warning())
         further = f"regrets and {search.budget} possible replies" if self._spaces else "regrets"
         _LOG.warning(
             "the payoff table needs %s; the %s need further runs", self._table.describe_size(menu), further

@@ -87,3 +87,33 @@ def test_parameters_of_a_language_model_are_searched_only_in_a_given_range(last:
     assert str(ConductSpace("language-model(m)").suggest(last, "conduct")) == "language-model(model=m)"
     found = ConductSpace("language-model(m, temperature=0..2)").suggest(last, "conduct")
     assert str(found) == "language-model(model=m, temperature=2.0)"
+
+
+def test_a_given_default_stays_fixed(last: Any) -> None:
+    assert ConductSpace(Loud(volume=1.0)).suggest(last, "c") == Loud(volume=1.0)
+    assert ConductSpace(Loud()).suggest(last, "c") == Loud(volume=10)
+
+
+@pytest.mark.parametrize("level", ["extreme(reach=1)", conducts.choose("extreme(reach=1)")])
+def test_a_range_replaces_a_given_default(level: Any, first: Any) -> None:
+    assert str(ConductSpace(level, {"reach": "2.5..4"}).suggest(first, "c")) == "extreme(reach=2.5)"
+
+
+def test_a_range_does_not_replace_another_value() -> None:
+    with pytest.raises(InputError, match="reach is given twice"):
+        ConductSpace("extreme(reach=3)", {"reach": "2.5..4"})
+
+
+@pytest.mark.parametrize(
+    ("ends", "drawn", "tried"),
+    [
+        ("1001..1009", 1004.321, 1004.32),
+        ("-1009..-1001", -1008.996, -1009),
+        ("1001..1999", 1002.0, 1001),
+        ("1001..1999", 1998.0, 1999),
+        ("0.5..1", 0.71234, 0.712),
+    ],
+)
+def test_a_rounded_value_stays_in_its_range(ends: str, drawn: float, tried: float, first: Any) -> None:
+    first.suggest_float = lambda name, low, high: drawn
+    assert vars(ConductSpace(f"stubborn(value={ends})").suggest(first, "c"))["value"] == tried
