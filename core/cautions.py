@@ -32,7 +32,7 @@ class CautionKind(StrEnum):
     FAILED_RUNS = "failed-runs"
     CUT_RUNS = "cut-runs"  # runs hit the step or event limit
     FEW_REPLICATES = "few-replicates"
-    SHARED_SEEDS = "shared-seeds"  # replicates are copies of each other
+    SHARED_SEEDS = "shared-seeds"  # replicates, or the points of a sample, use the same random numbers
     SHARED_STATE = "shared-state"  # the results can depend on the user's global values
     DIFFERING_REPEAT = "differing-repeat"  # a folder was continued, although a stored run had another result
     OUTDATED_RUNS = "outdated-runs"  # accord has corrected these results since

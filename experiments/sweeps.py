@@ -140,7 +140,8 @@ def sweep(
         A condition that selects the points to run, such as "traitors <= `network.n` - 2".
     control
         Levels with which each point is also run, such as ``{"conduct": "honest"}``. `Result.changes` returns the
-        differences from these runs.
+        differences from these runs. If it names several factors, a grid leaves out the points that have only some of
+        these levels.
     replicates
         Number of runs at each point. Replicate k uses the same random numbers at every point, except in a sample.
     seed

@@ -127,6 +127,8 @@ def describe_random_numbers(result: "Result") -> str:
     """Return a sentence that says which runs use the same random numbers."""
     if result.design.block > 1:
         return f"Each block of {result.design.block} consecutive points has its own random numbers."
+    if result.design.own_seeds and result.design.control:
+        return "Points of the sample share their random numbers only if they have the same control run."
     if result.design.own_seeds:
         return "Each point of the sample has its own random numbers."
     return "Replicate k uses the same random numbers at every setting."

@@ -17,10 +17,15 @@ from ...models.scenario import Scenario
 from ..user_code.built_parts import MAX_BUILDERS, Builder, find_builders
 from .setting_cautions import SettingCautions
 
-__all__ = ["MAX_KEPT_SCENARIOS", "CheckedPoints", "check_points"]
+__all__ = ["MAX_KEPT_SCENARIOS", "CheckedPoints", "SomePointsError", "check_points", "has_other_valid_point"]
 
 MAX_KEPT_SCENARIOS = 20_000  # they need about 20 MB
 _PROBED_POINTS = 20  # number of points, spread over a large design, that are checked early
+_MAX_OTHER_POINTS = 50  # number of points among which a valid one is sought after a refusal
+
+
+class SomePointsError(InputError):
+    """The refusal of a point in a design that also has valid points."""
 
 
 @dataclass(frozen=True)
@@ -56,14 +61,31 @@ def check_points(
     model: type[AgreementModel], size: int, build_scenario: Callable[[int], Scenario]
 ) -> CheckedPoints:
     """Construct the scenarios of all `size` points, to find an invalid point before any run starts."""
+
+    def build_checked_scenario(point: int) -> Scenario:
+        scenario = build_scenario(point)
+        model._check_before_sweep(scenario)
+        return scenario
+
+    def is_valid(point: int) -> bool:
+        try:
+            build_checked_scenario(point)
+        except Exception:  # the user's code can raise any error, which must not hide the first refusal
+            return False
+        return True
+
     checked = CheckedPoints()
     is_built_in = is_of_accord(model)
     for point in range(size):
-        if point == _PROBED_POINTS and size > 50 * _PROBED_POINTS:
-            _probe_later_points(point, size, build_scenario)
+        try:
+            if point == _PROBED_POINTS and size > 50 * _PROBED_POINTS:
+                _probe_later_points(point, size, build_scenario)
+            scenario = build_checked_scenario(point)
+        except InputError as error:
+            if point > 0 or has_other_valid_point(size, point, is_valid):
+                raise SomePointsError(str(error)) from None
+            raise
 
-        scenario = build_scenario(point)
-        model._check_before_sweep(scenario)
         if point < MAX_KEPT_SCENARIOS and is_built_in and not has_own_code(scenario):
             checked.scenarios[point] = scenario
         if found := find_language_model_parts(scenario):
@@ -78,6 +100,12 @@ def check_points(
         if isinstance(network, Topology) and network.is_random:
             checked.drawn.append(point)
     return checked
+
+
+def has_other_valid_point(size: int, refused: int, is_valid: Callable[[int], bool]) -> bool:
+    """Return whether a design of `size` points has a valid one. In a large design, only some points are tried."""
+    points = np.random.default_rng(0).choice(size, min(size, _MAX_OTHER_POINTS), replace=False)
+    return any(is_valid(point) for point in points.tolist() if point != refused)
 
 
 def _probe_later_points(first: int, size: int, build_scenario: Callable[[int], Scenario]) -> None:

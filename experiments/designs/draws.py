@@ -22,6 +22,7 @@ from ...models.networks.topologies import Topology
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, defer_restoring_generators
+from .checked_points import SomePointsError, has_other_valid_point
 from .plan import Plan
 
 __all__ = ["check_random_network_can_fit"]
@@ -67,15 +68,26 @@ def check_random_network_can_fit(plan: Plan) -> None:
         if len(errors) == 1 and (
             complete or is_unusable or is_empty or get_public_name(type(network)) in _NEVER_DENSER
         ):
-            raise plan.add_point_to_error(errors[0], point)
+            raise _build_refusal(plan, point, errors[0])
         if errors and complete and 2 <= nodes <= _COMPLETE:
-            raise plan.add_point_to_error(
-                InputError(complete.replace(f"complete(n={nodes})", str(network), 1)), point
-            )
+            reason = complete.replace(f"complete(n={nodes})", str(network), 1)
+            raise _build_refusal(plan, point, InputError(reason))
         if errors:
             sentence = f"all tried draws of the network fail: {plan.add_point_to_error(errors[0], point)}"
             warn_at_user_line(sentence, SettingWarning)
         tried.add(case)
+
+
+def _build_refusal(plan: Plan, point: int, reason: InputError) -> InputError:
+    """Return the error for a point, whose type says whether the plan also has valid points."""
+
+    def is_valid(other: int) -> bool:
+        return other not in plan.points.drawn or not _errors(plan, other)
+
+    error = plan.add_point_to_error(reason, point)
+    with defer_restoring_generators(), catch_warnings(action="ignore"):
+        has_valid_point = has_other_valid_point(len(plan.design), point, is_valid)
+    return SomePointsError(str(error)) if has_valid_point else error
 
 
 def _get_network(scenario: Scenario) -> Topology:

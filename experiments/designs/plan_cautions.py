@@ -6,6 +6,7 @@ from .doubtful_keys import describe_doubtful_keys, describe_shadowed_parameters
 from .lost_levels import describe_lost_levels
 from .plan import Plan
 from .setting_cautions import describe_unmatched_texts, is_about_network_sizes
+from .shared_seeds import list_sample_cautions
 from .typed_levels import describe_shared_labels
 
 __all__ = ["list_plan_cautions", "warn_of_settings"]
@@ -30,6 +31,7 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
     lost = describe_lost_levels(plan.model.Scenario, plan.design)
     cautions += [caution for caution in (*new_keys, *lost) if caution not in unreached]
     cautions += describe_shadowed_parameters(plan.design.levels)
+    cautions += list_sample_cautions(plan.design)
     shared = describe_shared_labels(plan.model, plan.design.levels)
     cautions += [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in shared]
     unmatched = describe_unmatched_texts(plan.model.Scenario, plan.design)

@@ -16,10 +16,7 @@ from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
-from types import UnionType
-from typing import Annotated, Any, Union, get_args, get_origin
-
-from pydantic.fields import FieldInfo
+from typing import Any
 
 from ...core.cautions import Caution
 from ...core.errors import InputError, UnknownNameError, quote_value
@@ -37,10 +34,11 @@ from .attack_levels import (
     has_shorthand,
     list_added_levels,
 )
+from .checked_points import SomePointsError
 from .design import Design, paired
 from .doubtful_ranges import describe_doubtful_range
 from .draws import check_random_network_can_fit
-from .factors import add_control_defaults, add_network_sizes, find_field_of_factor
+from .factors import add_control_defaults, add_network_sizes, find_field_of_factor, takes_only_integers
 from .given_factors import label_finished_design, parse_control, prepare_factors, resolve_control_level_names
 from .labelled_levels import (
     join_levels,
@@ -122,6 +120,7 @@ def build_plan(
 
     if not isinstance(factors, Mapping):
         plan = plan_points(_prepare_finished_design(factors, method, nested), where=where, control=control)
+        check_random_network_can_fit(plan)
         return _complete_plan(plan, Origin(), until, most, listed_seeds)
 
     typed = _prepare_space(model, factors, nested or {}, where, control or {})
@@ -138,8 +137,12 @@ def build_plan(
             plan = plan_points(space.factors, where=where, control=space.control)
         else:
             plan = plan_points(listed_points)
+        check_random_network_can_fit(plan)
     except InputError as error:
-        raise _add_bracket_hint_to_error(error, model, space.common_factors) from None
+        refusal = _add_bracket_hint_to_error(error, model, space.common_factors)
+        if isinstance(refusal, SomePointsError):
+            refusal = InputError(f"{refusal}; to leave out such points, use where (--where in the shell)")
+        raise refusal from None
 
     if method == "grid" and SIZE in space.common_factors:
         former = partial(
@@ -323,7 +326,6 @@ def _complete_plan(
     listed_seeds: tuple[int, ...],
 ) -> Plan:
     """Return the plan with the sizes of its networks, its wording, its precision and its seeds."""
-    check_random_network_can_fit(plan)
     design = add_network_sizes(plan.design, plan.points.resized) if plan.points.resized else plan.design
     completed = replace(
         plan,
@@ -385,7 +387,7 @@ def _build_sample_design(
         {factor: tuple(space) for factor, space in spaces.items() if isinstance(space, tuple | list)}
     )
     whole = {
-        factor: _takes_only_integers(find_field_of_factor(model, listed, factor))
+        factor: takes_only_integers(find_field_of_factor(model, listed, factor))
         for factor in spaces
         if factor.partition(".")[0] in model.Scenario.model_fields
     }
@@ -403,31 +405,6 @@ def _build_sample_design(
     except InputError as error:  # whole numbers can leave too few combinations
         raise InputError("; ".join([str(error), *cautions])) from None
     return round_sample(model, sample, ranges, build_design), cautions
-
-
-def _takes_only_integers(field: FieldInfo | None) -> bool | None:
-    """Return whether a field takes whole numbers, but no others; None if the ends of its range show this."""
-    kinds = _list_accepted_types(None if field is None else field.annotation)
-    if field is None or not kinds & {int, float}:
-        return None
-    # an untyped parameter of a Mesa model accepts all numbers, even if its default is a whole number
-    # the same applies to a parameter such as a quota, which is a count, a share or a word
-    if {int, float} <= kinds and type(field.default) in (int, str):
-        return None
-    return float not in kinds
-
-
-def _list_accepted_types(annotation: Any) -> set[Any]:
-    """Return the types that a field accepts.
-
-    >>> _list_accepted_types(int | None) == {int, type(None)}
-    True
-    """
-    if get_origin(annotation) is Annotated:
-        return _list_accepted_types(get_args(annotation)[0])
-    if get_origin(annotation) in (Union, UnionType):
-        return set().union(*map(_list_accepted_types, get_args(annotation)))
-    return {annotation}
 
 
 def _add_bracket_hint_to_error(error: InputError, model: object, factors: Mapping[str, Any]) -> InputError:

@@ -1,15 +1,17 @@
-"""Shared seeds: notice replicates that used the same random numbers, and so are not independent."""
+"""Shared seeds: notice replicates or sampled points that use the same random numbers, and so are not independent."""
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from math import isfinite
 from typing import Any
 
+import numpy as np
+
 from ...core.cautions import Caution, CautionKind
 from ...core.generator_states import STATE_COLUMNS
 from .design import Design
 
-__all__ = ["SEED_COLUMNS", "describe_shared_seeds", "list_seed_cautions"]
+__all__ = ["SEED_COLUMNS", "describe_shared_seeds", "list_sample_cautions", "list_seed_cautions"]
 
 SEED_COLUMNS = ("run", "model_seed", *STATE_COLUMNS.values())
 """The columns that show whether replicates share a seed."""
@@ -32,6 +34,23 @@ def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> li
         fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
         return [Caution(f"{finding}; {fix}", CautionKind.SHARED_SEEDS)]
     return []
+
+
+def list_sample_cautions(design: Design) -> list[Caution]:
+    """Return a caution if the points of a sample share their control runs, and so have at most half as many seeds."""
+    if not design.own_seeds or not design.control:
+        return []
+    control_count = len(np.unique(design.find_control_points(np.arange(len(design)))))
+    point_count = len(design) - control_count
+    if point_count < 2 * control_count:
+        return []
+
+    seeds = "one seed" if control_count == 1 else f"{control_count} seeds"
+    text = (
+        f"the {point_count} points of the sample share {seeds} with their control runs, {_CONSEQUENCE}; "
+        "remove control, or use a grid with replicates"
+    )
+    return [Caution(text, CautionKind.SHARED_SEEDS)]
 
 
 def describe_shared_seeds(columns: _Columns, replicates: int) -> str:

@@ -11,6 +11,7 @@ import pytest
 from accord import Result, sweep
 from accord.core.errors import InputError
 from accord.experiments import merge, resume
+from accord.experiments.designs.plan_cautions import list_plan_cautions
 from accord.experiments.designs.planning import build_plan
 from accord.experiments.executors.in_process import compute_in_process
 from accord.experiments.executors.packet import unpack
@@ -221,3 +222,32 @@ def test_a_control_run_has_the_random_numbers_of_its_treatment(walk: Any) -> Non
 def test_nested_factors_must_be_a_dict(below: Any) -> None:
     with pytest.raises(InputError, match="must be a dict with the levels of each factor"):
         build_plan("averaging", {"traitors": [0, 1]}, 1, 0, (), nested={"traitors > 0": below})
+
+
+@pytest.mark.parametrize("network", ["ring(n=5)", "erdos-renyi(n=5, p=0.9)"])
+@pytest.mark.parametrize(("traitors", "names_where"), [([1, 7], True), ([7, 8, 1], True), ([7, 8], False)])
+def test_the_refusal_of_some_points_names_where(network: str, traitors: list[int], names_where: bool) -> None:
+    factors = {"network": network, "traitors": traitors}
+    with pytest.raises(InputError, match=r"traitors=[78]") as caught:
+        build_plan("averaging", factors, 1, 0, ())
+    assert ("use where" in str(caught.value)) == names_where
+    if names_where:
+        assert len(build_plan("averaging", factors, 1, 0, (), where="traitors < 4").design) == 1
+
+
+@pytest.mark.parametrize(
+    ("factors", "control", "shared"),
+    [
+        ({}, {"traitors": 0}, "the 8 points of the sample share one seed"),
+        ({"periods": [1, 2]}, {"traitors": 0}, "the 8 points of the sample share 2 seeds"),
+        ({"accidents": "0.1..0.2"}, {"traitors": 0}, None),
+        ({}, None, None),
+    ],
+)
+def test_a_sample_whose_points_share_their_controls_gets_a_caution(
+    factors: dict[str, Any], control: dict[str, int] | None, shared: str | None
+) -> None:
+    sampled = {"traitor_share": "0.05..0.5", "conduct": "bluff", **factors}
+    plan = build_plan("market", sampled, 1, 1, (), design="sobol", points=8, control=control)
+    cautions = [caution for caution in list_plan_cautions(plan) if caution.kind == "shared-seeds"]
+    assert [caution.partition(" with ")[0] for caution in cautions] == ([shared] if shared else [])
