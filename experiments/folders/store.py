@@ -326,10 +326,12 @@ class Store:
         self._manifest["sessions"] = [*list_sessions_with_their_runs(self._manifest, runs), self._session]
 
     def _record_meanings(self) -> None:
-        """Record this version's corrections if it computes all runs, and its columns if it computes any."""
+        """Record the corrections that all runs include, and this version's columns if it computes any runs."""
         if not self.done.any():
             self._manifest["corrections"] = list(CORRECTIONS)
         if not self.done[self._layout.wanted].all():
+            if recorded := self._manifest.get("corrections"):  # the new runs lack those of a later version
+                self._manifest["corrections"] = [name for name in recorded if name in CORRECTIONS]
             for frame, columns in self._layout.described.items():
                 self._manifest["plan"]["columns"][frame].update(columns)
 

@@ -81,3 +81,17 @@ def test_merged_parts_have_only_common_corrections(tmp_path: Path) -> None:
         sweep(Averaging, {"max_steps": [1, 2]}, part=part, out=tmp_path)
     aged(tmp_path / "part-2-of-2")
     assert merge(tmp_path).manifest["corrections"] == []
+
+
+@pytest.mark.parametrize(("replicates", "is_kept"), [(1, True), (2, False)])
+def test_new_runs_remove_the_corrections_of_a_later_version(
+    tmp_path: Path, replicates: int, is_kept: bool
+) -> None:
+    sweep(Averaging, {"max_steps": 3}, out=tmp_path)
+    manifest = json.loads((tmp_path / "manifest.json").read_text())
+    manifest["corrections"].append("later")
+    manifest.pop("checksum")
+    (tmp_path / "manifest.json").write_text(json.dumps(manifest))
+
+    result = sweep(Averaging, {"max_steps": 3}, replicates=replicates, out=tmp_path)
+    assert result.manifest["corrections"] == ([*CORRECTIONS, "later"] if is_kept else [*CORRECTIONS])
