@@ -47,11 +47,11 @@ class FolderHistory(Generic[PlanT]):
     """False for a folder in which the checksums of levels depend on the order of sets."""
     build_with_original_attacks: Callable[[Iterable[str]], PlanT] | None = None
     """Takes `record`, and builds the same plan without the `later_attacks` of its origin."""
-    filled_copies: Mapping[int, Any] = field(default_factory=dict)
-    """The copies with filled caches that a folder of version 0.8.0 has in the place of levels, by the levels' ids."""
+    earlier_forms: Mapping[int, Any] = field(default_factory=dict)
+    """The objects that an old folder has in the place of levels, such as copies with filled caches, by their ids."""
 
     def list_recorded_forms(self, levels: Sequence[Any]) -> Sequence[Any]:
         """Return the objects from which the labels and the checksums of these levels are computed."""
-        if not self.filled_copies:
+        if not self.earlier_forms:
             return levels
-        return [self.filled_copies.get(id(level), level) for level in levels]
+        return [self.earlier_forms.get(id(level), level) for level in levels]

@@ -43,6 +43,7 @@ from . import (
     wrong_economics,
 )
 from .affected_runs import has_lost_control_seats
+from .lost_diagonals import uses_matrix_diagonal
 from .missed_stalls import has_missed_stall
 from .observer_gains import has_lost_observer_gains
 
@@ -955,6 +956,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         lambda scenario: scenario.rule == "snowball",
         symptom=lambda runs: bool(runs["agreement"].eq("violated").any()),
         fits_levels=lambda factors: "snowball" in factors.get("rule", ["snowball"]),
+    ),
+    "matrix-diagonal": Correction(
+        FILES,
+        "the diagonal of a symmetric matrix weights a party's own opinion",
+        uses_matrix_diagonal,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

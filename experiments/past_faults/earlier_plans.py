@@ -20,6 +20,7 @@ from ..folders.manifest import read_manifest_and_layout
 from ..folders.questions import QUESTION, read_search_file
 from .corrections import has_lost_control_seats
 from .filled_caches import find_filled_copies
+from .lost_diagonals import find_levels_without_diagonal
 
 __all__ = ["keep_earlier_checksums_of_search", "keep_earlier_ties_of_study", "keep_plan_of_earlier_version"]
 
@@ -42,7 +43,9 @@ def keep_plan_of_earlier_version(folder: Path, plan: Plan) -> Plan:
             recorded = manifest["identity"]["factors"]
             if "inner-settings" not in manifest.get("corrections", ()):
                 copies = find_filled_copies(plan.design, recorded)
-                plan = replace(plan, history=replace(plan.history, filled_copies=copies))
+                plan = replace(plan, history=replace(plan.history, earlier_forms=copies))
+            if "matrix-diagonal" not in manifest.get("corrections", ()):
+                plan = _keep_earlier_matrices(plan, recorded)
             plan = _keep_earlier_checksums(plan, recorded)
     return plan
 
@@ -52,7 +55,14 @@ def keep_earlier_checksums_of_search(folder: Path, plan: Plan) -> Plan:
     question = read_search_file(folder / QUESTION) if (folder / QUESTION).is_file() else None
     if not isinstance(question, dict) or not isinstance(question.get("factors"), dict):
         return plan
+    plan = _keep_earlier_matrices(plan, question["factors"])
     return _keep_earlier_checksums(plan, question["factors"])
+
+
+def _keep_earlier_matrices(plan: Plan, recorded: Mapping[str, Sequence[Any]]) -> Plan:
+    """Return the plan with checksums that omit the diagonal of a symmetric matrix, if the recorded levels have them."""
+    forms = {**plan.history.earlier_forms, **find_levels_without_diagonal(plan.design, recorded)}
+    return replace(plan, history=replace(plan.history, earlier_forms=forms))
 
 
 def _keep_earlier_checksums(plan: Plan, recorded: Mapping[str, Sequence[Any]]) -> Plan:

@@ -81,9 +81,9 @@ def check_same_corrections(
     if kept_run_count == 0:
         return
     is_complete = kept_run_count >= plan.layout.wanted.sum()
-    # Version 0.8.0 recorded some levels as copies with filled caches. Such a folder is checked even if it is complete,
-    # because only repeated runs show whether the caches were harmless.
-    if is_complete and not overwrite and not plan.history.filled_copies:
+    # Old versions recorded some levels as copies with filled caches, or as matrices without their diagonal. Such a
+    # folder is checked even if it is complete, because only the user's levels show whether this was harmless.
+    if is_complete and not overwrite and not plan.history.earlier_forms:
         return
 
     if controls_lack_traitors:

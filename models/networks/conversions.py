@@ -12,7 +12,7 @@ from scipy.sparse import csr_array, issparse, triu
 
 from ...core.errors import InputError
 from .frame_axes import align_columns
-from .phrases import arcs_as_edges, count, reason_against
+from .phrases import arcs_as_edges, reason_against
 from .room import require_room
 
 if TYPE_CHECKING:
@@ -102,8 +102,7 @@ def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:
             "directed=True",
         )
     square.eliminate_zeros()
-    links = square.tocoo() if directed else triu(square, k=1, format="coo")
-    loops = 0 if directed else int(np.count_nonzero(square.diagonal()))  # from_edges reports those of arcs
+    links = square.tocoo() if directed else triu(square, format="coo")
     return {
         "n": n,
         "sources": links.row,
@@ -111,7 +110,6 @@ def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:
         "weights": links.data,
         "name": name,
         "directed": directed,
-        "notes": (f"{count(loops, 'self-loop')} dropped",) if loops else (),
     }
 
 

@@ -5,6 +5,7 @@ positions, and accord warns if this makes a difference. `pandas.crosstab` and `p
 are always ids.
 """
 
+import re
 from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError, SettingWarning
@@ -18,9 +19,12 @@ __all__ = [
     "check_cross_table",
     "could_be_positions",
     "list_ids",
+    "restore_leading_zeros",
     "warn_of_partial_ids",
     "warn_of_unclear_order",
 ]
+
+_ID = re.compile(r"[0-9]{1,19}")  # pandas reads longer numbers as strings or floats
 
 
 def list_ids(axis: "pd.Index[Any]") -> list[str]:
@@ -33,6 +37,42 @@ def could_be_positions(axis: "pd.Index[Any]") -> bool:
     return axis.name is None and list_ids(axis) == [*map(str, range(len(axis)))]
 
 
+def restore_leading_zeros(frame: "pd.DataFrame") -> "pd.DataFrame":
+    """Return a matrix whose rows have the ids of its columns. `read_csv` turns 01 into 1, except in the header."""
+    padded = [label for label in frame.columns if isinstance(label, str) and _ID.fullmatch(label)]
+    spelling = {int(label): label for label in padded}
+    has_zeros = any(str(number) != label for number, label in spelling.items())
+    if not has_zeros or len(padded) != len(frame):
+        return frame
+
+    def has_same_ids(labels: "pd.Index[Any] | pd.Series[Any]") -> bool:
+        return labels.dtype.kind in "iu" and sorted(labels) == sorted(spelling)
+
+    first_name = frame.columns[0]
+    indexed = frame
+    if first_name not in padded and has_same_ids(frame.iloc[:, 0]):  # the file was read without index_col
+        index_name = None if first_name == "Unnamed: 0" else first_name
+        indexed = frame.set_index(first_name).rename_axis(index=index_name)
+    if not has_same_ids(indexed.index):
+        return frame
+    restored = indexed.rename(index=spelling)
+    if list(restored.index) == padded or not could_be_positions(indexed.index):
+        return restored
+
+    # The file may have had ids only in its header. Its rows then follow the columns, unless the diagonal disagrees.
+    is_by_label = _has_self_loops(frame[padded]) and not _has_self_loops(restored[restored.index])
+    warn_of_unclear_order("by label" if is_by_label else "by position")
+    return restored if is_by_label else frame
+
+
+def _has_self_loops(frame: "pd.DataFrame") -> bool:
+    """Return whether the diagonal of a frame has a number other than 0."""
+    import pandas as pd
+
+    diagonal = pd.Series(frame.to_numpy().diagonal())
+    return bool(pd.to_numeric(diagonal, errors="coerce").fillna(0).any())
+
+
 def align_columns(matrix: Any, *, prefers_labels: bool = True) -> Any:
     """Return a DataFrame with its columns in the order of its rows, if both have the same labels.
 
@@ -41,6 +81,7 @@ def align_columns(matrix: Any, *, prefers_labels: bool = True) -> Any:
     """
     if not hasattr(matrix, "iloc") or matrix.ndim != 2:
         return matrix
+    matrix = restore_leading_zeros(matrix)
     check_cross_table(matrix)
     rows, columns = list_ids(matrix.index), list_ids(matrix.columns)
     if rows == columns or sorted(rows) != sorted(columns) or len(set(rows)) < len(rows):

@@ -3,13 +3,15 @@
 The functions use the network's arrays directly, without conversion or sorting.
 """
 
+from dataclasses import replace
+
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
 from .network import SELF_WEIGHT, Network
 
-__all__ = ["laplacian", "own_weights", "strengths", "sum_rows", "with_diagonal"]
+__all__ = ["drop_own_weights", "laplacian", "own_weights", "strengths", "sum_rows", "with_diagonal"]
 
 
 def strengths(network: Network) -> NDArray[np.float64]:
@@ -30,6 +32,12 @@ def sum_rows(network: Network, entries: NDArray[np.float64]) -> NDArray[np.float
 def own_weights(network: Network) -> NDArray[np.float64]:
     """Return the weight of each node's link to itself, (n,); 0 for nodes without such a link."""
     return np.array((network.attributes or {}).get(SELF_WEIGHT, np.zeros(network.n)), dtype=np.float64)
+
+
+def drop_own_weights(network: Network) -> Network:
+    """Return the network without the weights of the nodes' links to themselves."""
+    attributes = {name: values for name, values in (network.attributes or {}).items() if name != SELF_WEIGHT}
+    return replace(network, attributes=attributes or None)
 
 
 def laplacian(network: Network) -> csr_array:

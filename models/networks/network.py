@@ -87,6 +87,8 @@ class Network:
         Mean of the weights with which each link was listed, in the order of `indices`; None if no weights were added.
     has_zero_entries : bool
         Whether the network comes from a matrix with zeros off its diagonal, which were read as missing links.
+    has_symmetric_source : bool
+        Whether the network comes from a symmetric matrix that was read as undirected.
 
     See Also
     --------
@@ -109,6 +111,7 @@ class Network:
     clock: int = field(default=0, repr=False)
     mean_weights: NDArray[np.float64] | None = field(default=None, repr=False)
     has_zero_entries: bool = field(default=False, repr=False)
+    has_symmetric_source: bool = field(default=False, repr=False)
 
     @classmethod
     def from_edges(
@@ -262,7 +265,7 @@ class Network:
 
         Entry (i, j) is the weight of the edge between i and j, and 0 means that there is no edge. With
         ``directed=True``, entry (i, j) is the weight of the arc i→j, as in networkx. Entries on the diagonal are
-        self-loops. They are dropped, and the notes of the network report this.
+        self-loops. As in `from_edges`, they are dropped, and their weights become the attribute `self_weight`.
 
         Raises
         ------
@@ -272,7 +275,8 @@ class Network:
             times the largest entry are allowed.
         """
         network = cls.from_edges(**conversions.from_adjacency(matrix, name, directed))
-        return replace(network, has_zero_entries=len(network.indices) < network.n * (network.n - 1))
+        has_zero_entries = len(network.indices) < network.n * (network.n - 1)
+        return replace(network, has_zero_entries=has_zero_entries, has_symmetric_source=not directed)
 
     def to_networkx(self, *, ids: bool = False) -> "nx.Graph[Any]":
         """Return a networkx graph. It is a DiGraph if the network is directed.

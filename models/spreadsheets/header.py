@@ -67,6 +67,9 @@ def place_of_header(rows: Rows, known: Known) -> int:
 
         # A title has no usual name of a column, begins in the first cell, and fills fewer cells than the header.
         best_is_title = not count_usual_names(best_row) and bool(best_row[0]) and is_fuller
+        could_be_title = best_is_title or _count_filled_cells(best_row) == 1  # a title can also be centred
+        if could_be_title and _has_ids_of_rows(row, below):
+            return index
         is_better = count_usual_names(row) > count_usual_names(best_row) or best_is_title
         could_be_header = is_better and n_filled > 1 and not is_data(row, below)
         if could_be_header and (count_usual_names(row) or _has_name_above_numbers(row, below)):
@@ -134,6 +137,17 @@ def _explains_columns(row: Sequence[str], below: Rows) -> bool:
     lacks_name = not row[0] and all(_get_column(below, 0))
     explains = all(map(_EXPLANATION.fullmatch, words)) or any(word.endswith("?") for word in words)
     return bool(words) and (lacks_name or explains)
+
+
+def _has_ids_of_rows(row: Sequence[str], below: Rows) -> bool:
+    """Return whether a row is the header of a matrix: after its corner, it has the numbers that begin the rows."""
+    corner, *cells = row
+    ids = list(filter(is_amount, cells))
+    if is_amount(corner) or len(set(ids)) < len(ids):
+        return False
+    first_rows = below[:3]  # later rows can be totals or footnotes
+    are_rows_full = all(len(later_row) == len(row) for later_row in first_rows)
+    return are_rows_full and len(set(_get_column(first_rows, 0)) & set(ids)) == 3
 
 
 def _is_full_data_row(row: Sequence[str], below: Rows) -> bool:

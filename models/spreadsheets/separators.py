@@ -66,8 +66,10 @@ def separator_of(lines: Sequence[str]) -> str | None:
     for n_titles in range(1, max_titles + 1):
         table_lines = unquoted_lines[n_titles:]
         # The first line of a table has names. In a line with numbers, a comma could separate decimals.
+        # The names of a matrix can be numbers, but they follow an empty corner.
         first_words = re.split(r"[\s;|,]+", table_lines[0])
-        if any(map(is_number, first_words)):
+        has_empty_corner = table_lines[0].startswith(tuple(_SEPARATORS))
+        if any(map(is_number, first_words)) and not has_empty_corner:
             continue
         guess_below = _guess_separator(table_lines)
         if guess_below is None:

@@ -23,6 +23,7 @@ from ....core.text_form import written
 from ...spreadsheets.choice import choose, in_condition
 from ...spreadsheets.decimals import currency_of, is_amount, reason_against_comma, with_points
 from ...spreadsheets.spelling import notes_on_spelling
+from ..laplacian import drop_own_weights
 from ..network import Network
 from ..phrases import MATRIX_WEIGHTS, arcs_as_edges, count
 from .columns import FRAME, Asked
@@ -242,7 +243,7 @@ def of_matrix(
         directed = not _is_symmetric(matrix)
     network = Network.from_adjacency(matrix, name=str(file), directed=directed)
     if weight is None:
-        network = replace(network, edge_weights=None)
+        network = replace(drop_own_weights(network), edge_weights=None)
     elif network.edge_weights is not None:
         notes = (*notes, MATRIX_WEIGHTS)
     notes = (*notes, *notes_on_spelling(() if labels is None else labels))

@@ -14,10 +14,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from io import StringIO
 from itertools import chain
+from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from ....core.errors import SettingWarning
+from ....core.user_line import warn_at_user_line
 from ...spreadsheets.decimals import is_amount, is_missing
 from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet
@@ -26,6 +29,8 @@ from .matrix_names import numbers_places
 
 if TYPE_CHECKING:
     import pandas as pd
+
+    from .text_matrix import Found
 
 __all__ = [
     "GAPS_AS_ZEROS",
@@ -37,6 +42,7 @@ __all__ = [
     "is_gap",
     "is_word",
     "starts_with_entries",
+    "warn_of_ids_as_weights",
 ]
 
 GAPS_AS_ZEROS: Final = "gaps on the diagonal read as 0"
@@ -167,6 +173,27 @@ def describe_first_row(rows: _Rows, *, has_names: bool) -> tuple[str, ...]:
     if all(map(is_gap, [corner, *diagonal])) and all(map(is_amount, [*above, *left])):
         return ("first row read as names; if this row has weights, write 0 in its first cell",)
     return ()
+
+
+def warn_of_ids_as_weights(file: Path, found: "Found") -> None:
+    """Warn if the first row of a matrix without names has distinct whole numbers that exceed all inner entries."""
+    matrix, names, notes = found
+    if names is not None:
+        return
+    numbers = matrix[0, 1:]
+    least_count = 3  # two large weights are often a coincidence, unless a gap already casts doubt on the row
+    if READ_AS_WEIGHTS in notes:
+        numbers = numbers[numbers != 0]
+        least_count = 2
+
+    are_whole = not (numbers % 1).any()
+    could_be_ids = are_whole and len(set(numbers)) == len(numbers) >= least_count
+    if could_be_ids and 0 < matrix[1:, 1:].max() < numbers.min():
+        warn_at_user_line(
+            f"{file}: the first row is read as the weights of a node, but its numbers look like ids; if they are ids, "
+            "write 'name' in the first cell and fill in any missing id, and otherwise add a row of names",
+            SettingWarning,
+        )
 
 
 def _split_square(rows: _Rows) -> tuple[str, list[str], list[str], list[str]]:

@@ -21,6 +21,7 @@ from .dictionaries import with_dictionaries
 from .edges import Edges, of_matrix
 from .header import known_ends, names_of_columns
 from .links import has_arcs, network_of
+from .matrix_gaps import warn_of_ids_as_weights
 from .nominations import OF_PROGRAMS
 from .numbering import numbered_lines
 from .rows import rows_of
@@ -51,6 +52,7 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
         if neighbours.is_from_networkx(sheet):
             return neighbours.read(file, weight, directed, asked)
         if (found := matrix_in_text(sheet, asked)) is not None:
+            warn_of_ids_as_weights(file, found)
             entries, labels, notes = found
             return of_matrix(file, entries, weight, directed, labels=labels, notes=notes, asked=asked)
     if asked.where is not None:

@@ -35,6 +35,7 @@ from ..formats.checks import without_errors
 from ..formats.columns import Asked, Nobody, Source, Target, Weight
 from ..formats.data_frames import of_frame
 from ..formats.numbering import numbered
+from ..laplacian import drop_own_weights
 from ..network import Network
 from ..stored import find
 from . import Held, Reverse, Topology, Undirected, held_connected
@@ -70,7 +71,8 @@ def _read_network(value: Any, directed: bool | None, reading: _Reading) -> Netwo
             "given: only a data frame or a networkx graph has weights with names; leave out weight"
         )
     # With weight=None, the user asks for a network without weights.
-    return replace(_convert_to_network(value, directed), edge_weights=None, mean_weights=None)
+    network = drop_own_weights(_convert_to_network(value, directed))
+    return replace(network, edge_weights=None, mean_weights=None)
 
 
 def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
