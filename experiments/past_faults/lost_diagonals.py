@@ -40,14 +40,13 @@ def uses_matrix_diagonal(scenario: Scenario) -> bool:
         return False
     if isinstance(scheme, Trust):
         return scheme.given is None
-    if (
-        rule is not None and rule.contact is not Contact.ALL
-    ):  # random meetings follow the weights of the links
+    has_random_meetings = rule is not None and rule.contact is not Contact.ALL
+    if has_random_meetings:  # they follow the weights of the links
         return network.edge_weights is not None
-    weights = scheme.neighbour_weights
-    return isinstance(scheme, Uniform) and not np.array_equal(
-        weights(network), weights(drop_own_weights(network))
-    )
+    if not isinstance(scheme, Uniform):
+        return False
+    former_weights = scheme.neighbour_weights(drop_own_weights(network))
+    return not np.array_equal(former_weights, scheme.neighbour_weights(network))
 
 
 def find_levels_without_diagonal(

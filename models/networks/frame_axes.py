@@ -39,7 +39,8 @@ def could_be_positions(axis: "pd.Index[Any]") -> bool:
 
 def restore_leading_zeros(frame: "pd.DataFrame") -> "pd.DataFrame":
     """Return a matrix whose rows have the ids of its columns. `read_csv` turns 01 into 1, except in the header."""
-    padded = [label for label in frame.columns if isinstance(label, str) and _ID.fullmatch(label)]
+    texts = [label for label in frame.columns if isinstance(label, str)]
+    padded = list(filter(_ID.fullmatch, texts))
     spelling = {int(label): label for label in padded}
     has_zeros = any(str(number) != label for number, label in spelling.items())
     if not has_zeros or len(padded) != len(frame):
