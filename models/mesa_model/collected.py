@@ -122,32 +122,36 @@ class Collected:
     def means_by_moment(self, names: Collection[str], without: Collection[int]) -> Columns:
         """Return the means of some agent reporters at each moment, without the agents with the given `unique_id`.
 
-        A mean is NaN at a moment without data. Values that are not numbers count as missing.
+        A mean is NaN at a moment without data. Values that are not numbers count as missing. If an agent is in
+        several groups with the same reporter, it counts once, with the value of the last group.
         """
         times, moment_of_time = self._number_moments()
         column_of_reporter = self._column_of_reporter
-        totals = {name: np.zeros(len(times)) for name in names}
-        counts = {name: np.zeros(len(times)) for name in names}
+        reports: dict[str, list[tuple[NDArray[Any], ...]]] = {}  # moments, ids and values of each group
         for reporters, records in self._list_agent_reporter_groups():
             rows_by_moment = {moment_of_time[time]: rows for time, rows in records.items()}
             # Put the rows of all moments into one list. `moments` has the moment of each row.
             rows = [*chain.from_iterable(rows_by_moment.values())]
             sizes = np.array([*map(len, rows_by_moment.values())], dtype=np.intp)
             moments = np.repeat(np.array([*rows_by_moment], dtype=np.intp), sizes)
-            is_counted = np.ones(len(rows), dtype=bool)
-            if without:
-                is_counted = ~np.isin([*map(itemgetter(_ID_POSITION), rows)], [*without])
+            agent_ids = np.array([*map(itemgetter(_ID_POSITION), rows)])
 
             for position, reporter in enumerate(reporters, _FIRST_VALUE_POSITION):
                 name = column_of_reporter[reporter]
                 if name in names:
                     values = _convert_to_numbers([*map(itemgetter(position), rows)])
-                    is_known = is_counted & ~np.isnan(values)
-                    with np.errstate(all="ignore"):
-                        totals[name] += np.bincount(moments[is_known], values[is_known], len(times))
-                    counts[name] += np.bincount(moments[is_known], minlength=len(times))
-        with np.errstate(all="ignore"):
-            return {name: totals[name] / counts[name] for name in names}
+                    reports.setdefault(name, []).append((moments, agent_ids, values))
+
+        means = {name: np.full(len(times), np.nan) for name in names}
+        for name, groups in reports.items():
+            moments, agent_ids, values = map(np.concatenate, zip(*groups, strict=True))
+            is_counted = ~np.isnan(values) & ~np.isin(agent_ids, [*without])
+            if len(groups) > 1:
+                is_counted &= ~pd.MultiIndex.from_arrays([moments, agent_ids]).duplicated(keep="last")
+            with np.errstate(all="ignore"):
+                totals = np.bincount(moments[is_counted], values[is_counted], len(times))
+                means[name] = totals / np.bincount(moments[is_counted], minlength=len(times))
+        return means
 
     def list_reporter_columns(self) -> list[str]:
         """Return the columns of all reporters, of the model and of its agents."""

@@ -6,6 +6,7 @@ import mesa
 import pytest
 from accord.experiments import Result, sweep
 from accord.models.mesa_model import MesaModel
+from accord.models.mesa_model.collected import Collected
 from mesa.experimental import devs
 
 HAS_TIME = hasattr(mesa.DataCollector(), "_collection_steps")  # since Mesa 3.4
@@ -204,3 +205,20 @@ def test_the_browser_gets_one_value_for_each_step() -> None:
         "step": [0, 1, 2, 3],
         "height": [0, 2, 4, 6],
     }
+
+
+def test_an_agent_in_two_groups_of_reporters_counts_once() -> None:
+    class Rich(mesa.Agent):
+        wealth = 9
+
+    class Poor(mesa.Agent):
+        wealth = 3
+
+    model = mesa.Model()
+    Rich(model)
+    _, traitor = Poor.create_agents(model, 2)
+    reporters = {"wealth": "wealth"}
+    model.datacollector = mesa.DataCollector(agent_reporters=reporters, agenttype_reporters={Rich: reporters})
+    model.datacollector.collect(model)
+    means = Collected(model, None, ()).means_by_moment(["wealth"], without=[traitor.unique_id])
+    assert means["wealth"].tolist() == [6]
