@@ -1,5 +1,6 @@
 """The class of all figures, and the decorator that turns a function into one."""
 
+from collections import ChainMap
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager
 from functools import update_wrapper
@@ -335,7 +336,7 @@ class Figure:
         finished = select_finished_runs(result.runs)
         require_rows_and_columns(finished, (), name)
 
-        with explain_missing_columns(result.runs, name):
+        with explain_missing_columns(result.runs, name), _show_names_of(result):
             # `described` adds a column for each field of the scenario.
             runs = self._cases(result) if self._cases else described(finished)
             require_rows_and_columns(runs, (), name)
@@ -477,7 +478,11 @@ def _show_names_of(result: "Result") -> AbstractContextManager[None]:
     from ..labels import show_names
     from ..runs.level_names import find_level_names
 
-    return show_names(find_level_names(result))
+    by_factor = find_level_names(result)
+    # `cases` can write names into a column of titles, where they must stay as they are
+    name_of_level = ChainMap(*by_factor.values())
+    unchanged = {name: name for name in name_of_level.values() if name not in name_of_level}
+    return show_names({**by_factor, "": unchanged})
 
 
 def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:

@@ -3,7 +3,7 @@
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
 from ...core.errors import InputError
 from ..labels import level_labels
@@ -15,7 +15,20 @@ from . import Overview, figure
 __all__ = ["clusters"]
 
 _LOOKS = ((BLUE, "o"), (VERMILION, "s"), (GREEN, "D"), (ORANGE, "^"))
-_THEORY_LABEL = "Hegselmann-Krause,\nexpected for many parties"
+_THEORY_LABEL = "Hegselmann-Krause,\nexpected for many parties\non a complete network"
+
+
+def _compute_coordinates(runs: DataFrame) -> DataFrame:
+    """Return the line and the confidence bound of each row. The other parameters of a rule have no place."""
+    rules = runs.drop_duplicates("rule")
+    bounds = [str(getattr(rule, "epsilon", None)) for rule in read_field_values(rules, "rule")]
+    bound_of_rule = dict(zip(rules["rule"], bounds, strict=True))
+    return DataFrame({"line": _name_rules(runs), "epsilon": runs["rule"].map(bound_of_rule)})
+
+
+def _name_rules(runs: DataFrame) -> "Series[str]":
+    """Return the name of each row's rule: "deffuant(epsilon=0.2)" becomes "deffuant"."""
+    return runs["rule"].str.partition("(")[0]
 
 
 @figure(
@@ -23,15 +36,17 @@ _THEORY_LABEL = "Hegselmann-Krause,\nexpected for many parties"
     theory=("spectrum",),
     needs=("run", "step", "role", "opinion", "rule"),
     columns="network",
-    separates=("rule",),
+    separates=_compute_coordinates,
     overview=Overview("final_disagreement", columns="rule.epsilon", rows="rule"),
 )
 def clusters(parties: DataFrame, *, ax: Axes) -> None:
     """Mean number of large clusters at the end, by the confidence bound epsilon.
 
-    A large cluster has at least 5 % of the honest parties. If there is a dashed line, it is the approximate number of
-    clusters in the Hegselmann-Krause model with many parties. For uniform initial opinions in [0, 1], this is
-    1 / (2.6 epsilon) up to an epsilon of about 0.2, and 1 above it.
+    A large cluster has at least 5 % of the honest parties. Smaller clusters do not count, so a sparse network whose
+    opinions split into many small groups can seem closer to consensus than a dense one; the measure `clusters` also
+    counts all clusters. If there is a dashed line, it is the approximate number of clusters in the Hegselmann-Krause
+    model with many parties on a complete network. For uniform initial opinions in [0, 1], this is 1 / (2.6 epsilon) up
+    to an epsilon of about 0.2, and 1 above it.
 
     Parameters
     ----------
@@ -50,7 +65,7 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
     # add the columns `large`, the number of large clusters, and `theory`, the number that is expected
     runs = with_clusters(runs, parties)
 
-    rule_names = runs["rule"].str.partition("(")[0]  # "deffuant(epsilon=0.2)" becomes "deffuant"
+    rule_names = _name_rules(runs)
     for (colour, marker), (name, label) in zip(_LOOKS, level_labels(rule_names).items(), strict=False):
         means = runs[rule_names == name].groupby("epsilon")["large"].mean()
         ax.plot(means.index, means, color=colour, marker=marker, markersize=3.6, linewidth=1.0, label=label)

@@ -14,6 +14,7 @@ from ..labels import axis_label, plural
 from ..runs.frames import select_marked_rows
 from ..runs.scenarios import join_run_settings, require_finished_runs
 from ..runs.setting_columns import find_model_class, list_origin_columns
+from ..runs.sizes import number_networks
 from ..runs.starts import generate_starts
 from ..styles.style import BLACK, colour_of
 from ..subjects.opinions import Decay, decay
@@ -25,13 +26,13 @@ _POINTS = 250  # a long line is thinned to at most twice this many points; more 
 
 
 def _select_runs(result: Result) -> DataFrame:
-    """Return the runs with the two smallest numbers of traitors, and with linear averaging if the result has it."""
+    """Return each network's runs with its two smallest numbers of traitors, and with linear averaging if possible."""
     runs = require_finished_runs(result)
     if "rule" in runs.columns and (runs["rule"] == "linear").any():
         runs = runs[runs["rule"] == "linear"]
     if "traitors" in runs.columns:
-        smallest_counts = sorted(set(runs["traitors"]))[:2]
-        runs = runs[runs["traitors"].isin(smallest_counts)]
+        ranks = runs["traitors"].astype(float).groupby(number_networks(runs)).rank(method="dense")
+        runs = runs[ranks <= 2]
     return runs
 
 

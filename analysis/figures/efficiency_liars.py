@@ -33,7 +33,9 @@ def _add_group_gains(result: Result) -> DataFrame:
     runs = require_finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
     runs = spell_out_objects(runs)  # the text of a level then shows every parameter that varies
     field = next((name for name in _INSTITUTIONS if name in runs.columns), None)
-    runs = runs[runs["honest_due"].notna()].assign(institution=runs[field] if field else "")
+    runs = runs.dropna(subset=["honest_due", "traitor_due"], how="all").assign(
+        institution=runs[field] if field else ""
+    )
 
     liar_count = runs["traitors"]
     honest_count = runs["nodes"] - liar_count
@@ -41,10 +43,10 @@ def _add_group_gains(result: Result) -> DataFrame:
     for who, (honest_weight, liar_weight) in _GROUP_WEIGHTS.items():
         totals = {}
         for quantity in ("gain", "due"):
-            # the columns are means for one party, and those of the liars are missing in a run without liars
+            # the columns are means for one party, and are missing if their group is empty
             honest_total = honest_weight * honest_count * runs[f"honest_{quantity}"]
             liar_total = liar_weight * liar_count * runs[f"traitor_{quantity}"]
-            totals[quantity] = honest_total + liar_total.fillna(0)
+            totals[quantity] = honest_total.mask(honest_count == 0, 0) + liar_total.fillna(0)
         groups.append(runs.assign(who=who, gain=totals["gain"], due=totals["due"]))
 
     cases = concat(groups, ignore_index=True)
@@ -63,7 +65,7 @@ def _add_group_gains(result: Result) -> DataFrame:
     cases=_add_group_gains,
     rows="institution",
     columns="who",
-    separates=("conduct", "traitors", "nodes"),
+    separates=("conduct", "traitors"),
     combines=("valuation", "domain", "case"),
     aspect=0.85,
     shared="xy",

@@ -31,6 +31,7 @@ _OPTIONS = FigureOptions(
     needs=("network", "traitors", "agreement", "validity"),
     rows="placement",
     columns="rule",
+    separates=("network", "traitors"),
     key=add_tolerance_key,
     aspect=0.8,
     shared="xy",

@@ -1,12 +1,12 @@
 """The true, false and missing prices in the servers' ledgers, by mechanism, topology and number of traitors."""
 
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
 from ..labels import plural, share
 from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..statistics.summary import factors, summarise
-from ..statistics.summary_tables import list_key_columns
+from ..statistics.summary_tables import list_other_keys
 from ..subjects.price_ledger import mechanism_names, topology_names
 from . import measure
 
@@ -21,13 +21,25 @@ def _percent(value: float) -> str:
     return f"{100 * value:.0f}" if 0.01 <= value <= 0.99 else share(value, short=True).removesuffix(" %")
 
 
+def _choose_count(traitors: "Series[int]") -> int:
+    """Return the positive number of traitors that is closest to a third of the greatest; 0 if there is none."""
+    counts = sorted({*traitors} - {0}) or [0]
+    return int(min(counts, key=lambda count: abs(3 * count - counts[-1])))
+
+
 def _digest(table: DataFrame) -> DataFrame:
     """Return the true and false shares at one number of traitors, with a column for each topology."""
-    counts = sorted({*table["traitors"]} - {0}) or [0]
-    traitors = min(counts, key=lambda count: abs(3 * count - counts[-1]))
-    mechanism = f"Mechanism ({plural(int(traitors), 'traitor')})"
-    named = table.assign(**{mechanism: mechanism_names(table)}, topology=topology_names(table))
-    named = named[named["traitors"] == traitors]
+    topologies = topology_names(table)
+    common_count = _choose_count(table["traitors"])
+    mechanism = f"Mechanism ({plural(common_count, 'traitor')})"
+    is_shown = table["traitors"] == common_count
+    if not is_shown.groupby(topologies).any().all():  # each topology then has its own number, in its heading
+        counts = table["traitors"].groupby(topologies).transform(_choose_count)
+        mechanism = "Mechanism"
+        is_shown = table["traitors"] == counts
+        topologies += [f" ({plural(count, 'traitor')})" for count in counts]
+
+    named = table.assign(**{mechanism: mechanism_names(table)}, topology=topologies)[is_shown]
     named["shares"] = [
         f"{_percent(true)}/{_percent(false)}" if true >= 0 else ""  # without a deal, there are no shares
         for true, false in zip(named["true_share"], named["false_share"], strict=True)
@@ -36,7 +48,9 @@ def _digest(table: DataFrame) -> DataFrame:
         named["shares"] += [
             f" ({plural(cut, 'run')} hit the step limit)" if cut else "" for cut in named["cut"]
         ]
-    rows = [mechanism, *(name for name in list_key_columns(table) if name not in _SETTINGS)]
+    rows = [mechanism, *list_other_keys(table, *_SETTINGS)]
+    if named.duplicated([*rows, "topology"]).any():  # several shares give the same number of traitors
+        rows.append("traitor_share")
     named["row"] = number_groups(named, rows)
     wide = named.pivot(index="row", columns="topology", values="shares")[named["topology"].unique()]
     shown: DataFrame = named.drop_duplicates("row").set_index("row")[rows].join(wide)
@@ -48,8 +62,8 @@ def ledger_entries(runs: DataFrame) -> DataFrame:
     """True/false prices in % of the servers' ledger entries, by mechanism and topology.
 
     The entries are those of the honest servers that are not witnesses. Entries that are neither true nor false are
-    missing. Of the tested numbers of traitors, only the one closest to a third of the greatest is shown. The complete
-    table has all of them, with intervals.
+    missing. Of the tested numbers of traitors, only the one closest to a third of the greatest is shown. If some
+    topology lacks this number, each one has its own. The complete table has all of them, with intervals.
 
     Returns
     -------

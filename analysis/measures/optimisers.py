@@ -15,9 +15,8 @@ def _digest(table: DataFrame) -> DataFrame:
     """Return the distances with a column for each number of traitors, and the rows of the first network first."""
     if "network" in table:
         table = table.sort_values("network", key=lambda levels: Series(levels.factorize()[0]), kind="stable")
-    return build_digest(
-        table, "distance", "valid", "optimal", across="traitors" if "traitors" in table else None
-    )
+    across = next((name for name in ("traitors", "traitor_share") if name in table), None)
+    return build_digest(table, "distance", "valid", "optimal", across=across)
 
 
 @measure(

@@ -8,7 +8,7 @@ from ..runs.scenarios import described
 from ..statistics.digests import build_digest
 from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
-from ..statistics.summary_tables import list_key_columns
+from ..statistics.summary_tables import list_other_keys
 from . import measure
 
 __all__ = ["tolerance"]
@@ -18,7 +18,7 @@ _COLUMNS = 4
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the tolerated numbers of traitors, with a column for each rule if there are few rules."""
-    by = [name for name in list_key_columns(table) if name != "traitors"]
+    by = list_other_keys(table, "traitors")
     rows = [
         {**part.iloc[0][by], "runs": part["runs"].sum(), "most": _in_words(part.sort_values("traitors"))}
         for _, part in table.groupby(by, sort=False, dropna=False)
@@ -55,7 +55,7 @@ def tolerance(runs: DataFrame) -> DataFrame:
     runs = described(runs)
     by = factors(runs, "rule", "network", "traitors")
     table = summarise(runs, by, shares={"tolerated": read_outcome(runs, "tolerated")})
-    others = [table[name] for name in list_key_columns(table) if name != "traitors"]
+    others = [table[name] for name in list_other_keys(table, "traitors")]
     traitors = table["traitors"].astype(float)
     first_doubt = traitors.mask(table["tolerated"] == 1).groupby(others, dropna=False).transform("min")
     most = traitors.mask(traitors >= first_doubt).groupby(others, dropna=False).transform("max")

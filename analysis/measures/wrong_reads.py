@@ -10,7 +10,7 @@ from ..runs.sizes import separate_sizes
 from ..statistics.endings import judge_properties, read_outcome
 from ..statistics.intervals import share_interval
 from ..statistics.summary import factors, summarise
-from ..statistics.summary_tables import list_key_columns
+from ..statistics.summary_tables import list_other_keys
 from ..statistics.tallies import count_gaps
 from ..subjects.guarantees import guarantee_counts
 from . import measure
@@ -20,7 +20,7 @@ __all__ = ["wrong_reads"]
 
 def _build_main_table(table: DataFrame) -> DataFrame:
     """Return a row for each protocol and number of servers, with the fewest traitors that caused wrong reads."""
-    by = [name for name in list_key_columns(table) if name not in ("traitors", "conduct")]
+    by = list_other_keys(table, "traitors", "conduct")
 
     rows = []
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))

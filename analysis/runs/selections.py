@@ -5,6 +5,7 @@ import pandas as pd
 from .frames import require_rows_and_columns, select_finished_runs
 from .scenarios import described
 from .setting_columns import find_model_class, list_settings
+from .sizes import number_networks
 from .verdicts import ATTACK_FACTORS
 
 __all__ = ["select_honest_runs", "select_typical_runs"]
@@ -30,13 +31,15 @@ def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
 def select_typical_runs(runs: pd.DataFrame) -> pd.DataFrame:
     """Return examples of a sweep: the first replicate of the runs with no, the fewest and the most traitors.
 
-    For example, a sweep over 0, 1, 2 and 3 traitors gives the runs with 0, 1 and 3.
+    For example, a sweep over 0, 1, 2 and 3 traitors gives the runs with 0, 1 and 3. Each network has its own
+    fewest and most traitors.
     """
     require_rows_and_columns(runs, ("replicate",), "picking examples")
     runs = described(select_finished_runs(runs))
     runs = runs[runs["replicate"] == runs["replicate"].min()]
     if "traitors" not in runs.columns:
         return runs
-    positive_counts = sorted(set(runs["traitors"]) - {0})
-    fewest_and_most = positive_counts[:1] + positive_counts[-1:]
-    return runs[runs["traitors"].isin([0, *fewest_and_most])]
+    counts = runs["traitors"].astype(float)
+    positive_counts = counts.where(counts > 0).groupby(number_networks(runs))
+    is_extreme = (counts == positive_counts.transform("min")) | (counts == positive_counts.transform("max"))
+    return runs[(counts == 0) | is_extreme]

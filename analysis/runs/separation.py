@@ -7,11 +7,15 @@ would be mixed in one mark. `select_unmixed_runs` keeps only the first level of 
 For example, a sweep varies `traitors` and `rule`, but a curve shows only `traitors`. Each *mark* (a dot or a bar) would
 then average two rules. The curve keeps the first rule, and the setting `rule` is called *thinned*.
 
+The marks that differ only in the number of traitors form a *series*, such as a curve or a row of a map. A series must
+not change its network halfway, which it would if one share of traitors gives 1 traitor among 10 and 3 among 30 parties.
+The settings that define the parties therefore keep one level in each series.
+
 A setting is a *field* of the model's scenario. It can have further columns for its parameters: both "network" and
 "network.n" belong to the field `network`.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from typing import Any, NamedTuple, cast
 
 import numpy as np
@@ -21,12 +25,15 @@ from numpy.typing import NDArray
 from ...models.shares import SHARE
 from ..labels import find_name, number
 from .frames import number_groups
-from .setting_columns import find_model_class, get_field_name, list_settings
+from .setting_columns import add_traitor_share, find_model_class, get_field_name, list_settings
+from .sizes import read_network_kinds
 from .verdicts import ATTACK_FACTORS
 
 __all__ = ["UnmixedRuns", "describe_shown_levels", "select_unmixed_runs"]
 
 _MAX_LISTED_LEVELS = 4  # largest number of levels that a sentence lists
+# the settings that define the parties, and thus their number
+_POPULATION_FIELDS = ("network", "parties", "valuation", "domain", "case", "nodes", "voters", "robots")
 
 
 class UnmixedRuns(NamedTuple):
@@ -37,7 +44,7 @@ class UnmixedRuns(NamedTuple):
 
 
 def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str] = ()) -> UnmixedRuns:
-    """Keep only the first level of each setting at each place of a drawing.
+    """Keep only the first level of each setting at each place of a drawing, and the first network in each series.
 
     Parameters
     ----------
@@ -45,7 +52,7 @@ def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collect
         The frame of runs, steps or parties.
     places
         The place of each row in the drawing, for example its panel, its position on the horizontal axis and its colour.
-        The columns have any names.
+        The columns have any names, but `traitors` and `nodes` are the numbers of traitors and of parties.
     mixed
         Settings whose levels the drawing combines on purpose.
 
@@ -57,27 +64,53 @@ def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collect
     0  averaging         0  linear
     2  averaging         1  median
     """
-    exempt = {*places.columns, *mixed}
-    if "traitors" in mixed:
-        exempt.add(SHARE)  # the share of traitors varies with their number
-
     thinned = []
     kept_rows = np.arange(len(runs))
-    for column in _list_whole_settings(runs):
-        if column in exempt:
-            continue
-        level_numbers = _number_levels(runs[column], kept_rows)
+    for setting, levels, groups in _list_constraints(runs, places, mixed):
+        level_numbers = _number_levels(levels, kept_rows)
         has_several_levels = (level_numbers > 0).any()
         if not has_several_levels:
             continue
 
-        # rows at the same place get the same number
-        place_numbers = number_groups(places, places.columns).loc[runs.index].to_numpy()
-        has_first_level = _mark_first_levels(level_numbers, place_numbers[kept_rows])
+        group_numbers = number_groups(groups, groups.columns).loc[runs.index].to_numpy()
+        has_first_level = _mark_first_levels(level_numbers, group_numbers[kept_rows])
         if not has_first_level.all():
             kept_rows = kept_rows[has_first_level]
-            thinned.append(column)
-    return UnmixedRuns(runs.iloc[kept_rows] if thinned else runs, thinned)
+            thinned.append(setting)
+    return UnmixedRuns(runs.iloc[kept_rows] if thinned else runs, list(dict.fromkeys(thinned)))
+
+
+class _Constraint(NamedTuple):
+    """The demand that rows with equal values in all columns of `groups` have the same value in `levels`."""
+
+    setting: str
+    levels: "pd.Series[Any]"
+    groups: pd.DataFrame
+
+
+def _list_constraints(
+    runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str]
+) -> Iterator[_Constraint]:
+    """Yield the constraints on the settings that a drawing neither separates nor combines."""
+    exempt = {*places.columns, *add_traitor_share(mixed)}
+    settings = [name for name in _list_whole_settings(runs) if name not in exempt]
+    series = places.drop(columns="traitors", errors="ignore")
+
+    if "network" in settings:
+        # a curve over the number of parties can have networks of several sizes, but not of several kinds
+        over_sizes = series.drop(columns="nodes", errors="ignore")
+        yield _Constraint("network", read_network_kinds(runs), over_sizes)
+
+    # A combined setting, such as the valuation, can decide the size of the network, and thus the share of traitors.
+    combined = runs.filter([name for name in _POPULATION_FIELDS if name in mixed])
+    for name in settings:
+        if name in _POPULATION_FIELDS:
+            yield _Constraint(name, runs[name], series.assign(**combined))
+    for name in settings:
+        if name == SHARE:
+            yield _Constraint(name, runs[name], places.assign(**combined))
+        elif name not in _POPULATION_FIELDS:
+            yield _Constraint(name, runs[name], places)
 
 
 def _mark_first_levels(level_numbers: NDArray[Any], place_numbers: NDArray[Any]) -> NDArray[np.bool_]:
@@ -121,6 +154,7 @@ def describe_shown_levels(
     >>> describe_shown_levels(runs, runs, mixed=["rule"])
     'Combined: rule (2 levels).'
     """
+    mixed = add_traitor_share(mixed)
     clauses: dict[str, list[str]] = {"Shown": [], "Not shown": [], "Combined": []}
     fields_with_listed_levels = set()
     fields_with_nothing_to_list = set()
@@ -134,7 +168,7 @@ def describe_shown_levels(
             fields_with_listed_levels.add(field)
             label, listed_levels = _choose_levels_to_list(all_levels, shown_levels)
             clauses[label].append(_describe_levels(column, listed_levels, len(all_levels)))
-        elif field in mixed:
+        if field in mixed and len(shown_levels) > 1:
             clauses["Combined"].append(f"{column} ({len(shown_levels)} levels)")
 
     # A thinned setting can still show all its levels, such as "linear" in one mark and "median" in the next.

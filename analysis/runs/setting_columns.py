@@ -22,6 +22,7 @@ from .frames import number_groups
 __all__ = [
     "DesignPoints",
     "Row",
+    "add_traitor_share",
     "explain_missing_columns",
     "find_design_points",
     "find_model_class",
@@ -103,6 +104,16 @@ def get_field_name(column: object) -> str:
     return str(column).partition(".")[0]
 
 
+def add_traitor_share(settings: Iterable[str]) -> set[str]:
+    """Return the settings, and `traitor_share` if they include `traitors`, because both state the same number.
+
+    >>> sorted(add_traitor_share(["rule", "traitors"]))
+    ['rule', 'traitor_share', 'traitors']
+    """
+    names = set(settings)
+    return names | {SHARE} if "traitors" in names else names
+
+
 def _find_outcome_columns(model_class: type[AgreementModel], columns: list[Any]) -> set[Any]:
     """Return the columns of outcomes, including those that have the name of a setting.
 
@@ -123,9 +134,12 @@ def _find_outcome_columns(model_class: type[AgreementModel], columns: list[Any])
 
 
 def list_origin_columns(columns: Iterable[Any], kind: type[AgreementModel] | None) -> list[Any]:
-    """Return those columns that identify a run or are needed to repeat it."""
+    """Return those columns that identify a run or are needed to repeat it, and `traitors` if a share decides it."""
     columns = list(columns)
-    return [*list_settings(kind, columns), *(name for name in _IDENTIFYING_COLUMNS if name in columns)]
+    origin = [*list_settings(kind, columns), *(name for name in _IDENTIFYING_COLUMNS if name in columns)]
+    if SHARE in origin and "traitors" in columns and "traitors" not in origin:
+        origin.append("traitors")  # after `replicate`, it still counts as an outcome
+    return origin
 
 
 class DesignPoints(NamedTuple):

@@ -1,7 +1,7 @@
 """The number of parties of each run, as a column of its own.
 
 The text of a network includes its size, as in "ring(n=5)". To draw one curve for all rings against their size, a figure
-needs "ring" and 5 in separate columns. Both functions need a frame from `scenarios.described`, which writes out the
+needs "ring" and 5 in separate columns. The functions need a frame from `scenarios.described`, which writes out the
 network of each run, even if it is the default.
 """
 
@@ -9,7 +9,9 @@ import re
 
 import pandas as pd
 
-__all__ = ["count_parties", "separate_sizes"]
+from .frames import number_groups
+
+__all__ = ["count_parties", "number_networks", "read_network_kinds", "separate_sizes"]
 
 _SIZE = re.compile(
     r"(?<=\()n=\d+(, )?"  # `n` as the first parameter, as in "ring(n=5)"
@@ -27,6 +29,22 @@ def count_parties(runs: pd.DataFrame) -> "pd.Series[int]":
     nodes = runs["nodes"].astype("Int64")
     nodes_on_same_network = nodes.groupby(runs["network"]).transform("first")  # skips missing values
     return nodes.fillna(nodes_on_same_network).fillna(0).astype(int)
+
+
+def number_networks(runs: pd.DataFrame) -> "pd.Series[int]":
+    """Return a number for each run, which is equal for runs with the same network and the same number of parties."""
+    return number_groups(runs, runs.columns.intersection(["network", "nodes"]))
+
+
+def read_network_kinds(runs: pd.DataFrame) -> "pd.Series[str]":
+    """Return the name of each run's network, without its parameters.
+
+    >>> read_network_kinds(pd.DataFrame({"network": ["grid(rows=2, columns=3)", "karate"]})).tolist()
+    ['grid', 'karate']
+    """
+    positions, texts = pd.factorize(runs["network"], use_na_sentinel=False)
+    kinds = pd.Series([str(text).partition("(")[0] for text in texts])
+    return kinds.take(positions).set_axis(runs.index)
 
 
 def separate_sizes(runs: pd.DataFrame) -> pd.DataFrame:

@@ -68,7 +68,7 @@ def build_digest(
             table = table.assign(**{name: table[name].map(level_labels(table[name]))})
 
     if across is not None:
-        return spread_levels(table, across, values[0]).drop(columns=constant_keys)
+        return spread_levels(table, across, values[0]).drop(columns=constant_keys, errors="ignore")
     value_columns = [f"{value}{suffix}" for value in values for suffix in ("", *ENDS)]
     return table.filter([*row_keys, *value_columns]).drop(columns=constant_keys).reset_index(drop=True)
 

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 import pandas as pd
 
-from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.setting_columns import add_traitor_share, find_model_class, list_settings
 
 __all__ = ["factors"]
 
@@ -53,7 +53,7 @@ def _is_pooled(column: str, pooled: Collection[str]) -> bool:
     - Pooling `traitors` also pools `traitor_share`, which is another way to state their number.
     """
     setting, _, _ = str(column).partition(".")
-    return setting in pooled or (setting == "traitor_share" and "traitors" in pooled)
+    return setting in add_traitor_share(pooled)
 
 
 def _may_be_redundant(column: str, named: Collection[str]) -> bool:

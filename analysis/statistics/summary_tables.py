@@ -10,16 +10,32 @@ from typing import Any
 
 import pandas as pd
 
+from ...models.shares import SHARE
 from ..labels import level_labels, number, panel_title, plural
 from ..runs.setting_columns import Row
 from .endings import GAPS
 
-__all__ = ["drop_intervals", "list_key_columns", "name_row", "spread_levels"]
+__all__ = ["drop_intervals", "list_key_columns", "list_other_keys", "name_row", "spread_levels"]
 
 
 def list_key_columns(table: pd.DataFrame) -> list[str]:
     """Return the columns that define the rows of a summary, which are those before `runs`."""
     return [*table.columns[: table.columns.get_loc("runs")]]
+
+
+def list_other_keys(table: pd.DataFrame, *varied: str) -> list[str]:
+    """Return the key columns by which to group rows that may differ in the columns `varied`.
+
+    Beside `traitors`, the column `traitor_share` is left out. It would split a group, because it varies with the number
+    of traitors and with the size of the network.
+
+    >>> table = pd.DataFrame(columns=["rule", "nodes", "traitors", "traitor_share", "runs"])
+    >>> list_other_keys(table, "traitors"), list_other_keys(table, "nodes")
+    (['rule', 'nodes'], ['rule', 'traitors'])
+    """
+    keys = list_key_columns(table)
+    omitted = (*varied, SHARE) if "traitors" in keys else varied
+    return [name for name in keys if name not in omitted]
 
 
 def name_row(
@@ -64,7 +80,9 @@ def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
     0    a         1.0         0.5
     1    b         NaN         0.2
     """
-    other_settings = [name for name in list_key_columns(table) if name != column]
+    other_settings = list_other_keys(table, column)
+    if table.duplicated([*other_settings, column]).any():  # several shares give the same number of traitors
+        other_settings = [name for name in list_key_columns(table) if name != column]
     row_labels = table[other_settings].drop_duplicates()
     # rows that differ only in `column` become one row of the wide table
     if other_settings:

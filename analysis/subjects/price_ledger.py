@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pandas import DataFrame, Series
 
 from ...agents.mechanisms.quorum import Quorum
-from ..labels import level_labels, panel_title, plural
+from ..labels import find_name, level_labels, panel_title, plural
 
 __all__ = ["mechanism_names", "topology_names"]
 
@@ -59,9 +59,9 @@ def _name_network(level: str) -> str | None:
 
 
 def _names(column: "Series[str]", plain: Callable[[str], str | None]) -> "Series[str]":
-    """Return the plain name of each level, or its usual label if it has no plain name of its own."""
+    """Return the user's name or the plain name of each level, or else its usual label."""
     levels = column.astype(str)
     labels = level_labels(levels)
-    names = {level: plain(level) or label for level, label in labels.items()}
+    names = {level: find_name(level) or plain(level) or label for level, label in labels.items()}
     taken = Counter(names.values())
     return levels.map({level: name if taken[name] == 1 else labels[level] for level, name in names.items()})
