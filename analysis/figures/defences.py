@@ -21,6 +21,7 @@ from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure
+from ._baselines import note_missing_baseline
 
 __all__ = ["defences"]
 
@@ -187,3 +188,4 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
     size_note = f" among {runs['nodes'].iloc[0]:g}" if runs["nodes"].nunique() == 1 else ""
     server_note = " (servers lie too)" if "faulty" in runs.columns and runs["faulty"].any() else ""
     ax.set_xlabel(f"Lying traders{size_note}{server_note}")
+    note_missing_baseline(ax, runs, "whole")

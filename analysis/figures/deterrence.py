@@ -5,6 +5,7 @@ from pandas import DataFrame
 
 from ..subjects.reputation import kept_gains, with_profits
 from . import Overview, figure
+from ._baselines import note_missing_baseline
 
 __all__ = ["deterrence"]
 
@@ -14,7 +15,8 @@ _KINDS = ["rule", "conduct", "placement", "institution"]
 
 @figure(
     features=("deals",), theory=("market",), needs=_NEEDS, cases=lambda result: with_profits(result.runs),
-    separates=("reputation", "escrow", *_KINDS), columns="traitors", shared="y", aspect=1.5, wide=True,
+    separates=("reputation", "escrow", "placement", "institution"),
+    columns="traitors", shared="y", aspect=1.5, wide=True,
     overview=Overview("honest_gain", columns="traitors", rows="reputation"),
 )  # fmt: skip
 def deterrence(runs: DataFrame, *, ax: Axes) -> None:
@@ -34,3 +36,5 @@ def deterrence(runs: DataFrame, *, ax: Axes) -> None:
     ax.axvline(0, color="grey", linestyle=":", linewidth=0.8, zorder=0)
     ax.set_xlabel("Gain from lying" if name == "profit" else "Share of gains that honest traders keep")
     ax.yaxis.set_inverted(True)
+    if name == "profit":
+        note_missing_baseline(ax, runs, "profit")

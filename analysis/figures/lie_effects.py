@@ -4,14 +4,15 @@ from matplotlib.axes import Axes
 from pandas import DataFrame, Series, concat
 
 from ...core.errors import InputError
-from ...experiments.frames.controls import subtract_control_runs
+from ...experiments.frames.controls import compute_lie_effect
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.scenarios import require_finished_runs
+from ..runs.scenarios import described, require_finished_runs
 from ..runs.spelling import spell_out_objects
 from ..statistics.summary import summarise
 from ..styles.style import GREY, colour_of, marker_of
 from . import Overview, figure
+from ._baselines import note_missing_baseline
 
 __all__ = ["lie_effects"]
 
@@ -42,11 +43,10 @@ def _list_cases(result: Result) -> DataFrame:
 
 
 def _compute_changes(runs: DataFrame, side: str) -> "Series[float]":
-    """Return the mean gain of one side minus its gain in the control run, or else minus its theoretical gain."""
-    gain = f"{side}_gain"
+    """Return the mean gain of one side minus its gain without lies, or its theoretical gain if there is no control."""
     if "control" in runs.columns:
-        return subtract_control_runs(runs, [gain])[gain]
-    return (runs[gain] - runs[f"{side}_due"]).astype(float)
+        return compute_lie_effect(runs, side)
+    return (runs[f"{side}_gain"] - runs[f"{side}_due"]).astype(float)
 
 
 @figure(
@@ -65,8 +65,9 @@ def lie_effects(runs: DataFrame, *, ax: Axes) -> None:
     """Mean change that lies cause in the gain of a liar and of an honest trader, with 95 % intervals.
 
     Traders are compared with themselves in the control run, or with their theoretical gain if there are no control
-    runs. Marks to the left of the vertical line are losses. If the valuation or the number of traitors varies, each
-    mark is the mean over their levels. Each panel has its own scale.
+    runs. Unless the control has the same traitors with an honest conduct, the runs with `traitors=0` take its place.
+    Marks to the left of the vertical line are losses. If the valuation or the number of traitors varies, each mark is
+    the mean over their levels. Each panel has its own scale.
 
     Parameters
     ----------
@@ -76,7 +77,7 @@ def lie_effects(runs: DataFrame, *, ax: Axes) -> None:
     """
     trader = "trader"
     if "change" not in runs.columns:
-        runs = runs.assign(change=_compute_changes(runs, "honest"))
+        runs = runs.assign(change=_compute_changes(described(runs), "honest"))
         trader = "honest trader"
     table = summarise(runs, ["institution", "conduct"], means=["change"])
     conducts = level_labels(runs["conduct"])
@@ -99,3 +100,4 @@ def lie_effects(runs: DataFrame, *, ax: Axes) -> None:
     ax.tick_params(axis="y", length=0)
     quantity = "Change in gain" if "control" in runs.columns else "Gain above theory"
     ax.set_xlabel(f"{quantity} per {trader} (units of money)")
+    note_missing_baseline(ax, runs, "change")

@@ -13,6 +13,7 @@ from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREY, GROUND, VERMILION, font_size
 from ..subjects.settlement import BY_NAME, DEFENCES, named_defences, with_lies
 from . import Overview, figure
+from ._baselines import note_missing_baseline
 
 __all__ = ["price_averaging"]
 
@@ -99,3 +100,4 @@ def price_averaging(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
     ax.set_xlabel("Network")
     ax.set_ylabel("Gains that honest traders\nkeep in the worst case")
+    note_missing_baseline(ax, runs, "honest_before")

@@ -15,6 +15,7 @@ from ..styles.fitting import spread_apart
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.reputation import kept_gains, rule_names, with_rules, worst
 from . import Overview, figure
+from ._baselines import note_missing_baseline
 
 __all__ = ["reputation"]
 
@@ -127,3 +128,4 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     if "nodes" in runs and runs["nodes"].nunique() == 1:
         among = f" among {runs['nodes'].iloc[0]:g} traders"
     ax.set(xlabel=f"Traitors{among}", ylabel="Gains that honest traders keep", ylim=(bottom, top))
+    note_missing_baseline(ax, runs, "honest_due")

@@ -5,7 +5,7 @@ from math import inf, nan
 import numpy as np
 from pandas import DataFrame, Series
 
-from ...experiments.frames.controls import subtract_control_runs
+from ...experiments.frames.controls import compute_lie_effect
 from ...experiments.frames.gain_changes import list_changes
 from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
@@ -65,9 +65,9 @@ def liars(runs: DataFrame) -> DataFrame:
     The table shows up to 12 settings, from best to worst for the liar. One more liar can gain although the liars lose
     together; the measure `incentives` shows this.
     Gains are measured by the parties' true values. `honest_due` and `traitor_due` are the benchmarks, which are the
-    theoretical gains if no party lies. If the sweep has control runs, `honest_change` and `traitor_change` are the mean
-    gains minus those in the control run, which must keep the traitors (`--control conduct=honest`) to compare the same
-    parties. Otherwise, they are the runs' own changes against `traitors=0`, which `negotiation`, `market` and a
+    theoretical gains if no party lies. `honest_change` and `traitor_change` are the mean gains minus those in the
+    control run, if it has the same traitors with an honest conduct (`--control conduct=honest`).
+    Otherwise, they are the runs' own changes against `traitors=0`, which `negotiation`, `market` and a
     `Society` have. Without either baseline, they are missing, and the report shows the gains. In other models, a
     control without traitors gives only `honest_change`, and only if the traitors are placed at random.
     `surplus` is the gain of all parties as a share of their benchmark. It exceeds 1 if others pay for the gain,
@@ -122,34 +122,22 @@ def _add_changes(runs: DataFrame, recorded_changes: list[str]) -> DataFrame:
     liar_count = runs["traitors"]
     honest_count = runs["nodes"] - liar_count
     if "honest_due" in runs.columns:
-        # The gains are means over a group. Those of the traitors are NaN if there are none.
+        # The gains are means over a group. They are NaN if the group is empty.
         gain_of_liars = (liar_count * runs["traitor_gain"].astype(float)).fillna(0)
         due_of_liars = (liar_count * runs["traitor_due"].astype(float)).fillna(0)
-        gain = honest_count * runs["honest_gain"] + gain_of_liars
-        due = honest_count * runs["honest_due"] + due_of_liars
+        gain = honest_count * runs["honest_gain"].mask(honest_count == 0, 0) + gain_of_liars
+        due = honest_count * runs["honest_due"].mask(honest_count == 0, 0) + due_of_liars
         runs = runs.assign(surplus_share=(gain / due).where(due > 0))
     if "caught" in runs.columns:
         runs = runs.assign(caught_share=(runs["caught"] / liar_count).where(liar_count > 0))
 
     if "control" not in runs.columns:
         return runs.assign(**{change: nan for change in _CHANGES if change not in recorded_changes})
-    are_controls_without_traitors = _lacks_traitors_in_controls(runs)
-    if are_controls_without_traitors and set(recorded_changes).issuperset(_CHANGES):
-        return runs  # the recorded changes compare the same parties
-
-    changes = subtract_control_runs(runs, ["honest_gain", "traitor_gain"])
-    if are_controls_without_traitors:
-        # In such controls, `honest_gain` is the mean of all parties. The difference from it estimates the effect of the
-        # lies only if the honest parties are a random sample of them.
-        placements = runs.get("placement", Series("", index=runs.index))
-        is_random_sample = (placements == "random") | (liar_count == 0)
-        changes = changes.where(is_random_sample)
-    return runs.assign(honest_change=changes["honest_gain"], traitor_change=changes["traitor_gain"])
-
-
-def _lacks_traitors_in_controls(runs: DataFrame) -> bool:
-    is_control = runs["run"].isin(runs["control"])
-    return not runs.loc[is_control, "traitors"].any()
+    changes = {f"{side}_change": compute_lie_effect(runs, side) for side in ("honest", "traitor")}
+    for name in changes.keys() & recorded_changes:
+        # without traitors, a difference from the control run is the effect of another setting
+        changes[name] = changes[name].mask(liar_count == 0, runs[name])
+    return runs.assign(**changes)
 
 
 def _join_distinct_ways(ways: "Series[str]") -> str:

@@ -10,7 +10,7 @@ from pandas import DataFrame, isna
 from ...agents.reputation.rules import Reputation
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
-from ...experiments.frames.controls import honest_gains, subtract_control_runs
+from ...experiments.frames.controls import compute_lie_effect, do_controls_remove_lies, honest_gains
 from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
 from ..labels import plural
@@ -19,7 +19,7 @@ from ..runs.stored_fields import UNKNOWN, read_field_values
 from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.intervals import compute_ratio_terms
 from ..statistics.summary import factors, summarise
-from ..statistics.summary_tables import list_key_columns
+from ..statistics.summary_tables import list_other_keys
 from ..theory.reputation import Bounds, bounds
 from . import prediction
 
@@ -99,18 +99,14 @@ def _describe_market(valuation: Any, periods: int, conduct: Any) -> str:
 def with_rules(runs: DataFrame) -> DataFrame:
     """Return the runs with the columns `rule` and `market`, which describe them in words.
 
-    If the runs have control runs without lies, these are left out, and `honest_due` is their honest gain.
+    If the runs have control runs without lies, these are left out, and `honest_due` is the gain of the same honest
+    traders without the lies.
     """
     runs = described(runs)  # adds a column for every setting
-    if "control" in runs.columns:
-        # The column `control` has the number of each run's control run. A control run is its own control.
-        is_control = runs["run"] == runs["control"]
-        is_without_lies = (runs["conduct"] == "honest") | (runs["traitors"] == 0)
-        if is_without_lies[is_control].all():
-            # A gain minus its change from the control run is the gain in the control run.
-            change = subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
-            control_gain = runs["honest_gain"].astype(float) - change
-            runs = runs.assign(honest_due=control_gain)[~is_control]
+    if "control" in runs.columns and do_controls_remove_lies(runs):
+        gain_without_lies = runs["honest_gain"].astype(float) - compute_lie_effect(runs, "honest")
+        is_ordinary_run = runs["run"] != runs["control"]  # a control run is its own control
+        runs = runs.assign(honest_due=gain_without_lies)[is_ordinary_run]
 
     # Each different market is described only once.
     market_columns = ["valuation", "periods", "conduct"]
@@ -130,8 +126,8 @@ def with_profits(runs: DataFrame) -> DataFrame:
     # `honest_gains` is what the traitors would gain without their lies
     runs = runs.assign(rule=rule_names(runs), profit=runs["traitor_gain"] - honest_gains(runs))
     if "control" in runs.columns:
-        # `peace` is the share of their theoretical gain that honest traders keep in the control run
-        control_gain = runs["honest_gain"] - subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
+        # `peace` is the share of their theoretical gain that honest traders keep without the lies
+        control_gain = runs["honest_gain"] - compute_lie_effect(runs, "honest")
         is_ordinary_run = runs["run"] != runs["control"]
         runs = runs.assign(peace=control_gain / runs["honest_due"])[is_ordinary_run]
     return runs
@@ -141,10 +137,10 @@ def kept_gains(runs: DataFrame, by: Sequence[str], *counts: str) -> DataFrame:
     """Return `gain`, the ratio of the means of `honest_gain` and `honest_due`, some counts, and other gains."""
     honest_gain = runs["honest_gain"].astype(float)
     honest_due = runs["honest_due"].astype(float)
-    honest_due = honest_due.where(honest_gain.notna())  # runs without a gain count in neither mean
+    is_known = honest_gain.notna() & honest_due.notna()  # other runs count in neither mean
     groups = [runs[name] for name in by]
     # `gain` has one term for each run, such that the mean of the terms in a group is the ratio of the two means.
-    gain = compute_ratio_terms(honest_gain, honest_due, groups)
+    gain = compute_ratio_terms(honest_gain.where(is_known), honest_due.where(is_known), groups)
 
     means = {"gain": gain, **{name: runs[name].astype(float) for name in counts}}
     means |= {name: runs[name].astype(float) for name in ("traitor_gain", "profit", "peace") if name in runs}
@@ -166,7 +162,7 @@ def settings_of(table: DataFrame) -> list[str]:
     """Return the columns of a table that neither the rule nor the traitors choose."""
     excluded = ("rule", "traitors", *ATTACK_FACTORS)
     # A column such as "conduct.p" belongs to the setting before the dot.
-    return [name for name in list_key_columns(table) if name.partition(".")[0] not in excluded]
+    return [name for name in list_other_keys(table) if name.partition(".")[0] not in excluded]
 
 
 def worst(table: DataFrame) -> DataFrame:

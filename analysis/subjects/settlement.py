@@ -11,7 +11,7 @@ from pandas import DataFrame, Series
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
-from ...experiments.frames.controls import subtract_control_runs
+from ...experiments.frames.controls import compute_lie_effect, do_controls_remove_lies, subtract_control_runs
 from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
 from ...models.settlement.price_search import ignored, tolerated
@@ -133,17 +133,20 @@ def with_lies(runs: DataFrame) -> DataFrame:
 
     Three more columns describe the same traders without lies. `honest_before` is the mean gain of the honest traders,
     `surplus_before` the gain of all traders, and `trades_before` the number of traded units. They come from the control
-    run. Without one, the gains are those that theory predicts, and `trades_before` is missing.
+    run, and are missing if it has the same lies. Without one, the gains are those that theory predicts, and
+    `trades_before` is missing.
     """
     liar_count = runs["traitors"]
     honest_count = runs["nodes"] - liar_count
     if "control" in runs.columns:
-        columns = ["honest_gain", "surplus", "trades"]
+        columns = ["surplus", "trades"]
         # a value minus its difference from the control run is the value of the control run
-        control_values = runs[columns].astype(float) - subtract_control_runs(runs, columns)
-        control_values = control_values.set_axis(["honest_before", "surplus_before", "trades_before"], axis=1)
+        totals = runs[columns].astype(float) - subtract_control_runs(runs, columns)
+        if not do_controls_remove_lies(runs):
+            totals[:] = nan
+        honest_before = runs["honest_gain"].astype(float) - compute_lie_effect(runs, "honest")
         is_ordinary_run = runs["run"] != runs["control"]  # a control run is its own control
-        runs = runs.join(control_values)[is_ordinary_run]
+        runs = runs.assign(honest_before=honest_before).join(totals.add_suffix("_before"))[is_ordinary_run]
     else:
         # `honest_due` and `traitor_due` are the mean gains that theory predicts for the two groups
         traitor_surplus = (liar_count * runs["traitor_due"]).fillna(0.0)

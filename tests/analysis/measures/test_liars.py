@@ -171,3 +171,10 @@ def test_rounding_errors_are_no_gains() -> None:
         )
     ]
     assert not liars(controlled(*runs)).filter(like="_sure").any(axis=None)
+
+
+def test_the_surplus_is_known_if_all_parties_lie() -> None:
+    runs = pd.DataFrame([run(4, 0, float("nan"), 7, honest_due=float("nan"))]).assign(model="market")
+    assert liars(runs)["surplus"].item() == pytest.approx(0.7)
+    result = sweep("matching", network="path(n=4)", matching="leaving", traitors=4)
+    assert efficiency_liars.cases(result)["who"].tolist() == ["all", "liars"]

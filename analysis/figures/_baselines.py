@@ -1,0 +1,14 @@
+"""The note of figures that compare runs with the same runs without lies, if the sweep has no such runs."""
+
+from matplotlib.axes import Axes
+from pandas import DataFrame
+
+from ..styles.undecided import note
+
+__all__ = ["note_missing_baseline"]
+
+
+def note_missing_baseline(ax: Axes, runs: DataFrame, column: str) -> None:
+    """Explain why a panel is empty, if its runs have controls, but no value in the column that depends on them."""
+    if {"control", column} <= set(runs.columns) and runs[column].isna().all():
+        note(ax, "The sweep lacks the same runs without lies; use the control conduct=honest.")
