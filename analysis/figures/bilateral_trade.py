@@ -32,7 +32,7 @@ def _cases(result: Result) -> DataFrame:
     overview=Overview("settled", columns="procedure.k"),
 )
 def bilateral_trade(runs: DataFrame, *, ax: Axes) -> None:
-    """Share of runs with a trade, and gains as a share of the possible gains, by the weight of the bid in the price.
+    """Share of pairs that trade, and gains as a share of the possible gains, by the weight of the bid in the price.
 
     The possible gains are the expected ones, so measured gains can exceed 100 % by chance. Vertical lines show 95 %
     intervals. Dashed lines show Chatterjee and Samuelson's equilibrium. If value and cost are
@@ -54,7 +54,7 @@ def bilateral_trade(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Equilibrium")
     ax.set_ylim(0, max(1.0, 1.05 * table["efficiency"].max()))
     ax.set_xlabel("Weight k of the bid in the price")
-    ax.set_ylabel("Share of possible gains or of runs")
+    ax.set_ylabel("Share of possible gains or of pairs")
 
 
 double_auction = bilateral_trade  # the name in earlier versions

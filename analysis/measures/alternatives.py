@@ -5,6 +5,7 @@ from math import inf
 from pandas import DataFrame
 
 from ..runs.scenarios import described
+from ..runs.setting_columns import add_traitor_share, get_field_name
 from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.digests import build_digest, drop_implied_settings
 from ..statistics.summary import factors, summarise
@@ -41,7 +42,8 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     by = factors(runs, "buyers", "rival_offers", "conduct", "traitors", named=("network",))
 
     # Compare each run with the runs without lies that have the same replicate and differ only in the attack.
-    comparison_keys = [runs[name] for name in (*by, "replicate") if name not in ATTACK_FACTORS]
+    attack_fields = add_traitor_share([*ATTACK_FACTORS, "traitors"])
+    comparison_keys = [runs[name] for name in (*by, "replicate") if get_field_name(name) not in attack_fields]
     is_honest = (runs["traitors"] == 0) | (runs["conduct"] == "honest")
     gain_if_honest = runs["seller_gain"].where(is_honest)  # NaN in runs with lies, which the mean ignores
     gain_without_lies = gain_if_honest.groupby(comparison_keys, dropna=False).transform("mean")

@@ -5,8 +5,8 @@ from pandas import DataFrame
 from ...core.errors import InputError
 from ..runs.scenarios import described
 from ..statistics.digests import build_digest
+from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
-from ..statistics.tallies import judge_awaited_event
 from ..subjects.bargaining import auction_weight
 from ..theory import bilateral_trade as theory
 from . import measure
@@ -29,7 +29,7 @@ def bilateral_trade(runs: DataFrame) -> DataFrame:
     -------
     DataFrame
         The table has one row for each combination of `k` (the weight of the bid in the price) and the other settings
-        that vary. `traded` is the share of runs with a trade. `welfare` is the mean gain, and `efficiency` is its share
+        that vary. `traded` is the share of pairs that trade. `welfare` is the mean gain, and `efficiency` is its share
         of the greatest possible mean gain, which is 1/6. All three have intervals. `trade_formula` and
         `efficiency_formula` are the values in Chatterjee and Samuelson's equilibrium. The price of a trade is k b + (1
         - k) a for the bid b and the ask a.
@@ -42,11 +42,11 @@ def bilateral_trade(runs: DataFrame) -> DataFrame:
             "chatterjee-samuelson as tactic and rivals, with the k of the procedure; run the study double-auction"
         )
     runs = runs[weights.notna()].assign(k=weights)
-    runs = runs.assign(reached=6 * runs["welfare"])
+    runs = runs.assign(reached=6 * runs["welfare"], tables=runs.get("tables", 1))
     table = summarise(
         runs,
         factors(runs, "k", named=("procedure", "tactic", "rivals")),
-        shares={"traded": judge_awaited_event(runs, runs["deals"] == 1)},
+        shares={"traded": read_outcome(runs, "deal_share")},
         means={"welfare": runs["welfare"], "efficiency": runs["reached"]},
     )
     return table.assign(

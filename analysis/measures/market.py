@@ -74,8 +74,8 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
     periods = steps[steps["step"] > 0].sort_values(["run", "step"]).groupby("run")
     runs = runs.assign(
         off_price=runs["price"] - runs["equilibrium_price"],
-        alpha_first=runs["run"].map(periods["alpha"].first()),
-        alpha_last=runs["run"].map(periods["alpha"].last()),
+        alpha_first=runs["run"].map(periods["alpha"].first(skipna=False)),
+        alpha_last=runs["run"].map(periods["alpha"].last(skipna=False)),
         spread=runs["run"].map(periods["disagreement"].mean()),
     )
 

@@ -180,9 +180,10 @@ class Payoffs(NamedTuple):
 
     @property
     def winning(self) -> Floats:
-        """Share of resamples in which a tactic has the greatest mean payoff over all opponents, (entries,)."""
+        """Share of resamples in which a tactic has the greatest mean payoff over its opponents, (entries,)."""
+        means = np.ma.masked_invalid(self._resampled_means)  # some tactics may not have met
         # `_mark_greatest` compares within columns, so the scores of each resample form one column.
-        scores = self._resampled_means.mean(axis=2)[..., None]  # (resamples, entries, 1)
+        scores = means.mean(axis=2).filled(np.nan)[..., None]  # (resamples, entries, 1)
         is_winner = _mark_greatest(scores)[..., 0]  # (resamples, entries)
         winning: Floats = is_winner.mean(axis=0)
         return winning

@@ -45,3 +45,8 @@ def test_other_runs_are_left_out_or_refused() -> None:
     ].tolist() == [0.25]
     with pytest.raises(InputError, match="run the study double-auction"):
         bilateral_trade(pd.DataFrame(others).assign(model="negotiation"))
+
+
+def test_the_share_of_trades_counts_each_pair() -> None:
+    frame = pd.DataFrame(runs(0.5, 2, 2)).assign(model="negotiation", deals=[1, 2], tables=5)
+    assert bilateral_trade(frame)["traded"].item() == pytest.approx(0.3)

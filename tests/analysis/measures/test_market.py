@@ -36,6 +36,10 @@ def test_means_and_theory_of_known_runs() -> None:
     assert pd.isna([random.efficiency_theory, random.price_theory]).all()
     assert (random.off_price, random.alpha_first, random.alpha_last, random.spread) == (0.5, 30, 20, 1.5)
 
+    # a period without trades has no alpha, and no other period takes its place
+    without_trades = market(runs, steps.assign(alpha=[None, None, 7, None, 30, None]))
+    assert without_trades[["alpha_first", "alpha_last"]].fillna(-1).to_numpy().tolist() == [[-1, 7], [30, -1]]
+
 
 def test_the_deadweight_loss_stands_beside_the_realised_loss() -> None:
     settings = {"institution": "call-auction", "trader": "truthful", "periods": 1}

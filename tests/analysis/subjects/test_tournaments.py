@@ -127,3 +127,8 @@ def test_random_differences_between_the_roles_do_not_count() -> None:
 def test_a_few_equal_differences_in_a_random_game_show_no_roles(replicates: int, expected: bool) -> None:
     runs = [run("micro", "micro", draw + 1, draw, draw) for draw in range(replicates)]
     assert have_two_roles(encounters(pd.DataFrame(runs))) == expected
+
+
+def test_a_tactic_can_win_although_it_did_not_meet_all_others() -> None:
+    samples = np.array([[[np.nan, 0.7], [0.3, 0.4]]])
+    assert Payoffs(["a", "b"], samples).winning.tolist() == [1, 0]
