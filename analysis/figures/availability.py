@@ -9,6 +9,7 @@ from ..labels import number, plural
 from ..measures.availability import availability as measured
 from ..styles.style import BLACK, colour_of, marker_of
 from ..styles.undecided import note
+from ..subjects.messages import label_complete_network_theory
 from ..theory.quorums import available
 from . import Overview, figure
 
@@ -53,7 +54,8 @@ def availability(runs: DataFrame, *, ax: Axes) -> None:
         up = [available(str(protocol), int(n), None if isna(f) else int(f), p) for p in line]
         if None not in up:
             ax.plot(line, np.array(up, dtype=float), "--", color=colour, linewidth=0.9, zorder=1)
-    ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Quorum is up (formula)")
+    formula_label = label_complete_network_theory("Quorum is up (formula)", runs)
+    ax.plot([], [], "--", color=BLACK, linewidth=0.9, label=formula_label)
     ax.set_xlim(0, 1)
     ax.set_ylim(0, 1.03)
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))

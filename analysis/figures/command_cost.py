@@ -15,6 +15,7 @@ from ..measures.command_cost import command_cost as measured
 from ..runs.scenarios import require_finished_runs
 from ..styles.levels import log_axis
 from ..styles.style import GREY, colour_of, marker_of
+from ..subjects.messages import label_complete_network_theory
 from . import Overview, figure
 
 __all__ = ["command_cost"]
@@ -39,7 +40,10 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     marks: dict[str, Any] = {
         label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)
     }
-    marks["Formula"] = Line2D([], [], color=GREY, linestyle="--", linewidth=0.9)
+    formula_labels = [label for label, mark in marks.items() if mark.get_linestyle() == "--"]
+    for label in formula_labels or ["Formula"]:
+        marks.pop(label, None)  # the formula comes last, and in grey
+        marks[label] = Line2D([], [], color=GREY, linestyle="--", linewidth=0.9)
     if len(drawn) == 1:
         drawn[0].legend(marks.values(), marks.keys())
     else:
@@ -64,7 +68,7 @@ def command_cost(runs: DataFrame, *, ax: Axes) -> None:
     The panels show three costs: the number of messages, the number of rounds until the client accepts the answer, and
     the size of the messages. Messages include requests and replies, but not messages of a party to itself. Marks show
     measured costs. Dashed lines show the formulas for the numbers of messages and rounds. The formulas are for one
-    client that sends one command after another, and do not include the election of a leader.
+    client that sends one command after another on a complete network, and do not include the election of a leader.
 
     Parameters
     ----------
@@ -76,12 +80,15 @@ def command_cost(runs: DataFrame, *, ax: Axes) -> None:
     measured_column, formula = _COLUMNS[cost]
     table = measured(runs)
     labels = level_labels(table["protocol"])
+    formula_label = label_complete_network_theory("Formula", runs)
     for place, (protocol, label) in enumerate(labels.items()):
         part = table[table["protocol"] == protocol].sort_values("nodes")
         colour, marker = colour_of(place), marker_of(place)
         ax.plot(part["nodes"], part[measured_column], marker, color=colour, markersize=3.4, label=label)
         if formula is not None:
-            ax.plot(part["nodes"], part[formula], "--", color=colour, linewidth=0.9, zorder=1)
+            ax.plot(
+                part["nodes"], part[formula], "--", color=colour, linewidth=0.9, zorder=1, label=formula_label
+            )
     log_axis(ax, table["nodes"].astype(int))
     if cost == _DELAYS:
         ax.set_ylim(0, 1.1 * table[measured_column].max())

@@ -3,7 +3,7 @@
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator, PercentFormatter
-from pandas import DataFrame, to_numeric
+from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import level_labels
@@ -47,9 +47,9 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     A run is solved if agreement, validity, integrity and termination all held. The most harmful settings are the
     conduct, placement, inputs, channel and scheduler with the smallest share. The dashed line is the proven bound: in
     the grey area to its right, every run is solved, whatever the traitors do. For f traitors, the bound is a
-    connectivity of 2f + 1, or f + 1 if the protocol tolerates only crashes or has signatures. Networks with the same
-    connectivity are counted together. A broad bar is the range that inconclusive runs leave open, and "?" means that
-    no run was tested.
+    connectivity of 2f + 1, or f + 1 if the protocol tolerates only crashes or has signatures. There is no bound for
+    more traitors than a fixed `f`. Networks with the same connectivity are counted together. A broad bar is the range
+    that inconclusive runs leave open, and "?" means that no run was tested.
 
     Parameters
     ----------
@@ -58,8 +58,6 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         its own marks.
     """
     runs = described(runs)  # adds a column for every setting
-    # `f` is the number of traitors that a protocol is set up to tolerate; without it, use their actual number
-    faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
     # an attack is one combination of the `ADVERSE_FACTORS`, such as the conduct and the placement
     attack_columns = [name for name in ADVERSE_FACTORS if name in runs.columns]
     attacks = summarise(
@@ -90,12 +88,13 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         ax.errorbar(x, solved, errors, color=colour, elinewidth=0.7, linestyle="none", alpha=0.6, zorder=2)
 
     left, right = runs["connectivity"].min() - 0.5, runs["connectivity"].max() + 0.5
-    # `.of` computes the bound of each run from its columns `protocol` and `faulty`
-    bounds = needed_connectivity.of(runs.assign(faulty=faulty)).astype(int)
+    # `.of` computes the bound of each run from its columns `protocol`, `faulty` and `f`
+    bounds = needed_connectivity.of(runs.assign(faulty=runs["traitors"].astype(int))).dropna()
     for needed in sorted(set(bounds)):
         ax.axvspan(min(needed - 0.5, right), right, color=GREY, alpha=0.13, linewidth=0, zorder=0)
         ax.axvline(needed - 0.5, color=BLACK, linestyle="--", linewidth=0.9, zorder=1)
-    ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Proven bound")
+    if len(bounds):
+        ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Proven bound")
 
     ax.set_xlim(left, right)
     ax.set_ylim(-0.04, 1.04)

@@ -14,6 +14,7 @@ from ..statistics.summary import summarise
 from ..statistics.tallies import build_duration, count_gaps
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
+from ..subjects.messages import label_complete_network_theory
 from ..subjects.messages import rounds as predicted
 from . import Overview, figure
 
@@ -76,7 +77,8 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
         values = [getattr(point, name) for point in points]
         if values[0] == values[0]:
             reach = [fs[0] - 0.3, *fs, fs[-1] + 0.3] if len(fs) == 1 else fs
-            ax.plot(reach, values * 3 if len(fs) == 1 else values, linewidth=0.9, zorder=1, **look)
+            labelled = look | {"label": label_complete_network_theory(look["label"], runs)}
+            ax.plot(reach, values * 3 if len(fs) == 1 else values, linewidth=0.9, zorder=1, **labelled)
     ax.set_yscale("log")
     ax.yaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
     ax.yaxis.set_minor_formatter(NullFormatter())

@@ -12,6 +12,7 @@ from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
+from ..subjects.messages import label_complete_network_theory
 from ..theory.message_cost import delays
 from . import Overview, figure
 
@@ -107,7 +108,7 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
             linestyle="--",
             linewidth=0.9,
             zorder=0,
-            label="Without faults, at the delay bound",
+            label=label_complete_network_theory("Without faults, at the delay bound", runs),
         )
     waiting_count = int(runs["waits"].sum())
     if waiting_count:

@@ -16,6 +16,7 @@ from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
 from ..styles.fitting import spread_apart
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..subjects.messages import label_complete_network_theory
 from ..theory.message_cost import messages
 from . import Overview, figure
 
@@ -47,7 +48,9 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     dot = Line2D([], [], marker="o", color=GREY, linestyle="none", markersize=3.5)
     line = Line2D([], [], color=GREY, linestyle="--", linewidth=0.9)
     for ax in drawn:
-        ax.legend([dot, line], ["Measured", "Formula"], loc="upper left")
+        _, formula_labels = ax.get_legend_handles_labels()  # only the dashed lines have a label
+        marks = {"Measured": dot, **dict.fromkeys(formula_labels or ["Formula"], line)}
+        ax.legend(marks.values(), marks.keys(), loc="upper left")
 
 
 @figure(
@@ -63,7 +66,8 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
     """Messages for a decision without traitors, by number of parties.
 
     Messages of a party to itself are not counted. Marks show measured numbers, and dashed lines show the formulas. The
-    formulas are for equal inputs. They depend on f, the number of traitors that a protocol is configured to tolerate.
+    formulas are for equal inputs on a complete network. They depend on f, the number of traitors that a protocol is
+    configured to tolerate.
 
     Parameters
     ----------
@@ -73,6 +77,7 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
     labels = level_labels(runs["protocol"])
     # colours repeat, so take the protocols in order of cost, which keeps lines of the same colour far apart
     costs = runs.groupby("protocol", sort=False)["messages"].max().sort_values(ascending=False, kind="stable")
+    formula_label = label_complete_network_theory("Formula", runs)
     line_ends = []
     for index, protocol in enumerate(costs.index):
         of_protocol = runs[runs["protocol"] == protocol]
@@ -92,7 +97,7 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
             messages(protocol, int(n), int(f)) for n, f in zip(means["nodes"], means["f"], strict=True)
         ]
         if None not in formula:  # None means that no formula is known
-            ax.plot(means["nodes"], formula, "--", color=colour, linewidth=0.9, zorder=1)
+            ax.plot(means["nodes"], formula, "--", color=colour, linewidth=0.9, zorder=1, label=formula_label)
         last = means.iloc[-1]
         line_ends.append(_LineEnd(float(last["nodes"]), float(last["messages"]), labels[protocol], colour))
 

@@ -18,7 +18,7 @@ from ..runs.verdicts import ATTACK_FACTORS, JUDGED, is_unsafe
 from ..statistics.endings import read_outcome
 from ..styles.style import BLACK, GREY, VERMILION
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
-from ..subjects.messages import proven_bound
+from ..subjects.messages import label_complete_network_theory, proven_bound
 from . import Overview, figure
 
 __all__ = ["phase_diagram"]
@@ -37,6 +37,7 @@ _EMPTY_CELL_LOOKS: dict[str, dict[str, Any]] = {
     "Fewer than two honest parties": {"facecolor": "white", "edgecolor": "#dddddd", "linewidth": 0.6},
 }
 _EDGE = 0.08  # half the width of the bound's line, as a share of a cell
+_BEYOND_AXES = 100  # as a multiple of the largest n of a panel
 _OUTLINE = [withStroke(linewidth=2.2, foreground=BLACK)]
 
 
@@ -48,10 +49,12 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
 
-    handles: dict[str, Artist] = {
-        "Proven bound": Line2D([], [], **_BOUND_LOOK),
-        "Safety violated": Line2D([], [], **_UNSAFE_LOOK, path_effects=_OUTLINE),
-    }
+    handles: dict[str, Artist] = {}
+    for ax in drawn:
+        handles |= {
+            str(line.get_label()): line for line in ax.lines if line.get_marker() == "None"
+        }  # the bound
+    handles["Safety violated"] = Line2D([], [], **_UNSAFE_LOOK, path_effects=_OUTLINE)
     drawn_labels = {patch.get_label() for ax in drawn for patch in ax.patches}
     cell_looks = {**_EMPTY_CELL_LOOKS, UNDECIDED_LABEL: UNDECIDED_LOOK}
     for label, look in cell_looks.items():
@@ -76,7 +79,8 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
 
     A run is solved if agreement, validity, integrity and termination all held. A cross means that a run violated
     safety, that is, one of the first three properties. The line is the proven bound: to its right, the protocol is
-    proven to tolerate the traitors, whatever they do. White cells have fewer than two honest parties.
+    proven to tolerate the traitors, whatever they do, if the network is complete. There is no bound for more traitors
+    than a fixed `f`. White cells have fewer than two honest parties.
 
     The colour counts inconclusive runs as failures. Pink covers the part of a cell by which the share would be greater
     if they were successes. Shares leave out the runs without two decisions to compare (untested), and a cell with only
@@ -120,7 +124,7 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         ax.add_patch(Rectangle((n - 0.5, f - 0.5), 1, 1, label=reason, **_EMPTY_CELL_LOOKS[reason]))
     unsafe_rows, unsafe_columns = np.nonzero(unsafe.gt(0).to_numpy())
     ax.plot(party_counts[unsafe_columns], traitor_counts[unsafe_rows], **_UNSAFE_LOOK, path_effects=_OUTLINE)
-    _draw_bound(ax, runs.head(1), traitor_counts)
+    _draw_bound(ax, runs, traitor_counts)
 
     ax.set_xlim(party_counts[0] - 0.5 - _EDGE, party_counts[-1] + 0.5 + _EDGE)
     ax.set_ylim(traitor_counts[0] - 0.5, traitor_counts[-1] + 0.5)
@@ -134,16 +138,33 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         note(ax, f"{len(runs):,} runs: {', '.join(gap_counts)}")
 
 
-def _draw_bound(ax: Axes, run: DataFrame, traitor_counts: NDArray[np.int64]) -> None:
+def _draw_bound(ax: Axes, runs: DataFrame, traitor_counts: NDArray[np.int64]) -> None:
     """Draw the proven bound: the edge of the cells in which the protocol is proven to tolerate the traitors."""
-    # for each f, the smallest n for which the protocol of the run is proven; NaN if there is no such bound
-    least_parties = np.array([proven_bound.of(run.assign(faulty=int(f))).iloc[0] for f in traitor_counts])
-    if np.isnan(least_parties).any():
+    least_parties = np.array([_find_least_parties(runs, int(count)) for count in traitor_counts])
+    # a proof that covers only the row without traitors is no bound for the other rows
+    is_relevant = traitor_counts >= min(1, traitor_counts[-1])
+    if np.isnan(least_parties[is_relevant]).all():
         return
+    # A row without a proof has its edge beyond the axes. Panels share these, so the edge must be far away.
+    least_parties = np.nan_to_num(least_parties, nan=_BEYOND_AXES * runs["nodes"].max())
 
     # The line is a staircase along the left edge of the first such cell in each row. The limits of the axes cut off
     # the part beyond the largest n.
     row_edges = np.append(traitor_counts, traitor_counts[-1] + 1) - 0.5
     x = np.repeat(least_parties - 0.5, 2)
     y = np.repeat(row_edges, 2)[1:-1]  # the lower and the upper edge of each row
-    ax.plot(x, y, zorder=3, **_BOUND_LOOK)
+    ax.plot(x, y, zorder=3, label=label_complete_network_theory("Proven bound", runs), **_BOUND_LOOK)
+
+
+def _find_least_parties(runs: DataFrame, traitors: int) -> float:
+    """Return the smallest n from which the cells of one row are within the proven bound; NaN if there is no proof."""
+    in_row = runs[runs["traitors"] == traitors]
+    if in_row.empty:
+        has_fixed_f = "f" in runs.columns and runs["f"].nunique(dropna=False) == 1
+        in_row = runs.head(1) if has_fixed_f else runs.head(1).assign(f=None)
+
+    # the cells of a row have different bounds if `f` grows with n
+    bounds = proven_bound.of(in_row.assign(faulty=traitors)).astype(float)
+    is_proven = in_row["nodes"].astype(float) >= bounds
+    after_unproven = in_row.loc[~is_proven, "nodes"] + 1
+    return np.nan if bounds.isna().all() else float(max([bounds.min(), *after_unproven]))

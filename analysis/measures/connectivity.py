@@ -8,7 +8,7 @@ from ..runs.scenarios import described
 from ..runs.verdicts import ADVERSE_FACTORS, JUDGED
 from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
-from ..statistics.summary_tables import list_key_columns
+from ..statistics.summary_tables import list_other_keys
 from ..subjects.guarantees import guarantee_counts
 from ..subjects.messages import needed_connectivity, passed_from
 from . import measure
@@ -30,9 +30,7 @@ def _digest(table: DataFrame) -> DataFrame:
 def _cases(table: DataFrame) -> list[str]:
     """Return the settings that have their own threshold."""
     return [
-        name
-        for name in list_key_columns(table)
-        if name.partition(".")[0] not in ("network", *ADVERSE_FACTORS)
+        name for name in list_other_keys(table) if name.partition(".")[0] not in ("network", *ADVERSE_FACTORS)
     ]
 
 
@@ -47,7 +45,8 @@ def connectivity(runs: DataFrame) -> DataFrame:
 
     `solved_from` covers all networks, conducts, placements, inputs, channels and schedulers. It is missing if some run
     with the greatest tested connectivity was not solved. An inconclusive run is not solved. `needed` is the smallest
-    connectivity with which the protocol provably tolerates the traitors that it is set up for.
+    connectivity with which the protocol provably tolerates the traitors that it is set up for. It is missing if
+    there are more traitors than a fixed `f`.
 
     Returns
     -------
@@ -68,9 +67,10 @@ def connectivity(runs: DataFrame) -> DataFrame:
         )
     by = factors(runs, "protocol", "network", "traitors")
     table = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})
-    faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
-    needed = needed_connectivity.of(runs.assign(faulty=faulty))
-    groups = runs.assign(needed=needed.astype(int)).groupby(by, sort=False, dropna=False, observed=True)
+    needed = to_numeric(needed_connectivity.of(runs.assign(faulty=runs["traitors"].astype(int))))
+    if not needed.hasnans:
+        needed = needed.astype(int)
+    groups = runs.assign(needed=needed).groupby(by, sort=False, dropna=False, observed=True)
     table = table.assign(
         connectivity=groups["connectivity"].min().to_numpy(), needed=groups["needed"].max().to_numpy()
     )

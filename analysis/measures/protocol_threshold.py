@@ -12,7 +12,7 @@ from ..runs.sizes import separate_sizes
 from ..runs.verdicts import ATTACK_FACTORS, JUDGED, is_unsafe
 from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
-from ..statistics.summary_tables import list_key_columns, spread_levels
+from ..statistics.summary_tables import list_other_keys, spread_levels
 from ..statistics.tallies import judge_safety, negate_share
 from ..subjects.guarantees import guarantee_counts
 from ..subjects.messages import passed_from, proven_bound
@@ -26,7 +26,7 @@ _SEPARATOR = "; "  # conducts contain commas
 def _build_main_table(table: DataFrame) -> DataFrame:
     """Return the observed and the proven number of parties, with a column for each number of traitors."""
     table = table.sort_values("traitors", kind="stable")
-    by = [name for name in list_key_columns(table) if name != "nodes"]
+    by = list_other_keys(table, "nodes")
     largest = table.groupby(by, dropna=False)["nodes"].transform("max")
     never_solved = "> " + largest.map(number)
     # `number` formats a value, and returns an empty text if it is missing
@@ -57,7 +57,8 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
         The table has one row for each combination of `protocol`, `traitors`, `nodes` and the other settings that vary.
         `solved` and `unsafe` are shares of runs, with intervals. A run is unsafe if it violated agreement, validity or
         integrity. `worst` is the share of solved runs under the most harmful conduct and placement, and `worst_attack`
-        names these two. `least` is the smallest n that reaches the proven bound.
+        names these two. `least` is the smallest n that reaches the proven bound. It is missing if no proof
+        applies, for example with more traitors than a fixed `f`.
 
         `covered` is the number of runs within the proven bound. `broken` is the number of covered runs that violated
         safety or a guaranteed termination, and `first_broken` is the run number of the first one. `open` is the number
@@ -78,7 +79,7 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
         **details[["open", "first_broken", "unsafe_by"]],
     )
 
-    other_settings = [name for name in list_key_columns(table) if name != "nodes"]
+    other_settings = list_other_keys(table, "nodes")
     return table.assign(
         solved_from=passed_from(table, other_settings, "nodes", failures=1 - table["solved"]),
         safe_from=passed_from(table, other_settings, "nodes", failures=table["unsafe"]),
@@ -88,8 +89,6 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
 def _describe_point(point: DataFrame) -> dict[str, Any]:
     """Return the worst attack, the proven bound and the violations, given the runs of one row of the table."""
     first_run = point.head(1)
-    # `f` is the number of traitors that the protocol is set up to tolerate; without it, use their actual number
-    faulty = first_run["f"].astype("Int64").fillna(first_run["traitors"]).astype(int)
     finished = select_finished_runs(point)
     covered = finished[finished["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
@@ -106,7 +105,7 @@ def _describe_point(point: DataFrame) -> dict[str, Any]:
     return {
         "worst": solved_by_attack.min(),
         "worst_attack": worst_attack,
-        "least": proven_bound.of(first_run.assign(faulty=faulty)).iloc[0],
+        "least": proven_bound.of(first_run.assign(faulty=first_run["traitors"].astype(int))).iloc[0],
         "open": (covered["termination"] == "inconclusive").sum(),
         "first_broken": broken["run"].min() if len(broken) else pd.NA,
         "unsafe_by": _SEPARATOR.join(unsafe_conducts),

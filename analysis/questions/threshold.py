@@ -28,7 +28,7 @@ from ...experiments.study import Study, read_study
 from ...models.declarations import Feature
 from ..runs.fault_thresholds import describe_fault_threshold, format_threshold_note
 from ..runs.level_names import name_levels_in_table
-from ..subjects.guarantees import expected_share
+from ..subjects.guarantees import expected_share, is_outside_all_proofs
 from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .response import check_response
 from .searches import Search, are_numbers, run_searches, searches_of
@@ -374,13 +374,18 @@ def _find_threshold_of_theory(
     plan: Plan, search: Search, response: str, target: float, is_whole: bool
 ) -> float:
     """Return the threshold according to theory; NaN if it is unknown, or outside the levels."""
+    starts_without_faults = search.levels[0] == 0
 
     def predict_share(index: int) -> float:
         """Return the theoretical share at a level. Theory reads it from a model that is built, but not run."""
         run = int(search.points[index]) * plan.replicates  # the first run at this level in the full grid
         try:
             with plan.guard_repeat(run):
-                return expected_share(plan.start(run), response)
+                model = plan.start(run)
+                # a guarantee that holds only without any fault says nothing about a threshold
+                if starts_without_faults and index == 1 and is_outside_all_proofs(model):
+                    return nan
+                return expected_share(model, response)
         except SideEffectError:
             return nan
 

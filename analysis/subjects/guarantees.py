@@ -17,10 +17,14 @@ from math import isnan, nan
 from typing import TYPE_CHECKING, Any
 
 from pandas import DataFrame, Series
+from scipy.sparse import csr_array
 
+from ...agents.messages.base import Timing
 from ...agents.opinions.rules.w_msr import WMSR
 from ...core.errors import InputError
 from ...models.declarations import Feature, Theory
+from ...models.messages.base import MessageModel
+from ...models.messages.guarantees import untimely
 from ...models.opinions.equal_weights import EqualWeights
 from ...models.opinions.setup import build_fixed_network_and_weights
 from ...models.verdict import Kind
@@ -37,8 +41,9 @@ from .robustness import provably_tolerated
 
 if TYPE_CHECKING:
     from ...models.agreement import AgreementModel
+    from ...models.catalogue.averaging import Averaging
 
-__all__ = ["expected_share", "guarantee_counts", "guaranteed"]
+__all__ = ["expected_share", "guarantee_counts", "guaranteed", "is_outside_all_proofs"]
 
 _SECONDS = 2.0  # time limit for deciding how many traitors a network tolerates
 _SESSION_PROPERTIES = ("read_your_writes", "monotonic_reads")  # registers can be correct without them
@@ -94,12 +99,7 @@ def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[st
     built_network, matrix = build_fixed_network_and_weights(network, weights)
     f = rule.facing(traitors).f or 0  # the number of traitors that the rule is configured for
     is_constant = built_network.changes is None and built_network.delays is None
-    if isinstance(matrix, EqualWeights):
-        least_weight, own_weight = matrix.other, matrix.own
-    else:
-        least_weight, own_weight = matrix.data.min(), matrix.diagonal().min()
-    # The proof needs at most f traitors, a constant network, no negative weight, and a positive weight on oneself.
-    if traitors > f or not is_constant or least_weight < 0 or own_weight <= 0:
+    if traitors > f or not is_constant or not _are_weights_proven(matrix):
         return ()
 
     try:
@@ -134,13 +134,50 @@ def expected_share(model: "AgreementModel", response: str) -> float:
     if response in ("agreement", "tolerated"):
         if not has_robustness_theory(model):
             return nan
-        tolerated = provably_tolerated(model)
-        return nan if isnan(tolerated) else float(model.scenario.traitors <= tolerated)
+        return _expect_resilience(model)
     if response == "double_spent" and has_mining_theory(model):
         settings = model.scenario
         probabilities = double_spend(settings.attack, settings.share, settings.confirmations, settings.delay)
         return probabilities.rosenfeld  # Rosenfeld's formula is the exact one
     return nan
+
+
+def _are_weights_proven(matrix: "EqualWeights | csr_array") -> bool:
+    """Return whether the proof for W-MSR covers the weights: none is negative, and those on oneself are positive."""
+    if isinstance(matrix, EqualWeights):
+        return bool(matrix.other >= 0 and matrix.own > 0)
+    return bool(matrix.data.min() >= 0 and matrix.diagonal().min() > 0)
+
+
+def _expect_resilience(model: "Averaging") -> float:
+    """Return 1 if W-MSR provably tolerates the traitors of a model, and otherwise 0; NaN if no theory applies."""
+    tolerated = provably_tolerated(model)
+    if isnan(tolerated):
+        return nan
+    scenario = model.scenario
+    _, matrix = build_fixed_network_and_weights(scenario.network, scenario.weights)
+    if not _are_weights_proven(matrix):
+        return nan
+    # if the rule drops more opinions than the network can spare, not even a run without traitors is covered
+    f = getattr(scenario.rule, "f", None) or 0
+    return float(max(scenario.traitors, f) <= tolerated)
+
+
+def is_outside_all_proofs(model: "AgreementModel") -> bool:
+    """Return whether no proof covers the run of a message protocol, however many parties it had.
+
+    This is so if the protocol has unproven thresholds, or does not tolerate this kind of faults or delays.
+    """
+    if not isinstance(model, MessageModel):
+        return False
+    scenario = model.scenario
+    protocol = scenario.protocol
+    if scenario.traitors and scenario.conduct.faults > protocol.faults:
+        return True
+    if protocol.timing is Timing.SYNCHRONOUS and untimely(scenario, model.network):
+        return True
+    n = model.network.n
+    return bool(protocol.unproven(n, scenario.tolerated(n)))
 
 
 def guarantee_counts(

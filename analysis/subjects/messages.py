@@ -12,6 +12,7 @@ from ...models.declarations import Theory
 from ...models.openings import Opening
 from ...models.openings.bits import Bits
 from ..runs.frames import number_groups
+from ..runs.sizes import read_network_kinds
 from ..theory.bounds import least_parties
 from ..theory.connectivity import least_connectivity
 from . import prediction
@@ -19,6 +20,7 @@ from . import prediction
 __all__ = [
     "Rounds",
     "is_lockstep",
+    "label_complete_network_theory",
     "needed_connectivity",
     "passed_from",
     "proven_bound",
@@ -31,18 +33,25 @@ _MANY_PARTIES = 10**6
 
 
 @prediction(Theory.PROTOCOLS, otherwise=nan)
-def proven_bound(protocol: Protocol, faulty: int) -> float:
+def proven_bound(protocol: Protocol, faulty: int, f: int | None = None) -> float:
     """Return the smallest number of parties with which a protocol provably tolerates `faulty` faulty parties.
 
     This number comes from the literature. For protocols that are not in `accord.analysis.theory.bounds`, it is the
     number that the protocol itself declares. It is NaN if no proof covers the parameters of the protocol.
+
+    If the protocol is configured for a fixed number `f` of faults, the bound is that for `f`. No number of parties then
+    tolerates more faults.
 
     Examples
     --------
     >>> from accord.agents.messages.protocols.bracha import Bracha
     >>> proven_bound(Bracha(), 2), proven_bound(Bracha(deliver=1), 2)
     (7.0, nan)
+    >>> proven_bound(Bracha(), 0, f=1), proven_bound(Bracha(), 2, f=1)
+    (4.0, nan)
     """
+    if f is not None:
+        return nan if faulty > f else proven_bound(protocol, f)
     least = least_parties(str(protocol), faulty)
     if least is None:
         least = protocol.least(faulty)
@@ -51,13 +60,17 @@ def proven_bound(protocol: Protocol, faulty: int) -> float:
 
 
 @prediction(Theory.PROTOCOLS, otherwise=nan)
-def needed_connectivity(protocol: Protocol, faulty: int) -> float:
+def needed_connectivity(protocol: Protocol, faulty: int, f: int | None = None) -> float:
     """Return the vertex connectivity that is sufficient if `faulty` of the parties that relay messages are faulty.
+
+    With a fixed `f`, it is the connectivity for `f`. It is NaN if there are more faulty parties than that.
 
     >>> from accord.agents.messages.protocols.bracha import Bracha
     >>> needed_connectivity(Bracha(), 2)
     5.0
     """
+    if f is not None:
+        return nan if faulty > f else needed_connectivity(protocol, f)
     return float(least_connectivity(faulty, liars=protocol.relays_can_lie))
 
 
@@ -84,8 +97,18 @@ def is_lockstep(runs: DataFrame, **settings: Any) -> "Series[bool]":
     assumed = Series({"channel": "constant", "scheduler": "earliest", "pace": 1, "relay": False, **settings})
     columns = assumed.index.intersection(runs.columns)
     has_assumed_settings = runs[columns].eq(assumed[columns]).all(axis=1)
-    is_complete = runs["network"].str.match(r"complete(\(|$)")  # "complete" or "complete(...)"
-    return has_assumed_settings & is_complete
+    return has_assumed_settings & (read_network_kinds(runs) == "complete")
+
+
+def label_complete_network_theory(label: str, runs: DataFrame) -> str:
+    r"""Return the label of a line that holds on complete networks. It says so if some runs have another network.
+
+    >>> label_complete_network_theory("Formula", DataFrame({"network": ["complete(n=4)", "ring(n=4)"]}))
+    'Formula\non a complete network'
+    """
+    if "network" not in runs.columns or (read_network_kinds(runs) == "complete").all():
+        return label
+    return f"{label}\non a complete network"
 
 
 class Rounds(NamedTuple):
