@@ -277,11 +277,14 @@ class Catalogue(Mapping[str, T], Generic[T]):
             _, _, parameters = parse_text_form(f"{entry_name}({parameter_text})")
             return self._made(entry_name, **{self._given: object_label}, **parameters)
 
-        # Two kinds of objects are not cached. The first are classes of the user, which can change.
+        # Three kinds of objects are not cached. The first are classes of the user, which can change.
         may_name_user_class = ".py:" in text or bool(get_labelled_classes())
         # The second are entries for files that are made while they can still get further parameters (`is_complete` is
         # false). They have not yet read and checked their files.
-        if may_name_user_class or (not is_complete() and "file(" in text):
+        is_unread_file = not is_complete() and "file(" in text
+        # The third wrap a graph from Python, such as shuffled(of=given(club#1a2b3c4d)), whose copies can differ.
+        wraps_stored_graph = "given(" in text and "#" in text
+        if may_name_user_class or is_unread_file or wraps_stored_graph:
             return self._read_parts(text)
         return self._read_cached_parts(text)
 

@@ -51,8 +51,8 @@ def warn_of_uncertain_attributes(row: Row) -> None:
         )
     elif not _find_shared_digests(Path(folder)).isdisjoint(digest_prefixes):
         warn_at_user_line(
-            "the sweep has graphs that differ only in the attributes of their nodes, and its folder stores only one "
-            "of them, so repeated runs can have the wrong attributes; make one sweep for each graph",
+            "the sweep has graphs that differ only in the attributes of their nodes or in their diagonals, and its "
+            "folder stores only one of them, so repeated runs can use the wrong one; make one sweep for each graph",
             SettingWarning,
         )
 

@@ -88,9 +88,8 @@ class OpenFolder:
         if not (folder / MANIFEST).exists():
             raise InputError(f"the results in {folder.absolute()} have been moved or deleted; {remedy}")
 
-        search_in(
-            folder.absolute() / NETWORKS
-        )  # another folder can have the same links with other attributes
+        # another folder can have the same links with other attributes
+        search_in(folder.absolute() / NETWORKS)
         written = (folder / MANIFEST).stat().st_mtime_ns
         if written != self._written:
             manifest, layout = read_manifest_and_layout(folder)

@@ -55,7 +55,7 @@ python -m accord.experiments.frames.column_page docs
 - If the runs read files of yours, such as a network, `runs` also has the column `results_folder`. It names the folder
   of the results, which has copies of these files. accord needs it to repeat a run after a file has changed.
   The column also exists if a cell alone does not show its level, as for the text "None", a tuple, `ring(n=20)` in
-  a market, or a graph from Python whose nodes have attributes.
+  a market, a graph from Python whose nodes have attributes, or an array with a diagonal.
 - If some runs have a language model or a person, `runs` also has the columns `requests` (different requests whose
   answers the run used, new or recorded), `tokens` (of these requests and their answers, as the server counted them),
   `invalid_answers` and `results_folder`. Runs that are `invalid`, `refused` or `filtered` also have these numbers.

@@ -64,7 +64,7 @@ def find_levels_without_diagonal(
 
 def _drop_diagonal(level: Any) -> Any:
     """Return a symmetric matrix from Python without its diagonal, also inside a wrapper. Other levels stay."""
-    if isinstance(level, Given) and level.network.has_symmetric_source and own_weights(level.network).any():
+    if isinstance(level, Given) and level.has_symmetric_diagonal:
         return level.but(network=drop_own_weights(level.network))
     if isinstance(level, Topology) and "of" in vars(level):
         inner = _drop_diagonal(vars(level)["of"])

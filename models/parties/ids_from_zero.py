@@ -51,7 +51,9 @@ def describe_ignored_ids(
     seats = "random nodes" if has_random_seats else "the nodes in the order in which they are listed"
     fix = "give the network as a file of edges, or use ids from 1 for both parties and nodes"
     if accepts_table:
-        fix = f'add a table of the ids such as parties=pd.DataFrame({{"id": range({network.n})}}), {fix}'
+        fix = (
+            f'either add a table of the ids such as parties=pd.DataFrame({{"id": range({network.n})}}), {fix}'
+        )
     return [
         f"the parties get {seats}, because the ids 0 to {network.n - 1} of a matrix or a Python network may only "
         f"count its nodes; to seat each party at the node with its id, {fix}"

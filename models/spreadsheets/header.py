@@ -147,7 +147,8 @@ def _has_ids_of_rows(row: Sequence[str], below: Rows) -> bool:
         return False
     first_rows = below[:3]  # later rows can be totals or footnotes
     are_rows_full = all(len(later_row) == len(row) for later_row in first_rows)
-    return are_rows_full and len(set(_get_column(first_rows, 0)) & set(ids)) == 3
+    row_ids = set(_get_column(first_rows, 0)) & set(ids)
+    return are_rows_full and len(row_ids) == len(first_rows) >= 2
 
 
 def _is_full_data_row(row: Sequence[str], below: Rows) -> bool:

@@ -243,7 +243,7 @@ def of_matrix(
         directed = not _is_symmetric(matrix)
     network = Network.from_adjacency(matrix, name=str(file), directed=directed)
     if weight is None:
-        network = replace(drop_own_weights(network), edge_weights=None)
+        network = replace(network if directed else drop_own_weights(network), edge_weights=None)
     elif network.edge_weights is not None:
         notes = (*notes, MATRIX_WEIGHTS)
     notes = (*notes, *notes_on_spelling(() if labels is None else labels))

@@ -35,7 +35,7 @@ from ..formats.checks import without_errors
 from ..formats.columns import Asked, Nobody, Source, Target, Weight
 from ..formats.data_frames import of_frame
 from ..formats.numbering import numbered
-from ..laplacian import drop_own_weights
+from ..laplacian import drop_own_weights, own_weights
 from ..network import Network
 from ..stored import find
 from . import Held, Reverse, Topology, Undirected, held_connected
@@ -71,7 +71,9 @@ def _read_network(value: Any, directed: bool | None, reading: _Reading) -> Netwo
             "given: only a data frame or a networkx graph has weights with names; leave out weight"
         )
     # With weight=None, the user asks for a network without weights.
-    network = drop_own_weights(_convert_to_network(value, directed))
+    network = _convert_to_network(value, directed)
+    if network.has_symmetric_source:
+        network = drop_own_weights(network)
     return replace(network, edge_weights=None, mean_weights=None)
 
 
@@ -96,8 +98,8 @@ def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
             return network
         if ") (#" in value:  # a checksum follows the labels of different levels that print alike
             raise InputError(
-                "the sweep has graphs that differ only in the attributes of their nodes, and its folder stores only "
-                "one of them; make one sweep for each graph"
+                "the sweep has graphs that differ only in the attributes of their nodes or in their diagonals, and its "
+                "folder stores only one of them; make one sweep for each graph"
             )
         raise InputError(
             f"the network {value:.80} was made in Python, and no open folder of results has a copy; open "
@@ -206,6 +208,11 @@ class Given(Topology):
         """The network with the directions that the user chose."""
         # `held_connected` changes the directions, and then applies a setting of `connected`. "any" keeps all nodes.
         return held_connected(self.network, "any", reverse=self.reverse, undirected=self.undirected)
+
+    @property
+    def has_symmetric_diagonal(self) -> bool:
+        """Whether the network comes from a symmetric matrix whose diagonal is not zero."""
+        return self.network.has_symmetric_source and bool(own_weights(self.network).any())
 
     @property
     def size(self) -> tuple[float, float]:

@@ -35,6 +35,11 @@ def test_each_row_finds_the_attributes_of_its_own_sweep():
     assert [model.opinions.tolist() for model in rebuild_models(runs)] == [LOW, HIGH]
 
 
+def test_a_graph_inside_a_wrapper_has_the_attributes_of_its_own_sweep():
+    results = [sweep_opinions([{"name": "shuffled", "of": build_path(values)}]) for values in (LOW, HIGH)]
+    assert [sorted(rebuild_first(result.runs).opinions) for result in results] == [sorted(LOW), sorted(HIGH)]
+
+
 @pytest.mark.heavy
 def test_a_plot_shows_the_opinions_of_its_own_sweep():
     first, _second = (sweep_opinions(build_path(values)) for values in (LOW, HIGH))

@@ -77,3 +77,8 @@ def test_a_new_folder_tells_two_diagonals_apart():
 )
 def test_the_correction_concerns_only_settings_that_use_the_diagonal(settings, is_concerned):
     assert CORRECTION.concerns(Averaging.Scenario(**settings)) == is_concerned
+
+
+def test_directions_stay_part_of_a_matrix_with_a_diagonal_as_in_old_folders():
+    result = run_sweep("new", {"network": [MATRIX], "network.directed": True, "weights": "trust"}, 1)
+    assert "network.directed" not in result.manifest["identity"]["factors"]

@@ -112,5 +112,10 @@ def test_a_symmetric_matrix_keeps_its_diagonal(form, weights, write):
 
 @pytest.mark.parametrize("directed", [False, True])
 @pytest.mark.parametrize("matrix", [SYMMETRIC, pd.DataFrame(SYMMETRIC)])
-def test_a_matrix_without_weights_has_no_self_weights(matrix, directed):
-    assert Given(network=matrix, weight=None, directed=directed).build().attributes is None
+def test_a_matrix_without_weights_keeps_its_diagonal_only_if_it_is_directed(matrix, directed):
+    attributes = Given(network=matrix, weight=None, directed=directed).build().attributes
+    assert (attributes is not None) == directed
+
+
+def test_a_title_above_two_ids_is_no_node(write):
+    assert list(network(write("Friends,,\n,11,12\n11,0,3\n12,3,0\n")).node_labels) == ["11", "12"]
