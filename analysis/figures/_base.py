@@ -360,7 +360,7 @@ class Figure:
         # The coordinates of a run are its panel, and its place in this panel.
         in_panel = self._compute_coordinates(runs).drop(columns=panel_factors, errors="ignore")
         on_page = runs[panel_factors].join(in_panel)
-        runs, reduced_settings = select_unmixed_runs(runs, on_page, self.combines)
+        runs, reduced_settings = select_unmixed_runs(runs, on_page, self.combines, panel_factors)
 
         for factor in panel_factors:
             if runs[factor].nunique() > _MAX_PANELS:
@@ -479,7 +479,7 @@ def _show_names_of(result: "Result") -> AbstractContextManager[None]:
     from ..runs.level_names import find_level_names
 
     by_factor = find_level_names(result)
-    # `cases` can write names into a column of titles, where they must stay as they are
+    # `cases` can write a name such as "near-by" into a column of titles. The entry "" keeps its spelling there.
     name_of_level = ChainMap(*by_factor.values())
     unchanged = {name: name for name in name_of_level.values() if name not in name_of_level}
     return show_names({**by_factor, "": unchanged})

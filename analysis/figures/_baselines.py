@@ -7,8 +7,10 @@ from ..styles.undecided import note
 
 __all__ = ["note_missing_baseline"]
 
+_ADVICE = "The sweep lacks the same runs without lies; use the control conduct=honest alone, without placement=worst."
+
 
 def note_missing_baseline(ax: Axes, runs: DataFrame, column: str) -> None:
     """Explain why a panel is empty, if its runs have controls, but no value in the column that depends on them."""
     if {"control", column} <= set(runs.columns) and runs[column].isna().all():
-        note(ax, "The sweep lacks the same runs without lies; use the control conduct=honest.")
+        note(ax, _ADVICE)

@@ -19,7 +19,7 @@ _THEORY_LABEL = "Hegselmann-Krause,\nexpected for many parties\non a complete ne
 
 
 def _compute_coordinates(runs: DataFrame) -> DataFrame:
-    """Return the line and the confidence bound of each row. The other parameters of a rule have no place."""
+    """Return the line and the confidence bound of each row. The figure does not separate other parameters."""
     rules = runs.drop_duplicates("rule")
     bounds = [str(getattr(rule, "epsilon", None)) for rule in read_field_values(rules, "rule")]
     bound_of_rule = dict(zip(rules["rule"], bounds, strict=True))

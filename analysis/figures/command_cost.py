@@ -40,7 +40,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     marks: dict[str, Any] = {
         label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)
     }
-    formula_labels = [label for label, mark in marks.items() if mark.get_linestyle() == "--"]
+    formula_labels = [label for label in marks if label.startswith("Formula")]
     for label in formula_labels or ["Formula"]:
         marks.pop(label, None)  # the formula comes last, and in grey
         marks[label] = Line2D([], [], color=GREY, linestyle="--", linewidth=0.9)

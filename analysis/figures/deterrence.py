@@ -3,6 +3,7 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
+from ...experiments.result import Result
 from ..subjects.reputation import kept_gains, with_profits
 from . import Overview, figure
 from ._baselines import note_missing_baseline
@@ -13,8 +14,15 @@ _NEEDS = "reputation", "escrow", "traitors", "honest_gain", "honest_due", "trait
 _KINDS = ["rule", "conduct", "placement", "institution"]
 
 
+def _select_lies(result: Result) -> DataFrame:
+    """Return the runs with their profits. Honest traitors are left out, unless there are no others."""
+    runs = with_profits(result.runs)
+    lies = runs[runs["conduct"] != "honest"]
+    return lies if len(lies) else runs
+
+
 @figure(
-    features=("deals",), theory=("market",), needs=_NEEDS, cases=lambda result: with_profits(result.runs),
+    features=("deals",), theory=("market",), needs=_NEEDS, cases=_select_lies,
     separates=("reputation", "escrow", "placement", "institution"),
     columns="traitors", shared="y", aspect=1.5, wide=True,
     overview=Overview("honest_gain", columns="traitors", rows="reputation"),

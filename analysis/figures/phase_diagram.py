@@ -51,9 +51,8 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
 
     handles: dict[str, Artist] = {}
     for ax in drawn:
-        handles |= {
-            str(line.get_label()): line for line in ax.lines if line.get_marker() == "None"
-        }  # the bound
+        lines = {str(line.get_label()): line for line in ax.lines}
+        handles |= {label: line for label, line in lines.items() if label.startswith("Proven bound")}
     handles["Safety violated"] = Line2D([], [], **_UNSAFE_LOOK, path_effects=_OUTLINE)
     drawn_labels = {patch.get_label() for ax in drawn for patch in ax.patches}
     cell_looks = {**_EMPTY_CELL_LOOKS, UNDECIDED_LABEL: UNDECIDED_LOOK}

@@ -57,8 +57,8 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
         The table has one row for each combination of `protocol`, `traitors`, `nodes` and the other settings that vary.
         `solved` and `unsafe` are shares of runs, with intervals. A run is unsafe if it violated agreement, validity or
         integrity. `worst` is the share of solved runs under the most harmful conduct and placement, and `worst_attack`
-        names these two. `least` is the smallest n that reaches the proven bound. It is missing if no proof
-        applies, for example with more traitors than a fixed `f`.
+        names these two. `least` is the smallest n that reaches the proven bound on a complete network. It is
+        missing with more traitors than a fixed `f`, or with a kind of faults that the protocol does not tolerate.
 
         `covered` is the number of runs within the proven bound. `broken` is the number of covered runs that violated
         safety or a guaranteed termination, and `first_broken` is the run number of the first one. `open` is the number
@@ -88,7 +88,8 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
 
 def _describe_point(point: DataFrame) -> dict[str, Any]:
     """Return the worst attack, the proven bound and the violations, given the runs of one row of the table."""
-    first_run = point.head(1)
+    by_conduct = point.drop_duplicates("conduct")
+    bounds = proven_bound.of(by_conduct.assign(faulty=by_conduct["traitors"].astype(int)))
     finished = select_finished_runs(point)
     covered = finished[finished["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
@@ -105,7 +106,7 @@ def _describe_point(point: DataFrame) -> dict[str, Any]:
     return {
         "worst": solved_by_attack.min(),
         "worst_attack": worst_attack,
-        "least": proven_bound.of(first_run.assign(faulty=first_run["traitors"].astype(int))).iloc[0],
+        "least": bounds.astype(float).max(skipna=False),
         "open": (covered["termination"] == "inconclusive").sum(),
         "first_broken": broken["run"].min() if len(broken) else pd.NA,
         "unsafe_by": _SEPARATOR.join(unsafe_conducts),

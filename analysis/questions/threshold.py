@@ -374,7 +374,8 @@ def _find_threshold_of_theory(
     plan: Plan, search: Search, response: str, target: float, is_whole: bool
 ) -> float:
     """Return the threshold according to theory; NaN if it is unknown, or outside the levels."""
-    starts_without_faults = search.levels[0] == 0
+    has_traitors: dict[int, bool] = {}  # by level
+    is_unproven: dict[int, bool] = {}
 
     def predict_share(index: int) -> float:
         """Return the theoretical share at a level. Theory reads it from a model that is built, but not run."""
@@ -382,9 +383,8 @@ def _find_threshold_of_theory(
         try:
             with plan.guard_repeat(run):
                 model = plan.start(run)
-                # a guarantee that holds only without any fault says nothing about a threshold
-                if starts_without_faults and index == 1 and is_outside_all_proofs(model):
-                    return nan
+                is_unproven[index] = is_outside_all_proofs(model)
+                has_traitors[index] = bool(getattr(model.scenario, "traitors", 0))
                 return expected_share(model, response)
         except SideEffectError:
             return nan
@@ -403,6 +403,11 @@ def _find_threshold_of_theory(
             first, first_share = middle, middle_share
         else:
             last, last_share = middle, middle_share
+    # a guarantee that holds only without any fault says nothing about a threshold
+    adds_first_traitor = not has_traitors.get(first) and has_traitors.get(last)
+    adds_first_fault = search.levels[first] == 0 or adds_first_traitor
+    if adds_first_fault and is_unproven.get(last):
+        return nan
     position = first + (target - first_share) / (last_share - first_share)
     return _convert_position_to_level(search, position, is_whole)
 

@@ -26,7 +26,7 @@ from ...models.shares import SHARE
 from ..labels import find_name, number
 from .frames import number_groups
 from .setting_columns import add_traitor_share, find_model_class, get_field_name, list_settings
-from .sizes import read_network_kinds
+from .sizes import number_networks, read_network_kinds
 from .verdicts import ATTACK_FACTORS
 
 __all__ = ["UnmixedRuns", "describe_shown_levels", "select_unmixed_runs"]
@@ -43,7 +43,9 @@ class UnmixedRuns(NamedTuple):
     thinned: list[str]
 
 
-def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str] = ()) -> UnmixedRuns:
+def select_unmixed_runs(
+    runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str] = (), panels: Collection[str] = ()
+) -> UnmixedRuns:
     """Keep only the first level of each setting at each place of a drawing, and the first network in each series.
 
     Parameters
@@ -55,6 +57,9 @@ def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collect
         The columns have any names, but `traitors` and `nodes` are the numbers of traitors and of parties.
     mixed
         Settings whose levels the drawing combines on purpose.
+    panels
+        The columns of `places` that choose the panel. If each network has only one number of traitors, as with
+        n = 3f + 1, the panels for these numbers keep their own networks.
 
     Examples
     --------
@@ -66,7 +71,7 @@ def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collect
     """
     thinned = []
     kept_rows = np.arange(len(runs))
-    for setting, levels, groups in _list_constraints(runs, places, mixed):
+    for setting, levels, groups in _list_constraints(runs, places, mixed, panels):
         level_numbers = _number_levels(levels, kept_rows)
         has_several_levels = (level_numbers > 0).any()
         if not has_several_levels:
@@ -89,12 +94,15 @@ class _Constraint(NamedTuple):
 
 
 def _list_constraints(
-    runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str]
+    runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str], panels: Collection[str]
 ) -> Iterator[_Constraint]:
     """Yield the constraints on the settings that a drawing neither separates nor combines."""
     exempt = {*places.columns, *add_traitor_share(mixed)}
     settings = [name for name in _list_whole_settings(runs) if name not in exempt]
-    series = places.drop(columns="traitors", errors="ignore")
+    is_paired = (
+        "traitors" in panels and (runs["traitors"].groupby(number_networks(runs)).nunique() == 1).all()
+    )
+    series = places if is_paired else places.drop(columns="traitors", errors="ignore")
 
     if "network" in settings:
         # a curve over the number of parties can have networks of several sizes, but not of several kinds

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from pandas import DataFrame, Series
 
+from ...agents.conducts import Conduct
 from ...agents.messages.base import Protocol
 from ...models.declarations import Theory
 from ...models.openings import Opening
@@ -33,11 +34,14 @@ _MANY_PARTIES = 10**6
 
 
 @prediction(Theory.PROTOCOLS, otherwise=nan)
-def proven_bound(protocol: Protocol, faulty: int, f: int | None = None) -> float:
+def proven_bound(
+    protocol: Protocol, faulty: int, f: int | None = None, conduct: Conduct | None = None
+) -> float:
     """Return the smallest number of parties with which a protocol provably tolerates `faulty` faulty parties.
 
     This number comes from the literature. For protocols that are not in `accord.analysis.theory.bounds`, it is the
-    number that the protocol itself declares. It is NaN if no proof covers the parameters of the protocol.
+    number that the protocol itself declares. It is NaN if no proof covers the parameters of the protocol, or
+    the kind of faults of the `conduct`.
 
     If the protocol is configured for a fixed number `f` of faults, the bound is that for `f`. No number of parties then
     tolerates more faults.
@@ -50,6 +54,8 @@ def proven_bound(protocol: Protocol, faulty: int, f: int | None = None) -> float
     >>> proven_bound(Bracha(), 0, f=1), proven_bound(Bracha(), 2, f=1)
     (4.0, nan)
     """
+    if faulty and isinstance(conduct, Conduct) and conduct.faults > protocol.faults:
+        return nan
     if f is not None:
         return nan if faulty > f else proven_bound(protocol, f)
     least = least_parties(str(protocol), faulty)

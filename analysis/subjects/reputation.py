@@ -14,6 +14,7 @@ from ...experiments.frames.controls import compute_lie_effect, do_controls_remov
 from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
 from ..labels import plural
+from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..runs.stored_fields import UNKNOWN, read_field_values
 from ..runs.verdicts import ATTACK_FACTORS
@@ -166,9 +167,11 @@ def settings_of(table: DataFrame) -> list[str]:
 
 
 def worst(table: DataFrame) -> DataFrame:
-    """Return the row of the most harmful attack at each point, in the order of the points."""
-    with_gain = table[table["gain"].notna()]
-    points = with_gain.groupby(
-        [*settings_of(table), "rule", "traitors"], sort=False, dropna=False, observed=True
-    )
-    return with_gain.loc[points["gain"].idxmin()]
+    """Return the row of the most harmful attack at each point, in the order of the points.
+
+    A point is left out if the gain under one of its attacks is unknown.
+    """
+    points = number_groups(table, [*settings_of(table), "rule", "traitors"])
+    is_complete = table["gain"].notna().groupby(points).transform("all")
+    gains = table.loc[is_complete, "gain"]
+    return table.loc[gains.groupby(points[is_complete], sort=False).idxmin()]

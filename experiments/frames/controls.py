@@ -11,6 +11,8 @@ from math import nan
 from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError
+from ...models.shares import SHARE
+from ..user_code.loading import find_known_model
 from .gain_changes import find_change, list_changes, mark_unchanged_runs
 from .outcomes import is_cut
 
@@ -21,6 +23,7 @@ __all__ = ["compute_lie_effect", "do_controls_remove_lies", "honest_gains", "sub
 
 # For each group that can lie, the settings with its size and its conduct. Only a settlement has the second group.
 _LIARS = {"traitors": "conduct", "faulty_servers": "server_conduct"}
+_SETTINGS_OF_LIARS = {*_LIARS, *_LIARS.values(), SHARE, "placement", "server_placement"}
 
 
 def subtract_control_runs(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.DataFrame":
@@ -50,20 +53,36 @@ def subtract_control_runs(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.
 
 
 def do_controls_remove_lies(runs: "pd.DataFrame") -> bool:
-    """Return whether a group that lies in some runs is honest or absent in all control runs, or nobody lies at all.
+    """Return whether the control runs lack the lies of some group, if any group lies, and have all other settings.
 
     The runs must have control runs, and a column for each setting. Only the conduct `honest` counts as honest.
     """
+    if _do_controls_change_other_settings(runs):
+        return False
+
     is_control = runs["run"].isin(runs["control"])
-    lies_by_group = []
+    has_lies = False
     for size, conduct in _LIARS.items():
         if size in runs.columns and conduct in runs.columns:
             # by default, a settlement has faulty servers only if it has traitors
             counts = runs[size].astype(float).fillna(runs["traitors"].astype(float))
             lies = (counts > 0) & (runs[conduct] != "honest")
-            if lies.any():
-                lies_by_group.append(lies)
-    return not lies_by_group or any(not lies[is_control].any() for lies in lies_by_group)
+            if lies.any() and not lies[is_control].any():
+                return True
+            has_lies = has_lies or lies.any()
+    return not has_lies
+
+
+def _do_controls_change_other_settings(runs: "pd.DataFrame") -> bool:
+    """Return whether a control run differs from its run in a setting that does not describe the liars."""
+    model = find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
+    if model is None:
+        return False
+    # a result can have the name of a setting
+    fields = model.Scenario.model_fields.keys() - _SETTINGS_OF_LIARS - model.outcomes.keys()
+    settings = runs[[name for name in runs.columns if str(name).partition(".")[0] in fields]].astype(str)
+    has_control = runs["control"].isin(runs["run"])
+    return not settings[has_control].equals(_of_controls(runs, settings)[has_control])
 
 
 def compute_lie_effect(runs: "pd.DataFrame", side: str) -> "pd.Series[float]":
@@ -104,11 +123,22 @@ def honest_gains(runs: "pd.DataFrame") -> "pd.Series[float]":
 def _mark_honest_baselines(runs: "pd.DataFrame") -> "pd.Series[bool]":
     """Mark the runs whose control run has the same traitors, but not their lies."""
     is_baseline = runs["control"].isin(runs["run"]) & do_controls_remove_lies(runs)
-    for name in runs.columns.intersection(["traitors", "traitor_nodes"]):
-        in_controls = _of_controls(runs, runs[name])
-        is_known = runs[name].notna() & in_controls.notna()  # a failed run has not recorded its traitors
-        is_baseline &= ~is_known | (runs[name] == in_controls)
-    return is_baseline
+    is_baseline &= ~_mark_differences_from_controls(runs, "traitors")
+
+    # `worst` can choose other nodes for honest traitors; the runs in which it does not are no random sample
+    has_moved = is_baseline & _mark_differences_from_controls(runs, "traitor_nodes")
+    if has_moved.any() and "placement" in runs.columns:
+        has_traitors = runs["traitors"] > 0
+        has_moved = has_traitors & runs["placement"].isin(runs.loc[has_moved, "placement"])
+    return is_baseline & ~has_moved
+
+
+def _mark_differences_from_controls(runs: "pd.DataFrame", column: str) -> "pd.Series[bool]":
+    """Mark the runs that differ from their control run in a column. A failed run has not recorded its traitors."""
+    values = runs.reindex(columns=[column])[column]
+    in_controls = _of_controls(runs, values)
+    differs: pd.Series[bool] = values.notna() & in_controls.notna() & (values != in_controls)
+    return differs.astype(bool)
 
 
 def _of_controls(runs: "pd.DataFrame", values: Any) -> Any:

@@ -7,6 +7,7 @@ import pytest
 from accord import sweep
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
+from accord.analysis.subjects.reputation import table_of, worst
 from accord.experiments.frames.controls import compute_lie_effect, honest_gains
 
 MARKET = {"institution": "call-auction", "trader": "truthful", "periods": 1, "placement": "first"}
@@ -69,3 +70,30 @@ def test_honest_servers_are_a_baseline_in_a_settlement(control, has_values):
     settings = {"traitors": 1, "conduct": "breach", "faulty_servers": 1, "periods": 1}
     table = measures["defences"].of(sweep("settlement", settings, control=control, seed=1))
     assert table[["gain", "welfare", "stolen"]].notna().to_numpy().tolist() == [[has_values] * 3]
+
+
+def test_a_control_that_also_changes_the_traders_is_no_baseline():
+    control = {"conduct": "honest", "trader": "zero-intelligence"}
+    result = sweep("market", MARKET, traitors=[0, 3], conduct="breach(p=0)", control=control, seed=1)
+    row = measures["liars"].of(result).query("traitors == 3 and trader == 'truthful'").iloc[0]
+    assert (row["honest_change"], row["traitor_change"]) == (0, 0)
+
+
+def test_traitors_that_keep_their_nodes_by_chance_are_no_baseline():
+    moved = pair_with_control(conduct="honest", traitor_nodes="2 3").assign(placement="worst")
+    kept = pair_with_control(conduct="honest")
+    later = [kept.assign(run=[2, 3], control=3, placement="worst"), kept.assign(run=[4, 5], control=5)]
+    effects = compute_lie_effect(pd.concat([moved, *later], ignore_index=True), "honest")
+    assert effects[::2].fillna(9).tolist() == [9, 9, -2]
+
+
+def test_there_is_no_worst_case_if_one_attack_has_no_value():
+    settings = MARKET | {"traitors": [1, 3], "conduct": ["breach", "misreport"]}
+    table = table_of(sweep("market", settings, seed=1).runs)
+    table.loc[(table["traitors"] == 1) & (table["conduct"] == "breach"), "gain"] = float("nan")
+    assert worst(table)["traitors"].tolist() == [3]
+
+
+def test_deterrence_shows_a_lie_rather_than_honest_traitors():
+    result = sweep("market", MARKET, traitors=3, conduct=["honest", "breach"], seed=1)
+    assert figures["deterrence"].cases(result)["conduct"].tolist() == ["breach"]

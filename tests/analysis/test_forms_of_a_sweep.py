@@ -167,3 +167,8 @@ def test_ledger_entries_keep_each_network_and_the_names_of_levels():
     assert page.axes[0].lines[0].get_label() == "vote"
     measure = measures["ledger-entries"]
     assert [*measure.digest(measure.of(result))][1:] == ["Near by (2 traitors)", "Far (4 traitors)"]
+
+
+def test_panels_for_the_numbers_of_traitors_keep_their_own_networks():
+    result = sweep("generals", {"protocol": "bracha", "network.n": [4, 7, 10], "traitor_share": 0.3}, seed=1)
+    assert set(figures["safety-liveness"].cases(result)["nodes"]) == {4, 7, 10}

@@ -66,3 +66,16 @@ def test_a_threshold_has_no_theory_if_no_proof_covers_any_traitor(protocol, theo
     factors = settings | {"protocol": protocol, "traitors": range(4)}
     found = threshold("generals", "traitors", factors=factors, runs=10, seed=1)
     assert found.table["theory"].fillna(0).item() == theory
+
+
+@pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+def test_lies_to_a_protocol_for_crashes_have_no_bound():
+    settings = {"protocol": "flood-set", "network": "complete(n=5)", "allow_below_bound": True}
+    result = sweep("generals", settings, conduct=["crash", "equivocating"], traitors=1, seed=1)
+    assert measures["protocol-threshold"].of(result)["least"].isna().all()
+    assert measures["protocol-threshold"].of(result.select(conduct="crash"))["least"].notna().all()
+
+    factors = settings | {"conduct": "equivocating", "traitor_share": [0.01, 0.05, 0.2, 0.4]}
+    assert (
+        threshold("generals", "traitor_share", factors=factors, runs=10, seed=1).table["theory"].isna().all()
+    )
