@@ -270,7 +270,8 @@ class Vectors(AgreementModel[VectorsScenario]):
         by_property = zip(*by_axis, strict=True)
         agreement, *others = map(_combine_judgements, by_property)
         if agreement.status is Status.INCONCLUSIVE:  # an advised tolerance must suffice for all coordinates
-            widest_axis = max(self._axes, key=self._batch.measure_honest_opinion_range)
+            open_axes = [axis for axis in self._axes if by_axis[axis][0].status is Status.INCONCLUSIVE]
+            widest_axis = max(open_axes, key=self._batch.measure_honest_opinion_range)
             agreement, *_ = by_axis[widest_axis]
         return [agreement, *others]
 

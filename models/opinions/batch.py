@@ -369,6 +369,7 @@ class Batch:
             shifted=self._monitor.shifted.get(run),
             rested=self._endings.get_start_of_rest(self.steps(run)),
             has_changing_links=self.opinions.is_changing,
+            awaits_lie=self._endings.is_waiting_for_lie(run, self.steps(run)),
         )
 
     def _is_balanced(self, run: int) -> bool:

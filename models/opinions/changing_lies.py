@@ -39,6 +39,7 @@ class ChangingLies:
         self._openings = np.where(engine.honest, np.nan, engine.now)  # of the traitors, (n, runs)
         self._initial_low = engine.low.copy()
         self._initial_high = engine.high.copy()
+        self.last_threatened_steps = np.zeros(len(engine.low), dtype=np.int64)  # by run; 0 if there was none
 
     def mark_threatened_runs(self, stretch: Stretch, steps: Indices, places: Indices) -> NDArray[np.bool_]:
         """Return for each pair of a step and a place whether a later quote may still move the honest parties."""
@@ -56,6 +57,9 @@ class ChangingLies:
                 can_cross = (can_arrive & can_pass).any(axis=0)
                 if can_cross.any():
                     is_threatened |= can_cross & self._engine.mark_runs_moved_by(lie)[stretch.columns[places]]
+
+        threatened_runs = stretch.runs[places[is_threatened]]
+        np.maximum.at(self.last_threatened_steps, threatened_runs, stretch.first_step + steps[is_threatened])
         return is_threatened
 
     def _bound_later_quotes(

@@ -96,6 +96,11 @@ class Endings:
         """Return the step since which a waiting run has been at rest; 0 if it is not at rest in this step."""
         return self._first_resting_step if self._last_resting_step == step else 0
 
+    def is_waiting_for_lie(self, run: int, step: int) -> bool:
+        """Return whether only a changing lie has kept a run from ending with this step."""
+        lies = self._changing_lies
+        return lies is not None and bool(0 < lies.last_threatened_steps[run] == step)
+
     def find_in_stretch(self, stretch: Stretch, earliest: int) -> dict[int, Ending]:
         """Return the endings in the next stretch, by place. No run settles before the step `earliest`."""
         ranges = stretch.after[HIGH] - stretch.after[LOW]  # (steps, places), like the flags below

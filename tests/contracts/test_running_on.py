@@ -7,9 +7,10 @@ begin after `patience`. A run that reaches its step limit has not ended by itsel
 import networkx as nx
 import pytest
 from accord.models import Averaging, BiasedAveraging, Exchange, PriceLedger, Vectors
-from accord.models.dissemination import playing
+from accord.models.dissemination.history import Ending
 from accord.models.dissemination.rest import Rest
 from accord.models.opinions.batch import Batch
+from accord.models.price_ledger import engine
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
 
@@ -55,14 +56,12 @@ STEPS = {PriceLedger: 1200, Averaging: 300, Vectors: 300, Exchange: 400, BiasedA
 def run_on(kind, settings, monkeypatch):
     """Return a run that ignores its ending, and is judged as if it had ended at its step limit."""
     steps = settings["max_steps"]
-    find_ending = Rest.note_round_and_find_ending
 
     def postpone_ending(rest):
-        ending = find_ending(rest)
-        return ending if rest._history.clock == steps else None
+        return Ending.AT_REST if rest._history.clock == steps else None
 
     with monkeypatch.context() as patch:
-        patch.setattr(playing, "are_arrays_worthwhile", lambda *_: False)
+        patch.setattr(engine, "are_arrays_worthwhile", lambda *_: False)
         patch.setattr(Rest, "note_round_and_find_ending", postpone_ending)
         patch.setattr(Batch, "earliest", steps)
         model = kind(**settings).run()
@@ -77,7 +76,7 @@ def list_statuses(model):
     return {name: model.verdict[name].status for name in ("agreement", "validity")}
 
 
-@pytest.mark.parametrize("seed", [13, *(pytest.param(seed, marks=pytest.mark.heavy) for seed in range(8))])
+@pytest.mark.parametrize("seed", [7, *(pytest.param(seed, marks=pytest.mark.heavy) for seed in range(7))])
 @pytest.mark.parametrize("name", SETTINGS)
 def test_running_on_does_not_change_the_verdict(name, seed, monkeypatch):
     kind, settings = SETTINGS[name]

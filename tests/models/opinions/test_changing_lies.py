@@ -70,3 +70,12 @@ def test_a_swing_waits_if_it_enters_the_confidence_bound(swing, validity):
     model = Averaging(conduct=f"drift(rate=0, swing={swing})", **settings).run()
     assert model.verdict.validity == validity
     assert (model.clock == 1) == (validity == "held")
+
+
+@pytest.mark.parametrize("model", ["averaging", "vectors"])
+def test_a_run_that_is_cut_while_it_waits_for_a_lie_has_not_tolerated_it(model):
+    slow = OUTNUMBERED | {"conduct": "drift(rate=0.0001)", "max_steps": 50}
+    runs = sweep(model, slow, replicates=6, seed=1, record=()).runs
+    assert runs["steps"].eq(50).all()
+    assert runs["agreement"].eq("inconclusive").sum() >= 3
+    assert Averaging(**slow, rng=0).run().verdict["agreement"].reason.endswith("can still move them")

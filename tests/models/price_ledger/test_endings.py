@@ -4,8 +4,8 @@ import networkx as nx
 import pytest
 from accord import Traitor, sweep
 from accord.models import PriceLedger
-from accord.models.dissemination import playing
 from accord.models.dissemination.convergence import Duration, is_creeping
+from accord.models.price_ledger import engine
 
 CREEPING = {"mechanism": "trimmed-averaging", "network": "barabasi-albert(n=80, m=2)", "witnesses": 4}
 CREEPING |= {"traitors": 1, "pairs": 1, "rng": 2170}
@@ -52,7 +52,7 @@ def test_compiled_loops_stop_in_the_same_round_with_few_witnesses(seed, monkeypa
     }
     outcomes = []
     for is_compiled in (False, True):
-        monkeypatch.setattr(playing, "are_arrays_worthwhile", lambda *_, answer=is_compiled: answer)
+        monkeypatch.setattr(engine, "are_arrays_worthwhile", lambda *_, answer=is_compiled: answer)
         model = PriceLedger(**settings).run()
         outcomes.append((model.clock, model.outcome()["price_error"]))
     assert outcomes[0] == outcomes[1]
