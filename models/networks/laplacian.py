@@ -36,7 +36,8 @@ def own_weights(network: Network) -> NDArray[np.float64]:
 
 def drop_own_weights(network: Network) -> Network:
     """Return the network without the weights of the nodes' links to themselves."""
-    attributes = {name: values for name, values in (network.attributes or {}).items() if name != SELF_WEIGHT}
+    attributes = dict(network.attributes or {})
+    attributes.pop(SELF_WEIGHT, None)
     return replace(network, attributes=attributes or None)
 
 
