@@ -208,8 +208,8 @@ class _SingleSpace:
         range_starts = {}
         for field, (low, high) in self.ranges.items():
             default = self.conduct_class.model_fields[field].get_default(call_default_factory=True)
-            is_default_inside = isinstance(default, int | float) and low <= default <= high
-            if field not in suggested and not is_default_inside:
+            uses_default = field not in suggested and default is not None
+            if uses_default and not low <= default <= high:
                 range_starts[field] = low
         return self.conduct_class(**self.fixed, **range_starts, **suggested)
 

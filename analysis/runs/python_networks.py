@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ...core.errors import InputError, SettingWarning
 from ...core.user_line import warn_at_user_line
+from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import NETWORKS, read_manifest_and_layout
 from ...experiments.result import Result
 from ...models.networks.stored import list_digest_prefixes, prefer_copies_without_attributes, search_in
@@ -43,7 +44,7 @@ def warn_of_uncertain_attributes(row: Row) -> None:
     if not digest_prefixes or not isinstance(folder, str):
         return
 
-    if not (Path(folder) / NETWORKS).is_dir():
+    if not (Path(folder) / MANIFEST).is_file():
         warn_at_user_line(
             f"the results in {folder} have been moved or deleted, so network={row['network']} comes from another "
             "folder, in which its nodes can have other attributes; keep the result, or open it in its new place",

@@ -24,6 +24,7 @@ __all__ = ["compute_lie_effect", "do_controls_remove_lies", "honest_gains", "sub
 # For each group that can lie, the settings with its size and its conduct. Only a settlement has the second group.
 _LIARS = {"traitors": "conduct", "faulty_servers": "server_conduct"}
 _SETTINGS_OF_LIARS = {*_LIARS, *_LIARS.values(), SHARE, "placement", "server_placement"}
+_DEFENCES = {"reputation", "escrow"}  # a control without lies can do without them
 
 
 def subtract_control_runs(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.DataFrame":
@@ -74,12 +75,12 @@ def do_controls_remove_lies(runs: "pd.DataFrame") -> bool:
 
 
 def _do_controls_change_other_settings(runs: "pd.DataFrame") -> bool:
-    """Return whether a control run differs from its run in a setting that does not describe the liars."""
+    """Return whether a control run differs from its run in a setting that concerns neither liars nor defences."""
     model = find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
     if model is None:
         return False
     # a result can have the name of a setting
-    fields = model.Scenario.model_fields.keys() - _SETTINGS_OF_LIARS - model.outcomes.keys()
+    fields = model.Scenario.model_fields.keys() - _SETTINGS_OF_LIARS - _DEFENCES - model.outcomes.keys()
     settings = runs[[name for name in runs.columns if str(name).partition(".")[0] in fields]].astype(str)
     has_control = runs["control"].isin(runs["run"])
     return not settings[has_control].equals(_of_controls(runs, settings)[has_control])

@@ -81,7 +81,7 @@ def test_settings_can_be_changed(visitor: Visitor) -> None:
     visitor.type("max_steps", "77")
     visitor.wait_for_step(0)
     visitor.page.wait_for_url("**max_steps=77**")
-    assert "max_steps=" not in visitor.message("max_steps")
+    visitor.wait_for(lambda: "max_steps=" not in visitor.message("max_steps"))
 
     visitor.press("Step")
     visitor.press("Reset")

@@ -311,7 +311,7 @@ def test_the_first_advice_seats_the_parties_by_id(model):
     settings = {"network": pd.DataFrame(LINKS, columns=["source", "target"]), **write_parties(model, ids)}
     with pytest.warns(SettingWarning) as caught:
         getattr(models, model)(**settings, rng=1)
-    assert 'its id, add a table of the ids such as parties=pd.DataFrame({"id": range(6)}),' in str(
+    assert 'its id, either add a table of the ids such as parties=pd.DataFrame({"id": range(6)}),' in str(
         caught[0].message
     )
 

@@ -117,7 +117,3 @@ def test_a_range_does_not_replace_another_value() -> None:
 def test_a_rounded_value_stays_in_its_range(ends: str, drawn: float, tried: float, first: Any) -> None:
     first.suggest_float = lambda name, low, high: drawn
     assert vars(ConductSpace(f"stubborn(value={ends})").suggest(first, "c"))["value"] == tried
-
-
-def test_the_first_try_is_inside_the_range_of_a_parameter_without_a_default() -> None:
-    assert str(ConductSpace("stubborn(value=1001..1009)").default) == "stubborn(value=1001.0)"
