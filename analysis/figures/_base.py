@@ -356,7 +356,7 @@ class Figure:
         """Return the runs for which a page has room, and the names of the settings that were reduced to one level."""
         from ..runs.separation import select_unmixed_runs
 
-        panel_factors = [factor for factor in (self.rows, self.columns) if factor in runs.columns]
+        panel_factors = [factor for factor in (self.rows, self.columns) if factor and factor in runs.columns]
         # The coordinates of a run are its panel, and its place in this panel.
         in_panel = self._compute_coordinates(runs).drop(columns=panel_factors, errors="ignore")
         on_page = runs[panel_factors].join(in_panel)

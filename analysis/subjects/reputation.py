@@ -5,7 +5,7 @@ from contextlib import suppress
 from typing import Any
 
 import numpy as np
-from pandas import DataFrame, isna
+from pandas import DataFrame, Series, isna
 
 from ...agents.reputation.rules import Reputation
 from ...core.errors import InputError
@@ -174,4 +174,5 @@ def worst(table: DataFrame) -> DataFrame:
     points = number_groups(table, [*settings_of(table), "rule", "traitors"])
     is_complete = table["gain"].notna().groupby(points).transform("all")
     gains = table.loc[is_complete, "gain"]
-    return table.loc[gains.groupby(points[is_complete], sort=False).idxmin()]
+    worst_rows: Series = gains.groupby(points[is_complete], sort=False).idxmin()
+    return table.loc[worst_rows]

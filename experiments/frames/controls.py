@@ -70,7 +70,7 @@ def do_controls_remove_lies(runs: "pd.DataFrame") -> bool:
             lies = (counts > 0) & (runs[conduct] != "honest")
             if lies.any() and not lies[is_control].any():
                 return True
-            has_lies = has_lies or lies.any()
+            has_lies = has_lies or bool(lies.any())
     return not has_lies
 
 
