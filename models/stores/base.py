@@ -277,6 +277,19 @@ class StoreModel(MessageModel[_Scenario_co]):
             return (*cls.headlines, "latency")
         return cls.headlines
 
+    def cautions_of_run(self) -> tuple[str, ...]:
+        """Add a caution if the clients had all their answers before the first fault of the traitors."""
+        cautions = super().cautions_of_run()
+        conduct = self.scenario.conduct
+        first_fault = min(single.fault_delay for single in conduct.singles) * self.scenario.pace
+        if not (self._traitors and self.is_done() and self.clock < first_fault):
+            return cautions
+        late_fault = (
+            f"some runs had answered all commands before conduct={conduct} began, so they do not test it; "
+            "use an earlier time, or more commands"
+        )
+        return (*cautions, late_fault)
+
     def outcome(self) -> dict[str, Any]:
         simulation = self.simulation
         honest_accusations = sum(accuser in self.honest for _, accuser, _, _ in simulation.accusations)

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import accord
 import pytest
 from accord.agents.conducts import Conduct, conducts
 from accord.agents.messages.faulty_machine import Puppet
@@ -9,7 +10,7 @@ from accord.agents.messages.protocols import Faults
 from accord.agents.server import Client
 from accord.agents.stores.command import Command
 from accord.agents.traitor import Traitor
-from accord.core.errors import InputError
+from accord.core.errors import InputError, SettingWarning
 from accord.models import Disks, Registers, Servers
 from accord.models.stores.histories import Access
 
@@ -226,3 +227,13 @@ def test_a_service_time_limits_the_guarantees() -> None:
     slow = run(protocol="raft", service=9, max_steps=100)
     assert (slow.uncovered, slow.unguaranteed) == ("", "servers may have too little time for all messages")
     assert slow.verdict.termination == "inconclusive"
+
+
+@pytest.mark.parametrize("model", ["servers", "registers", "disks"])
+def test_a_sweep_warns_if_all_commands_were_answered_before_the_crash(model):
+    with pytest.warns(
+        SettingWarning, match=r"before conduct=crash\(at=900.0\) began, so they do not test it"
+    ):
+        late = accord.sweep(model, traitors=[0, 1], conduct="crash(at=900)", replicates=1)
+    assert late.runs["steps"].max() < 900
+    accord.sweep(model, traitors=1, conduct="crash(at=3)", replicates=1)  # a warning would be an error
