@@ -50,8 +50,9 @@ PROPERTIES = (
     Property(
         "durability",
         Kind.SAFETY,
-        "when the run ends, every answered command is in a ledger; Raft is judged by its present logs, but other "
-        "protocols by all that their servers have committed, even if they have since lost it",
+        "when the run ends, every answered command is in a ledger; Raft is judged by its present logs, including "
+        "those that a leader may still overwrite, but other protocols by all that their servers have committed, even "
+        "if they have since lost it",
         "a client was answered",
         violation="a client got a confirmation for a command that is now in no ledger",
     ),
