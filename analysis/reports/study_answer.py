@@ -160,7 +160,12 @@ def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) 
     # a derived column, such as `gain_low`, is in the summary of `gain`
     is_derived = cell.column.endswith(ENDS) and cell.column not in result.runs.columns
     outcome = cell.column.rpartition("_")[0] if is_derived else cell.column
-    return summarise_result(result, [outcome])
+    summary = summarise_result(result, [outcome])
+
+    # a summary omits the factors that have a single level, but a cell can name them
+    runs = result.runs
+    omitted = [name for name in cell.row if name in runs.columns and name not in summary.columns]
+    return summary.assign(**{name: runs[name].iloc[0] for name in omitted if runs[name].nunique() == 1})
 
 
 def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
