@@ -1,4 +1,4 @@
-"""Print how the ranking in the study `mechanisms` depends on the head start, the tolerance and the time of a crash."""
+"""Print how the ranking in the study `mechanisms` depends on its assumptions, and on whether errors count by size."""
 
 # ruff: noqa: T201
 
@@ -28,6 +28,7 @@ CHANGES: dict[str, dict[str, Any]] = {
     "Crash after one round": {"conduct": "crash(at=1)"},
 }
 LETTERS = {"merkle": "M", "signed-quorum": "S", "quorum": "Q", "trimmed-averaging": "T", "averaging": "A"}
+WITHOUT_CRYPTOGRAPHY = ["quorum", "trimmed-averaging", "averaging"]
 
 
 def rank_mechanisms(shares: DataFrame) -> str:
@@ -43,11 +44,16 @@ def rank_mechanisms(shares: DataFrame) -> str:
     return ranking
 
 
-def generate_rows(topology: str) -> Iterator[str]:
-    """Yield the rows of the table for one topology, in Markdown."""
+def run_panel(topology: str, change: dict[str, Any]) -> DataFrame:
+    """Return the study's runs with six traitors on one topology, after a change of its settings."""
     factors = {"mechanism": list(LETTERS), "witnesses": 13, "traitors": 6, **TOPOLOGIES[topology]}
+    return accord.sweep("price-ledger", factors | change, replicates=30, seed=1, record=()).runs
+
+
+def generate_rows(topology: str) -> Iterator[str]:
+    """Yield the rows of the table of true shares for one topology, in Markdown."""
     for setting, change in CHANGES.items():
-        runs = accord.sweep("price-ledger", factors | change, replicates=30, seed=1, record=()).runs
+        runs = run_panel(topology, change)
         shares = runs.pivot(index="replicate", columns="mechanism", values="true_share")[list(LETTERS)]
 
         heading = "" if change else f"**{topology}**"
@@ -55,8 +61,20 @@ def generate_rows(topology: str) -> Iterator[str]:
         yield f"| {heading} | {setting} | {means} | {rank_mechanisms(shares)} |"
 
 
+def format_errors(topology: str) -> str:
+    """Return the row of the table of errors for one topology, in Markdown."""
+    runs = run_panel(topology, {"mechanism": WITHOUT_CRYPTOGRAPHY})
+    errors = runs.groupby("mechanism")["price_error"].mean()
+    means = " | ".join(f"{errors[mechanism]:.1f}" for mechanism in WITHOUT_CRYPTOGRAPHY)
+    return f"| {topology} | {means} |"
+
+
 if __name__ == "__main__":
     print(f"| Topology | Setting | {' | '.join(LETTERS.values())} | Ranking |")
     print("|---|---|--:|--:|--:|--:|--:|---|")
     for name in TOPOLOGIES:
         print(*generate_rows(name), sep="\n")
+
+    print("\n| Topology | Q | T | A |")
+    print("|---|--:|--:|--:|")
+    print(*map(format_errors, TOPOLOGIES), sep="\n")

@@ -50,7 +50,8 @@ mechanisms = Study(
         "With 6 random traitors on the torus, the share of true entries is {merkle!i:.0%} with proofs, {signed!i:.0%} "
         "with a signed quorum, {quorum!i:.0%} with a quorum of neighbours, {trimmed!i:.0%} with trimmed averaging and "
         "{plain!i:.0%} with averaging. If the traitors are the hubs of the scale-free network, it is "
-        "{merkle_hubs!i:.0%} with proofs against {signed_hubs!i:.0%} with a signed quorum.",
+        "{merkle_hubs!i:.0%} with proofs against {signed_hubs!i:.0%} with a signed quorum. Over many runs on the "
+        "torus, a quorum of neighbours is right more often than trimmed averaging, but errs by more.",
         forged=cell("false_share", mechanism="merkle", of_rows="greatest"),
         cut_off=cell("missing_share", mechanism="merkle", of_rows="greatest"),
         merkle=cell("true_share", mechanism="merkle", **_EXAMPLE),
@@ -60,7 +61,11 @@ mechanisms = Study(
         plain=cell("true_share", mechanism="averaging", **_EXAMPLE),
         merkle_hubs=cell("true_share", mechanism="merkle", **_LYING_HUBS),
         signed_hubs=cell("true_share", mechanism="signed-quorum", **_LYING_HUBS),
+        quorum_error=cell("price_error", mechanism="quorum", **_EXAMPLE),
+        trimmed_error=cell("price_error", mechanism="trimmed-averaging", **_EXAMPLE),
+        runs=cell("runs", mechanism="quorum", **_EXAMPLE),
         holds="forged == 0 and cut_off > 0 and merkle >= signed and merkle > quorum and merkle > trimmed "
-        "and merkle > plain and merkle_hubs >= signed_hubs",
+        "and merkle > plain and merkle_hubs >= signed_hubs "
+        "and quorum_error > trimmed_error and (quorum > trimmed or runs < 30)",
     ),
 )

@@ -45,6 +45,13 @@ def test_the_page_has_the_rankings_of_the_scale_free_network():
     assert rows in (docs / "studies" / "mechanisms.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.heavy
+@pytest.mark.parametrize("topology", rankings.TOPOLOGIES)
+def test_the_page_has_the_errors(topology):
+    page = Path(accord.__file__).resolve().parent / "docs" / "studies" / "mechanisms.md"
+    assert rankings.format_errors(topology) in page.read_text(encoding="utf-8")
+
+
 @pytest.mark.usefixtures("blank_figures")
 def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys):
     show_report(write_report(small("mechanisms"), STUDY, tmp_path))
@@ -62,6 +69,7 @@ def test_the_answer_quotes_random_traitors_and_lying_hubs_with_intervals():
     result = STUDY.at_small_size().but(factors={"traitors": 6}, where=quoted, replicates=8).run()
     answer = fill_in_answer(STUDY.answer, result, {"entries": measures["ledger-entries"].of(result)})
     assert "With 6 random traitors on the torus" in answer
+    assert "right more often than trimmed averaging, but errs by more" in answer
     random, hubs = STUDY.factors["placement"]
     for mechanism, placement, words in (
         ("averaging", random, "with averaging. If the traitors are the hubs of the scale-free network"),
