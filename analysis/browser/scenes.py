@@ -31,7 +31,7 @@ FIRST = (
     "lying-hubs",
     "patience-pays",
     "two-bluffers",
-    "middle-takes-all",
+    "bluffing-neighbours",
     "random-traders",
     "broken-deals",
     "price-liar",
