@@ -265,6 +265,15 @@ def resume(
     InputError
         If the folder does not contain a sweep, if the model cannot be found, if the code of your own model has changed,
         or if the folder names code that you have not run on this machine and you did not give `model`.
+
+    Examples
+    --------
+    This sweep has finished, so `resume` has nothing left to compute:
+
+    >>> import accord
+    >>> result = accord.sweep("price-ledger", traitors=[0, 6], replicates=2, seed=1)
+    >>> len(accord.resume(result.folder).runs)
+    4
     """
     again = {retry} if isinstance(retry, str) else set(retry)
     known = [str(status) for status in RunStatus if status is not RunStatus.OK]

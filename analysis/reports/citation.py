@@ -12,7 +12,7 @@ def format_citation() -> str:
     """Return the reference for accord, in the form in which docstrings cite other works.
 
     >>> format_citation()
-    'accord maintainers, "accord: agent-based models of agreement", version 0.12.0 (...).'
+    'accord maintainers, "accord: agent-based models of agreement", version ... (...).'
     """
     fields = _read_fields()
     address = f", {fields['url']}" if "url" in fields else ""

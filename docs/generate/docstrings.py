@@ -24,7 +24,7 @@ def inline(text: str) -> str:
     """Return prose on one line. DOIs become links, and signs in formulas are escaped."""
     text = re.sub(r"(\[\d+\])_", r"\1", " ".join(text.split()))
     code_or_emphasis = r"``.+?``|`[^`]+`|\*\*\w[^*]*\*\*|(?<![\w)])\*\w[\w -]*\*(?![\w(])"
-    return re.sub(rf"{code_or_emphasis}|doi:\S*[^\s.,;]|(?<! )\*|\*(?! )|<(?=\w)|[$\\]", _converted, text)
+    return re.sub(rf"{code_or_emphasis}|doi:\S*[^\s.,;:]|(?<! )\*|\*(?! )|<(?=\w)|[$\\]", _converted, text)
 
 
 def table(header: str, rows: Iterable[Iterable[str]]) -> str:
