@@ -195,9 +195,10 @@ class Aspiring(Tactic):
 
         band = profile.between(aspired, aspired + self.trade_off + 2 * profile.rounding)
         liked = np.asarray(self.opponent.estimate(view.space, view.heard, band))
-        if profile.has_ties:  # the lots decide between equal estimates, and not their rounding errors
-            liked = liked >= liked.max() - _ROUNDING
-        return int(band[liked.argmax()])
+        # The party's own order decides between equal estimates, and not their rounding errors.
+        greatest = float(liked.max())
+        margin = _ROUNDING if profile.has_ties else _ROUNDING * abs(greatest)
+        return int(band[(liked >= greatest - margin).argmax()])
 
 
 @once_a_pair

@@ -7,6 +7,9 @@ import pytest
 from accord.agents.bargaining.opponents.bayesian import Bayesian
 from accord.agents.bargaining.opponents.frequency import Frequency
 from accord.agents.bargaining.outcomes import Categorical, Integer, Space
+from accord.agents.bargaining.profile import Profile
+from accord.agents.bargaining.tactics.time_dependent import TimeDependent
+from accord.agents.bargaining.view import View
 
 PRICE = Space([Integer("price", 0, 2)])
 
@@ -90,3 +93,15 @@ def test_three_issues_follow_the_scalable_rule_of_hindriks_and_tykhonov(concessi
     expected = sum(np.ix_(*(means[k] * shaped[k] @ shapes[k] for k in range(3)))).ravel() / sum(means)
     model = Bayesian(concession=concession, sigma=0.3)
     assert model.estimate(space, [150, 37, 150, 99, 4, 61], np.arange(space.size)) == pytest.approx(expected)
+
+
+@pytest.mark.parametrize("preferred", [(0, 1, 1), (1, 0, 1), (1, 1, 0)])
+def test_among_equal_estimates_a_party_offers_its_best_outcome(preferred: tuple[int, int, int]) -> None:
+    # each of the three outcomes has one value of the rival's offer, so their estimates differ only by rounding
+    space = Space([Categorical(name, ["a", "b", "c"]) for name in ("x", "y", "z")])
+    utilities = np.linspace(0, 0.5, space.size).reshape(space.shape)
+    utilities[0, 1, 1], utilities[1, 0, 1], utilities[1, 1, 0] = 0.91, 0.92, 0.93
+    utilities[preferred] = 1
+    view = View(space, Profile(utilities.ravel()), round=1, deadline=10, heard=[0])
+    tactic = TimeDependent(beta=1, trade_off=0.1, opponent=Bayesian())
+    assert tuple(space.levels(tactic.bid(view))) == preferred
