@@ -5,9 +5,11 @@ offer is its best outcome that it has not yet offered. Otherwise, it repeats one
 uniformly. If its reservation value has risen above the drawn offer, it concedes only as far as this value allows. It
 accepts an offer that is worth at least as much as the worst outcome that it is ready to offer.
 **Effect.** The tactic needs neither a model of the rival nor a deadline, and a single rival cannot exploit it. Several
-rivals can, because their different offers count as concessions. Two parties with this tactic reach an outcome on the
-Pareto frontier or next to it. In the domains of the ANAC competitions, the tactic did better than most of the more
-elaborate agents that had competed.
+rivals can, because their different offers count as concessions. If two parties with this tactic agree, their deal is on
+the Pareto frontier or next to it. They can miss a possible deal at any deadline, because both stop conceding once one
+of them has offered all its acceptable outcomes. With `monotonic-concession`, a party also stops at the first new offer
+that is worth as much to it as its last one, so they usually get stuck in a domain with ties, such as `flat`. In the
+domains of the ANAC competitions, the tactic did better than most of the more elaborate agents that had competed.
 **Names.** MiCRO (minimal concession in reply to new offers).
 
 References
