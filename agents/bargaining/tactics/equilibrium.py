@@ -7,11 +7,12 @@ backward induction from the last round (Stahl). Without a deadline, they are the
 (Rubinstein). The utility of no deal is discounted in the same way as the utility of a deal. If the negotiation can
 break off after each round, parties expect less from waiting. Preferences, discount factors and this risk are common
 knowledge. The tactic is made for two parties. With several rivals, it considers only the rival that acts next.
-**Effect.** Two parties with this tactic agree in the first round, if an outcome is acceptable to both. If they divide a
-pie without a deadline and have the discount factors d1 and d2, the party that offers first gets ``(1 - d2) / (1 - d1
-d2)``. A risk p has the same effect as multiplying both factors by 1 - p. If the pie can be cut only in steps of s, the
-party's share differs from this value by at most ``s (1 + d2) / (1 - d1 d2)``. The difference can be greater than s,
-because rounding in one round also changes the offers in the rounds before it.
+**Effect.** Two parties with this tactic agree in the first round, if an outcome is acceptable to both and no acceptable
+outcome has a negative utility. Discounting shrinks a negative utility, too, which rewards delay. If they divide a pie
+without a deadline and have the discount factors d1 and d2, the party that offers first gets ``(1 - d2) / (1 - d1 d2)``.
+A risk p has the same effect as multiplying both factors by 1 - p. If the pie can be cut only in steps of s, the party's
+share differs from this value by at most ``s (1 + d2) / (1 - d1 d2)``. The difference can be greater than s, because
+rounding in one round also changes the offers in the rounds before it.
 **Names.** Rubinstein bargaining, Stahl's finite game, subgame-perfect equilibrium, backward induction.
 
 References
