@@ -6,7 +6,7 @@ among those that the rival accepts. It leaves if it can only lose by waiting. Wi
 backward induction from the last round (Stahl). Without a deadline, they are the limit of backward induction
 (Rubinstein). The utility of no deal is discounted in the same way as the utility of a deal. If the negotiation can
 break off after each round, parties expect less from waiting. Preferences, discount factors and this risk are common
-knowledge. The tactic is made for two parties. With several rivals, it considers only the rival that acts next.
+knowledge. The tactic needs sessions of two parties.
 **Effect.** Two parties with this tactic agree in the first round, if an outcome is acceptable to both and no acceptable
 outcome has a negative utility. Discounting shrinks a negative utility, too, which rewards delay. If they divide a pie
 without a deadline and have the discount factors d1 and d2, the party that offers first gets ``(1 - d2) / (1 - d1 d2)``.

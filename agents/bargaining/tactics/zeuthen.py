@@ -4,7 +4,7 @@
 its own offer. The party with the smaller risk has more to lose from a breakdown, so it concedes. It moves along the
 Pareto frontier to the next outcome at which its risk is greater than the rival's. If there is no such outcome, it makes
 the same offer as the rival. The other party repeats its offer. Preferences of both parties are common knowledge. The
-tactic is made for two parties. With several rivals, it considers only the rival that acts next.
+tactic needs sessions of two parties.
 **Effect.** The offers meet where the product of gains is greatest (Harsanyi). This is the Nash solution, except for
 small differences because outcomes are discrete.
 **Names.** Zeuthen strategy, risk-limit principle; with simultaneous offers, the monotonic concession protocol.
