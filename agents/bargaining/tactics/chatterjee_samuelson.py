@@ -6,7 +6,8 @@ seller whose cost is c asks ``c / (2 - k) + (1 - k) / 2``. With k = 1/2, the bid
 2c/3 + 1/4. If a deal at this price would be a loss for the party, it names its true value or cost instead. Other price
 ranges are scaled to [0, 1]. Prices are rounded to the nearest possible price that is better for the party.
 Unless you set k, it follows the procedure `sealed-offers`. The party assumes that the other party's limit is uniform on
-the price range, so its bid depends on this range.
+the price range, so its bid depends on this range. It also assumes that its own utility is linear in the price, and can
+otherwise misjudge its value or cost.
 **Effect.** If v and c are drawn uniformly, these strategies are the linear equilibrium. With k = 1/2, the parties trade
 if v - c >= 1/4, and realise 27/32 of the possible gains. No procedure can realise more.
 **Names.** Chatterjee-Samuelson strategies, linear Bayesian equilibrium, bid shading.
