@@ -7,7 +7,8 @@ and alpha stays k.
 **Effect.** In the polynomial form, the party makes most of its concessions shortly before the deadline if ``beta < 1``
 (Boulware). It concedes steadily if ``beta = 1``, and early if ``beta > 1`` (Conceder). In the exponential form, the
 party still concedes late if ``beta = 1``. It concedes early only with a greater beta. If two parties with this tactic
-reach a deal, the party that concedes later gets more. If both concede late, they may reach the deadline without a deal.
+reach a deal, the party that concedes later usually gets more. If both concede late, they may reach the deadline without
+a deal.
 **Other programs.** In Genius, beta is the parameter `e`. In NegMAS, the parameter `aspiration_type` is 1 / beta. Both
 programs concede only to the utility of the worst outcome, if this utility is above the reservation value. Use
 ``floor=worst`` for their curve. Genius offers the outcome that is nearest to the wanted utility, even if it is worth
