@@ -178,7 +178,8 @@ class Lying(Tactic):
         """Return the vote of the honest tactic; a silent party always votes against the text."""
         if self._is_honest(view):
             return self.honest.approves(view, text, standing)
-        bid = text if self.honest.only_responds else None
+        can_bid = view.profile.acceptable.size and not self.honest.only_responds
+        bid = None if can_bid else text
         return not np.isnan(self._choose_demand(view, bid)) and self.honest.approves(view, text, standing)
 
     def respond(self, view: View, offer: int | None) -> Act:

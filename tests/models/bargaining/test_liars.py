@@ -285,3 +285,12 @@ def test_a_claim_changes_only_the_profiles_of_the_traitor() -> None:
     model = run(domain=domain, network="path(n=3)", placement="given(nodes=[1])", conduct="bluff(share=0.25)")
     claimed = [[party.reservation for party in table.profiles] for table in model.tables]
     assert claimed == [[2, 4 + 6 / 4], [2 + 8 / 4, 4]]
+
+
+@pytest.mark.parametrize("tactic", ["micro", "random"])
+def test_a_silent_party_without_an_acceptable_outcome_votes_on_a_single_text(tactic: str) -> None:
+    settings = {"domain": "pie(steps=10, reservation=[2, 0])", "procedure": "single-text", "deadline": 5}
+    with pytest.warns(SettingWarning, match="only vote"):
+        model = run(**settings, tactic=tactic, conduct="silent")
+    assert model.tables[0].ending is Ending.STUCK
+    assert model.caught == {0: Catch.SILENCE}
