@@ -193,8 +193,9 @@ class Lying(Tactic):
         if self.speaks or self.honest.only_responds:
             act, _ = self.say(view, offer)
             return act
-        if not view.profile.acceptable.size:
-            return Answer.LEAVE
+        if not view.profile.acceptable.size:  # there is no bid, but the offer can still be good enough
+            act, _ = self.changed(view, offer, super().respond(view, offer))
+            return act
 
         demand = self._choose_demand(view)
         if np.isnan(demand):

@@ -294,3 +294,17 @@ def test_a_silent_party_without_an_acceptable_outcome_votes_on_a_single_text(tac
         model = run(**settings, tactic=tactic, conduct="silent")
     assert model.tables[0].ending is Ending.STUCK
     assert model.caught == {0: Catch.SILENCE}
+
+
+@pytest.mark.parametrize(
+    ("conduct", "gain"), [("honest", 0.4), ("equivocating", 0.4), ("stubborn", 0.4), ("silent", 0.0)]
+)
+def test_a_traitor_takes_a_profitable_offer_if_no_later_deal_can_pay(conduct: str, gain: float) -> None:
+    domain = (
+        "pie(steps=10, discount=0.5, reservation=[0, 0.6])"  # in round 1, the whole pie is worth only 0.5
+    )
+    generous = "equivocating"  # it offers the whole pie
+    model = Negotiation(
+        domain=domain, discounting="deals", conduct={"0": generous, "1": conduct}, rng=1
+    ).run()
+    assert model.gains()[1] == pytest.approx(gain)
