@@ -290,6 +290,8 @@ class Rounds:
             return False
 
         step_of_offer = table.latest + 2 if table.heard[seat] else 1
+        if table.deadline is not None:  # the last answer needs no counteroffer
+            step_of_offer = min(step_of_offer, table.deadline)
         has_own_agent = stage is not None and node in stage.liars
         if not (has_own_agent or can_be_silent(conduct, step_of_offer)):
             return False  # an honest party with the same claim would have left, too

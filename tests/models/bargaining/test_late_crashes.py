@@ -31,3 +31,10 @@ def test_a_party_makes_no_offer_after_its_crash(placement, seat, at):
     rounds = [move.round for move in table.transcript if move.party == seat and move.kind == "offer"]
     assert rounds == list(range(seat, at, 2))
     assert table.ending == "left"
+
+
+@pytest.mark.parametrize(("at", "caught"), [(0, 1), (1, 0)])
+def test_a_party_that_leaves_at_the_deadline_is_not_caught_for_a_later_crash(at, caught):
+    crash = {"traitors": 1, "placement": "last", "conduct": f"crash(at={at})"}
+    model = Negotiation(domain="pie(steps=10, reservation=[0, 2])", deadline=1, **crash, rng=1).run()
+    assert (model.tables[0].ending, model.outcome()["caught"]) == ("left", caught)
