@@ -400,6 +400,8 @@ class NegotiationScenario(DealingScenario):
             return (
                 f"it changes offers, and parties only vote with procedure={self.procedure}; use conduct=bluff"
             )
+        if type(self.procedure) is SealedOffers and type(conduct) is Crash and not conduct.is_down(1):
+            return f"procedure={self.procedure} ends after one round, before the crash; use conduct='crash(at=0)'"
         return super().hinders(conduct)
 
     def largest_ring(self) -> float:

@@ -1,6 +1,7 @@
 """A party with `crash(at=k)` is honest for k steps of alternating offers."""
 
 import pytest
+from accord.core.errors import NoEffectWarning
 from accord.models import Negotiation
 
 
@@ -38,3 +39,12 @@ def test_a_party_that_leaves_at_the_deadline_is_not_caught_for_a_later_crash(at,
     crash = {"traitors": 1, "placement": "last", "conduct": f"crash(at={at})"}
     model = Negotiation(domain="pie(steps=10, reservation=[0, 2])", deadline=1, **crash, rng=1).run()
     assert (model.tables[0].ending, model.outcome()["caught"]) == ("left", caught)
+
+
+def test_sealed_offers_warn_of_a_crash_after_their_only_round():
+    sealed = {"domain": "trade(value=80, cost=30)", "procedure": "sealed-offers", "traitors": 1, "rng": 1}
+    sealed |= {"tactic": "chatterjee-samuelson", "rivals": "chatterjee-samuelson"}
+    with pytest.warns(NoEffectWarning, match="ends after one round, before the crash"):
+        late = Negotiation(**sealed, conduct="crash").run()
+    assert late.tables[0].ending == "agreed"
+    assert Negotiation(**sealed, conduct="crash(at=0)").run().tables[0].ending == "left"
