@@ -115,7 +115,8 @@ class NegotiationScenario(DealingScenario):
     rival_offers: RivalOffers = Field(
         "hidden",
         description="what a party learns about the outside option of the other: nothing (hidden), what the other "
-        "says (told), or what the other can prove (signed)",
+        "says (told), or what the other can prove (signed); with information=complete, a tactic such as zeuthen also "
+        "sees the true option as part of the other's reservation value",
     )
 
     ignores_weights: ClassVar[bool] = True
