@@ -46,7 +46,7 @@ HISTORY = {
         "float64",
         "utility",
         "gain of the party's outside option in the latest round: the offer in another session that it would give up "
-        "for a deal in this one; 0 if it has none",
+        "for a deal in this one; undiscounted, and computed from the values that the party claims; 0 if it has none",
     ),
 }
 """The columns of the frame `parties` that `RecordedSession.history` computes."""
