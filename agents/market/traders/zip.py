@@ -109,6 +109,10 @@ class _Margins:
         self._memory[_MARGIN] = rng.uniform(*trader.margin, n) * self._memory[_SIGN]
 
     def prices(self, asked: Asked) -> Values:
+        # In a call auction, a party can trade its only unit before it hears anything, and must still learn.
+        has_units = ~np.isnan(asked.limits)
+        self._memory[_LIMIT, asked.parties[has_units]] = asked.limits[has_units]
+
         named: Values = _quote_price(
             self._memory, asked.parties, asked.buys, asked.limits, asked.low, asked.high, asked.luck
         )

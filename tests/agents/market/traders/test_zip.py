@@ -9,6 +9,8 @@ from accord.agents.market.traders import Asked, Mind, Seats, Shout
 from accord.agents.market.traders.zip import Zip
 from accord.core.compiled import compiled, is_fast
 from accord.core.errors import InputError
+from accord.models import Market
+from accord.models.market.supply_demand import Schedules
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray
@@ -77,6 +79,18 @@ def test_a_trader_reduces_its_margin_after_its_own_rounded_quote() -> None:
     assert named(learner)[2] < 50
 
 
+def test_a_party_without_units_learns_with_the_limit_of_its_latest_request() -> None:
+    learner = Zip(rate=(1, 1), momentum=(0, 0), margin=(0.25, 0.25), spread=0, nudge=0).mind(
+        Seats(BUYS, 0.0, 200.0), np.random.default_rng(1)
+    )
+    learner.hear(
+        Shout(0, True, 0.0, False, EVERYBODY, LIMITS / 2)
+    )  # an earlier period, in which nobody moves
+    assert named(learner)[2] == 50
+    learner.hear(Shout(0, True, 70.0, True, EVERYBODY, np.where(np.arange(4) == 2, np.nan, LIMITS)))
+    assert named(learner)[2] == 70
+
+
 def test_a_trader_without_units_never_reduces_its_margin() -> None:
     learner = mind()
     learner.hear(Shout(2, False, 50.0, False, EVERYBODY, LIMITS * 1.0))
@@ -87,6 +101,20 @@ def test_a_trader_without_units_never_reduces_its_margin() -> None:
     assert named(learner)[2] == before[2]
     learner.hear(Shout(3, False, 75.0, True, EVERYBODY, without))
     assert named(learner)[2] > before[2]
+
+
+@pytest.mark.parametrize(("k", "price"), [(0, 25), (1, 60)])
+def test_the_first_pair_of_a_call_auction_learns_from_its_deal(k: int, price: int) -> None:
+    """The bid is 60 and the ask is 25. With these rates, both move all the way to the price."""
+    market = Market(
+        valuation=Schedules(values=((80,),), costs=((20,),), low=0, high=100),
+        institution=f"call-auction(k={k})",
+        trader=Zip(rate=(1, 1), momentum=(0, 0), margin=(0.25, 0.25), spread=0, nudge=0),
+        tick=1,
+        periods=1,
+        rng=1,
+    ).run()
+    assert market.session.prices(np.arange(2), limits=np.array([80.0, 20.0])).tolist() == [price, price]
 
 
 def test_only_parties_that_hear_a_quote_learn() -> None:
