@@ -9,7 +9,8 @@ at such a price. For buyers, it is a price at or above their own. A quote of the
 no party accepts it. Parties without units left do not reduce their margins. A margin never causes a loss. The learning
 `rate`, the `momentum` and the initial `margin` are drawn at random for each party. The target price differs from the
 price heard by a random amount: at most `spread` times the price heard, plus `nudge` ticks. Because the margin is a
-share of the cost, a seller with a cost of 0 always asks 0, and never learns.
+share of the cost, a seller with a cost of 0 always asks 0, and never learns. If a value or cost is negative, the
+margin is a share of its absolute value, and the party does not learn either.
 **Known.** Prices converge to the equilibrium even with flat supply, excess demand or excess supply. In these markets,
 the prices of zero-intelligence traders do not converge to it [1]_.
 **Limits.** The default `nudge` is that of the Bristol Stock Exchange, whereas Cliff used 5 ticks. If the values span
@@ -149,7 +150,8 @@ class _Margins:
 
 def _quote_price(memory: Any, party: Any, buys: Any, limit: Any, low: float, high: float, luck: Any) -> Any:
     """Return the price that a party quotes."""
-    return in_ticks(limit * (1 + memory[_MARGIN, party]), buys, limit, low, high)
+    margin = np.sign(limit) * memory[_MARGIN, party]  # otherwise, a negative limit would turn it into a loss
+    return in_ticks(limit * (1 + margin), buys, limit, low, high)
 
 
 def _round_own_price(known: Any) -> Any:

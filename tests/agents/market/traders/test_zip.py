@@ -117,6 +117,11 @@ def test_the_first_pair_of_a_call_auction_learns_from_its_deal(k: int, price: in
     assert market.session.prices(np.arange(2), limits=np.array([80.0, 20.0])).tolist() == [price, price]
 
 
+def test_a_negative_value_or_cost_keeps_the_margin_as_a_gain() -> None:
+    asked = Asked(np.arange(4), BUYS, np.array([-20.0, 80.0, -40.0, 0.0]), -100.0, 200.0, np.zeros(4))
+    assert mind().prices(asked).tolist() == [-25, 60, -30, 0]
+
+
 def test_only_parties_that_hear_a_quote_learn() -> None:
     learner = mind()
     before = named(learner)
