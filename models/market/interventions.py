@@ -148,7 +148,9 @@ class Interventions:
         lowest, highest = (min(max(price.item(), floor), ceiling) for price in (low, high))
 
         most = min(len(demand), len(supply))
-        is_traded = (demand[:most] >= np.maximum(supply[:most], floor)) & (supply[:most] <= ceiling)
+        slack = ROUNDING * tick  # a seller with a cost of 3 * 0.1 trades at a ceiling of 0.3
+        is_wanted = demand[:most] + slack >= np.maximum(supply[:most], floor)
+        is_traded = is_wanted & (supply[:most] - slack <= ceiling)
         quantity = int(is_traded.sum())
         gains = demand[:quantity] - schedules.supply[:quantity]  # the surplus includes the tax
         found = Equilibrium(lowest, highest, quantity, int((gains > 0).sum()), float(gains[gains > 0].sum()))
@@ -158,7 +160,8 @@ class Interventions:
         due = np.concatenate(
             [_ration_gains(buyer_margins, quantity), _ration_gains(seller_margins, quantity)]
         )
-        return Regulated(found, due, free.surplus, rationed=bool(low > ceiling or high < floor))
+        is_rationed = bool(low - slack > ceiling or high + slack < floor)
+        return Regulated(found, due, free.surplus, rationed=is_rationed)
 
     def _add_tax(self, costs: Values, tick: float) -> Values:
         """Return the costs plus the tax. They are rounded, so that 0.1 + 0.2 equals a value of 0.3."""

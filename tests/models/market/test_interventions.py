@@ -39,6 +39,19 @@ def test_incidence_and_deadweight_loss_of_a_tax(falls: float, rises: float) -> N
     assert row["honest_gain"] == pytest.approx(row["honest_due"])
 
 
+@pytest.mark.parametrize(
+    ("value", "cost", "control"),
+    [(3, 3 * 0.1, {"ceiling": 0.3}), (3 * 0.7, 1, {"floor": 2.1}), (3 * 0.7, 1.1, {"tax": 1})],
+)
+def test_the_equilibrium_ignores_rounding_errors_as_the_traders_do(
+    value: float, cost: float, control: dict[str, float]
+) -> None:
+    market = cleared(valuation=Schedules(((value,),), ((cost,),), 0, 4), **control)
+    row = market.outcome()
+    assert (row["trades"], market.equilibrium.quantity, row["deadweight_loss"]) == (1, 1, 0)
+    assert not market.predictions[0].rationed
+
+
 @pytest.mark.parametrize("control", [{"ceiling": 94}, {"floor": 106}])
 def test_random_rationing_loses_more_than_the_triangle(control: dict[str, float]) -> None:
     # Glaeser and Luttmer, "The misallocation of housing under rent control", American Economic Review 93 (2003).
