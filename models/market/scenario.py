@@ -43,6 +43,7 @@ from .interventions import Interventions
 from .minds import list_needed_loops
 from .network_cautions import network_cautions
 from .price_range import Spread, price_ranges, range_cautions, spreads
+from .sealed_zip import generate_sealed_zip_cautions
 from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
@@ -384,6 +385,7 @@ class MarketScenario(DealingScenario, FittedScenario):
             *range_cautions(self),
             *generate_zero_cost_cautions(self),
             *generate_belief_cautions(self),
+            *generate_sealed_zip_cautions(self),
             *self._generate_table_cautions(),
         ]
 

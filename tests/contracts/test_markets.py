@@ -8,7 +8,7 @@ from accord.models import Market
 from accord.models.deals.deal import Catch, Ending
 from accord.models.market.institutions import institutions
 
-pytestmark = pytest.mark.filterwarnings("ignore:gjerstad-dickhaut traders")
+pytestmark = pytest.mark.filterwarnings("ignore:gjerstad-dickhaut traders", "ignore:zip traders do not learn")
 
 LIES = ["", *(name for name, kind in conducts.items() if kind.works_on("deals")), "misreport + breach(p=0.5)"]
 NETWORKS = [None, "erdos-renyi(n=8, p=0.5, connected=any)"]

@@ -14,7 +14,9 @@ margin is a share of its absolute value, and the party does not learn either.
 **Known.** Prices converge to the equilibrium even with flat supply, excess demand or excess supply. In these markets,
 the prices of zero-intelligence traders do not converge to it [1]_.
 **Limits.** The default `nudge` is that of the Bristol Stock Exchange, whereas Cliff used 5 ticks. If the values span
-few ticks, the default hardly moves a rounded price, and many trades are lost. At 50 ticks or fewer, accord warns.
+few ticks, the default hardly moves a rounded price, and many trades are lost. At 50 ticks or fewer, accord warns. In
+a call auction, a party hears only the deals, and learns nothing from the rejection of its own order. If all parties are
+ZIP traders, their margins can therefore grow until trade stops for good, and accord warns.
 **Names.** ZIP, zero intelligence plus.
 
 References

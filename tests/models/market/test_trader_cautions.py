@@ -31,7 +31,13 @@ def measure_efficiency(**settings):
         ({"trader": "zip", "tick": 0.049}, False),
         ({"traders": {"buyer 1": "zip"}, "tick": 0.25}, True),
         ({"trader": "zip(nudge=5)", "tick": 0.05}, False),
-        ({"trader": "zip", "tick": 0.05, "institution": "call-auction"}, False),
+        ({"trader": "zip", "tick": 0.05, "institution": "posted-prices"}, False),
+        ({"trader": "zip", "tick": 0.05, "institution": "call-auction", "periods": 1}, False),
+        ({"trader": "zip", "institution": "call-auction"}, True),
+        ({"mix": {"zip": 1.0}, "institution": "uniform-price"}, True),
+        ({"trader": "zip", "institution": "call-auction", "sellers": "truthful"}, False),
+        ({"trader": "zip", "institution": "call-auction", "valuation": "uniform(redraw=true)"}, False),
+        ({"trader": "zip", "institution": "uniform-price", "valuation": "private-values"}, False),
     ],
     ids=str,
 )
@@ -48,7 +54,11 @@ def test_the_caution_on_ticks_replaces_that_on_the_nudge():
 @pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 @pytest.mark.parametrize(
     ("market", "trader", "advised"),
-    [({"institution": "call-auction"}, GD, "shaded"), ({"tick": 0.125}, "zip", "zip(nudge=5)")],
+    [
+        ({"institution": "call-auction"}, GD, "shaded"),
+        ({"institution": "call-auction"}, "zip", "shaded"),
+        ({"tick": 0.125}, "zip", "zip(nudge=5)"),
+    ],
 )
 def test_the_advised_trader_makes_the_missed_trades(market, trader, advised):
     (caution,) = Market.Scenario(**market, trader=trader).cautions()
