@@ -71,7 +71,8 @@ class Slander(Conduct):
         # In public, it can accuse only the traders with which it has just dealt. In private, it accuses the
         # listener's partners.
         accusable = outlook.dealt if listener is None else outlook.honest_partners[listener]
-        innocent = [trader for trader in dict.fromkeys(accusable) if trader not in true]
+        omitted = {*true, outlook.node}  # without a gang, it can be one of the listener's partners itself
+        innocent = [trader for trader in dict.fromkeys(accusable) if trader not in omitted]
         if tally is None:
             return [*true, *innocent]
         spare_accusations = tally.left(outlook.name) - len(true)  # infinite without a quota

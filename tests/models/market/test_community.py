@@ -337,3 +337,14 @@ def test_the_refusals_of_a_derived_rule_give_the_bans_of_the_original(rule, cond
     assert first.community.bans == second.community.bans
     assert first.community.banned == second.community.banned
     assert first.community.accusations == second.community.accusations
+
+
+def test_a_single_slanderer_does_the_same_with_and_without_a_gang():
+    settings = {
+        "reputation": "accusers(q=1, record=false)",
+        "conduct": "slander",
+        "placement": "given(nodes=[0])",
+    }
+    member, stranger = (market(**settings, gang=gang, periods=3, escrow=True).run() for gang in (True, False))
+    assert stranger.community.accusations == member.community.accusations
+    assert sum(complaint.counted for complaint in stranger.community.accusations) == 9 * 2
