@@ -62,7 +62,7 @@ class Slander(Conduct):
     def accuses(self, outlook: Outlook, true: Sequence[int], listener: int | None) -> Sequence[int]:
         """Add false accusations, as many as the quota allows."""
         # `true` has the traders that it accuses truthfully. The listener None is the public record.
-        if not self._slanders(outlook) or listener in outlook.traitors:
+        if not self._slanders(outlook) or _is_accomplice(outlook, listener):
             return true
         tally = outlook.tallies.get(listener)
         if tally is not None and not tally.left(outlook.name):
@@ -99,6 +99,13 @@ class Slander(Conduct):
     def check_dealing(self) -> None:
         """Raise InputError, because most models with deals have no accusations."""
         raise self._unable("accuses traders, which it can do only in the model market", "deals")
+
+
+def _is_accomplice(outlook: Outlook, listener: int | None) -> bool:
+    """Return whether a listener belongs to the gang. Any other traitor counts as an honest partner."""
+    if listener not in outlook.traitors:
+        return False
+    return not any(listener in partners for partners in outlook.honest_partners)
 
 
 def _choose_common_victims(outlook: Outlook, tally: Tally, slanderer_count: int) -> list[int]:

@@ -348,3 +348,10 @@ def test_a_single_slanderer_does_the_same_with_and_without_a_gang():
     member, stranger = (market(**settings, gang=gang, periods=3, escrow=True).run() for gang in (True, False))
     assert stranger.community.accusations == member.community.accusations
     assert sum(complaint.counted for complaint in stranger.community.accusations) == 9 * 2
+
+
+@pytest.mark.parametrize(("gang", "stories"), [(True, 0), (False, 3 * 2 * 2)])
+def test_slanderers_lie_to_each_other_only_without_a_gang(gang, stories):
+    settings = {"reputation": "accusers(record=false)", "conduct": "slander", "traitors": 3}
+    model = market(**settings, gang=gang, periods=2, escrow=True).run()
+    assert sum(complaint.listener in model.traitors for complaint in model.community.accusations) == stories
