@@ -274,7 +274,7 @@ class Community:
             return willing
 
         # without a gang, a traitor avoids the traitors who have robbed it
-        robbers = {self.nodes[other] for other in refused[node]} & self._liar_set
+        robbers = {other for other in self._liars if self.names[other] in refused[node]}
         return [partner for partner in willing if partner not in robbers]
 
     def _keeps_deal(self, node: int, partner: int, price: float, luck: float) -> bool:

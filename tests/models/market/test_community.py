@@ -355,3 +355,10 @@ def test_slanderers_lie_to_each_other_only_without_a_gang(gang, stories):
     settings = {"reputation": "accusers(record=false)", "conduct": "slander", "traitors": 3}
     model = market(**settings, gang=gang, periods=2, escrow=True).run()
     assert sum(complaint.listener in model.traitors for complaint in model.community.accusations) == stories
+
+
+def test_a_thief_without_a_gang_does_not_recognise_its_robber_under_a_new_name():
+    pair = {"valuation": Schedules(((10,),), ((4,),), 0, 20), "network": "complete(n=2)", "traitors": 2}
+    conduct = {"buyer": "breach(rename=0)", "seller": "breach(lure=true)"}
+    model = market(**pair, conduct=conduct, reputation="own", gang=False, periods=3).run()
+    assert thefts(model) == [1, 2, 3]
