@@ -9,7 +9,7 @@ they are equal until a traitor leaves and returns under a new name (whitewashing
 """
 
 from collections import defaultdict
-from collections.abc import Sequence, Set
+from collections.abc import Mapping, Sequence, Set
 from functools import partial
 from itertools import filterfalse, takewhile
 from typing import NamedTuple
@@ -96,7 +96,7 @@ class Community:
         self._choosing = session if isinstance(session, ActingSession) and session.choosers else None
         is_announced = is_of_accord(type(rule)) and not self._choosing  # accord's rules announce all bans
         self._refusals = None if is_announced else Refusals()
-        self._unannounced_bans: list[Ban] = []  # the bans that only refusals show
+        self._unannounced_bans: list[Ban] = []  # the bans that no accusation announces
         self._shunned: set[int] = set()  # the names to which such a ban applies now
 
         self._conduct = conduct
@@ -200,10 +200,14 @@ class Community:
             if names[partner] in refused[node] and refusals.is_ban(node, names[partner])
         }
 
+        self._add_unknown_bans(period, listeners)
+        self._shunned = {names[node] for node in listeners.keys() - self._find_tallied_bans()}
+
+    def _add_unknown_bans(self, period: int, listeners: Mapping[int, int | None]) -> None:
+        """Add the bans of the nodes that were never banned before, given a listener for each banned node."""
         for node in sorted(listeners.keys() - {ban.accused for ban in self.bans}):
             self._unannounced_bans.append(Ban(period, listeners[node], node))
             self._mark_banning_accusations(period, {(None, node), (listeners[node], node)})
-        self._shunned = {names[node] for node in listeners.keys() - self._find_tallied_bans()}
 
     def _list_partners(self, absent: set[int], refused: Sequence[Set[int]]) -> list[list[int]]:
         """Return the possible partners of each node. Most nodes refuse no partner, and take no time."""
@@ -320,12 +324,25 @@ class Community:
                 if self._return_periods.get(node, 0) <= session.period:
                     self._spread_accusations(node, failed[node])
 
-        bans = {(listener, self.nodes[name]) for listener, name in self.rule.close(session.period) or ()}
+        returned = list(self.rule.close(session.period) or ())
+        bans = {(listener, self.nodes[name]) for listener, name in returned}
         if self._forfeit == "ban":
             for _, node in bans:
                 self._take_deposit(node)
         bans_of_others = {(listener, node) for listener, node in bans if listener != node}
         self._mark_banning_accusations(session.period, bans_of_others)
+        if self._refusals is not None:
+            self._add_returned_bans(returned)
+
+    def _add_returned_bans(self, returned: Sequence[tuple[int | None, int]]) -> None:
+        """Count the bans that a user's rule returns, which need neither an accusation nor a tally."""
+        listeners = {}  # by banned node
+        for listener, name in returned:
+            node = self.nodes[name]
+            if listener != node and listener not in self._liar_set:
+                listeners[node] = listener
+                self._shunned.add(name)
+        self._add_unknown_bans(self._session.period, listeners)
 
     def _take_deposit(self, node: int, receiver: int | None = None) -> None:
         """Take a deposit from a trader, for another trader or for the operator of the market."""

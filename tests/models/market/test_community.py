@@ -362,3 +362,16 @@ def test_a_thief_without_a_gang_does_not_recognise_its_robber_under_a_new_name()
     conduct = {"buyer": "breach(rename=0)", "seller": "breach(lure=true)"}
     model = market(**pair, conduct=conduct, reputation="own", gang=False, periods=3).run()
     assert thefts(model) == [1, 2, 3]
+
+
+@pytest.mark.parametrize("base", [Blacklist, Complaints])
+def test_a_ban_that_close_returns_counts_in_the_last_period(base):
+    class Announced(base):
+        def close(self, period):
+            return [(None, name) for name in self._accused]
+
+    model = market(reputation=Announced(), periods=1).run()
+    assert (model.outcome()["banned_traitors"], model.outcome()["banned_honest"]) == (1, 0)
+    assert model.party_columns()["banned"].nonzero()[0].tolist() == model.traitors.tolist()
+    unlucky = market(reputation=Announced(), periods=1, traitors=0, accidents=1).run()
+    assert (unlucky.outcome()["banned_honest"], unlucky.verdict["innocence"].status) == (10, "violated")
