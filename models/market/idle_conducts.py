@@ -50,10 +50,13 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
             return "it multiplies the traitors' values or costs, which are 0; use conduct=bluff"
     if isinstance(conduct, Stubborn) and conduct.value is None and _repeats_its_quote(scenario):
         return "it repeats the first quote, as an honest trader does here; use conduct=extreme, or give it a value"
+    if isinstance(conduct, Breach) and conduct.drain and _has_quota(scenario):
+        return ""  # it avoids deals, even if it never breaks one
     if isinstance(conduct, Breach | Slander) and conduct.start > min(scenario.periods, scenario.max_steps):
         return "the run ends before the period `start`; lower it, or add periods"
     if (
         isinstance(conduct, Breach)
+        and not conduct.lure  # a lure changes the prices, even if no deal is broken
         and conduct.above is not None
         and conduct.above > _schedules(scenario).stages[-1].high
     ):
@@ -129,6 +132,11 @@ def largest_ring(scenario: MarketScenario) -> float:
     return max(
         sum(sorted(map(len, side), reverse=True)[: scenario.traitors]) for side in _possible_units(scenario)
     )
+
+
+def _has_quota(scenario: MarketScenario) -> bool:
+    """Return whether the reputation system limits the accusations of each trader."""
+    return isinstance(scenario.reputation, Accusers) and scenario.reputation.quota is not None
 
 
 def _ignores_losing_bids(scenario: MarketScenario) -> bool:

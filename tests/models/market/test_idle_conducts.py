@@ -9,6 +9,7 @@ from accord.models.market.supply_demand import Schedules
 AUCTION = {"valuation": "private-values(buyers=4)", "institution": "first-price", "traitors": 1}
 FREE = {"traitors": 1, "trader": "zero-intelligence(constrained=false)"}
 STUBBORN = {"traitors": 1, "conduct": "stubborn", "periods": 1}
+ACCUSERS = {"traitors": 1, "network": "complete(n=22)", "reputation": "accusers"}
 UNEVEN = Schedules(((9,), (8, 7)), ((1,), (2,)), 0, 10)
 
 
@@ -33,6 +34,11 @@ UNEVEN = Schedules(((9,), (8, 7)), ((1,), (2,)), 0, 10)
         ({"traitors": 1, "conduct": "breach(start=5, above=4)"}, False),
         ({"traitors": 1, "conduct": "breach(start=4)", "max_steps": 3}, True),
         ({"traitors": 1, "conduct": "breach(above=4.01)"}, True),
+        ({"traitors": 1, "conduct": "breach(above=4.01, lure=true)"}, False),
+        ({"traitors": 1, "conduct": "breach(start=6, lure=true)"}, True),
+        ({**ACCUSERS, "conduct": "breach(start=6)"}, True),
+        ({**ACCUSERS, "conduct": "breach(start=6, drain=true)"}, False),
+        ({**ACCUSERS, "conduct": "breach(above=4.01, drain=true)"}, False),
         ({**STUBBORN, "institution": "call-auction"}, True),
         ({**STUBBORN, "institution": "call-auction", "valuation": "uniform(units=2)"}, False),
         ({**STUBBORN, "institution": "first-price"}, False),
