@@ -3,9 +3,10 @@
 **Rule.** A trader follows its own experience, and also accuses each partner who fails it. `q` different accusers ban a
 trader. Only `quota` accusations of each trader can stand at the same time. With the `record`, an accusation needs a
 deal of this period that both traders signed. A ban then excludes the trader from the market, after its `q` Merkle
-proofs were checked, and nobody deals with its accuser again. Without the record, each trader counts what its neighbours
-tell it, and a traitor can tell each of them something else. A trader can lose a `deposit` at a ban, or at each
-accusation that counts. A traitor also loses the deposit of a name that it abandons.
+proofs were checked. An honest trader never again deals with a partner whose accusation against it has entered the
+record. Without the record, each trader counts what its neighbours tell it, and a traitor can tell each of them
+something else. A trader can lose a `deposit` at a ban, or at each accusation that counts. A traitor also loses the
+deposit of a name that it abandons.
 **Known.** Assume the record, one unit for each trader and no forgetting. There are f names of traitors, and a accidents
 of honest traders. Then at most (f quota + a) / q honest traders are banned, and none if f < q and a = 0. Traitors break
 at most f q deals with honest traders, and a quota adds at most f floor((f q + a) / quota). Without a quota, q
