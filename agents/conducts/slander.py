@@ -33,7 +33,9 @@ class Slander(Conduct):
         "up",
     )
     quiet: bool = Field(
-        False, description="whether it bids honestly, and accuses only the partners that it gets"
+        False,
+        description="whether it bids honestly, and accuses only the partners that it gets; without the public record, "
+        "it has no effect",
     )
     start: int = Field(1, ge=1, description="first period in which it accuses falsely")
 
