@@ -8,7 +8,7 @@ from ...agents.conducts.crash import Crash
 from ...agents.conducts.hunting import Hunting
 from ...agents.conducts.silent import Silent
 from ...agents.messages.base import Faults
-from ...agents.messages.faulty_machine import Puppet
+from ...agents.messages.faulty_machine import FaultyState, Puppet
 from ...agents.messages.machine import Machine, State
 from ...agents.messages.protocols import Problem
 from ...agents.stores.registers.base import QuorumProtocol
@@ -69,6 +69,6 @@ def _is_silent_for_good(model: MessageModel, node: int, place: int) -> bool:
 
 def _has_stopped(machine: Machine, state: State) -> bool:
     """Return whether a faulty machine, or one that it wraps, has stopped."""
-    if not isinstance(machine, Puppet) or state is None:
+    if not isinstance(machine, Puppet) or not isinstance(state, FaultyState):
         return False
     return machine.is_stopped(state) or _has_stopped(machine.honest, state.inner)

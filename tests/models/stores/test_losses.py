@@ -43,6 +43,13 @@ def test_a_delay_does_not_hide_a_lost_quorum(first):
         assert model.outcome()["quorum_lost"]
 
 
+@pytest.mark.parametrize("twins", ["equivocating", "colluding"])
+@pytest.mark.parametrize(("hunting", "is_lost"), [("hunting", True), ("hunting(recover=500)", False)])
+def test_hunted_twins_cost_the_quorum_unless_they_restart(twins, hunting, is_lost):
+    model = Servers(network="complete(n=3)", traitors=2, conduct=f"{twins} + {hunting}", max_steps=100, rng=1)
+    assert model.run().outcome()["quorum_lost"] is is_lost
+
+
 @pytest.mark.parametrize("warmup", [0, 7])
 def test_the_throughput_of_a_cut_run_counts_all_rounds_after_the_warm_up(warmup):
     settings = {
