@@ -2,7 +2,8 @@
 
 **Lie.** The party is honest for `at` rounds, and then stores a copy of its state. It answers each later message of an
 honest party as if it were still in this old state. After each answer, it returns to the old state. It no longer reacts
-to the protocol's timers. With `service`, messages still wait in its queue before it answers them.
+to the protocol's timers. With `service`, messages still wait in its queue before it answers them. A joined
+conduct keeps its own timers and memory, so `delaying + stale` gives the old answers late.
 **Effect.** Each single answer could come from an honest party, and has valid signatures. But the answers may contradict
 each other. For example, the party votes for every candidate, acknowledges data that it does not store, and returns old
 data. Most protocols of `generals` end within five rounds, so they need a smaller `at` than the default.
@@ -21,7 +22,7 @@ from typing import Any, NamedTuple
 
 from pydantic import Field
 
-from ..messages.faulty_machine import FaultyState, Puppet, Role, rewound
+from ..messages.faulty_machine import FaultyState, Puppet, Role, belongs_to_conduct, rewound
 from ..messages.machine import Effect, Message, State, Step, Timer
 from ..messages.queueing_server import ends_service
 from . import Conduct
@@ -63,7 +64,7 @@ class _Stale(Puppet):
             return FaultyState(state.inner, _Past(state.inner)), ()
         if state.memory is None:
             return super().timeout(state, name)
-        if ends_service(name):  # with a queue, the party handles a message only now
+        if _is_still_heeded(name):
             return super().timeout(_return_to_past(state), name)
         return state, ()
 
@@ -88,4 +89,9 @@ def _return_to_past(state: FaultyState) -> FaultyState:
 
 
 def _is_ignored_timer(effect: Effect) -> bool:
-    return isinstance(effect, Timer) and not ends_service(effect.name)
+    return isinstance(effect, Timer) and not _is_still_heeded(effect.name)
+
+
+def _is_still_heeded(name: Any) -> bool:
+    """Return whether a timer belongs to the queue or to a joined conduct. Only those of the protocol are ignored."""
+    return ends_service(name) or belongs_to_conduct(name)

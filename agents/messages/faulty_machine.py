@@ -141,6 +141,10 @@ class _Own(NamedTuple):
     depth: int
     key: Hashable
 
+    @property
+    def belongs_to_conduct(self) -> bool:
+        return True
+
     def __str__(self) -> str:
         return str(self.key)
 
@@ -155,6 +159,11 @@ class _Onset(_Own):
 def begins_fault(name: Hashable) -> bool:
     """Return whether the timer with this name only begins a fault, so that no party measures time with it."""
     return getattr(name, "begins_fault", False)
+
+
+def belongs_to_conduct(name: Hashable) -> bool:
+    """Return whether the timer with this name belongs to a conduct, and not to the protocol or the queue."""
+    return getattr(name, "belongs_to_conduct", False)
 
 
 class Puppet(Machine):
@@ -335,13 +344,11 @@ def honest_state(state: State) -> State:
 
 
 def rewound(present: State, past: State) -> State:
-    """Return a past state of the protocol, but with the present queue and relay, which must go on working."""
+    """Return a past state of the protocol, but with the present queue, relay and conducts, which go on working."""
     if type(present) is not type(past):
         return past
-    if isinstance(past, QueueingState | RelayState):
+    if isinstance(past, FaultyState | QueueingState | RelayState):
         return present._replace(inner=rewound(present.inner, past.inner))
-    if isinstance(past, FaultyState):
-        return past._replace(inner=rewound(present.inner, past.inner))
     if type(past) is tuple and len(present) == len(past):  # twins have a state for each copy
         return tuple(map(rewound, present, past))
     return past

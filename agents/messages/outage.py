@@ -12,7 +12,7 @@ from pydantic import Field, model_validator
 from ...core.errors import InputError
 from ...core.parameters import Parameters
 from .base import Faults
-from .faulty_machine import FaultyState, Puppet, Role, begins_fault
+from .faulty_machine import FaultyState, Puppet, Role, begins_fault, belongs_to_conduct
 from .machine import Decide, Effect, Message, Persist, Restart, Send, Step, Stop, Timer
 from .queueing_server import ends_service
 
@@ -89,6 +89,11 @@ class _Again(NamedTuple):
     def begins_fault(self) -> bool:
         """Whether the timer begins the fault of a conduct that this one wraps."""
         return begins_fault(self.name)
+
+    @property
+    def belongs_to_conduct(self) -> bool:
+        """Whether the timer belongs to a conduct that this one wraps."""
+        return belongs_to_conduct(self.name)
 
     @property
     def ends_service(self) -> bool:

@@ -121,3 +121,24 @@ def test_it_answers_with_a_queue_as_without_one(conduct, network):
     sent = count_sent(conduct, service=0.001)
     assert sent == count_sent(conduct, service=0)
     assert sent > count_sent(conduct.replace("stale", "crash"), service=0.001)
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize(
+    "other",
+    [
+        "delaying",
+        "crash(at=7.5)",
+        "crash(at=1, recover=6)",
+        "replaying(after=1, most=3)",
+        "replaying(most=8)",
+        "delaying + equivocating",
+        "delaying + crash(at=0, recover=0.5, loses=memory)",
+    ],
+)
+def test_a_joined_conduct_keeps_its_timers_and_its_memory(other):
+    def count_sent(conduct):
+        settings = {"protocol": "pbft", "traitors": 1, "placement": "last", "commands": 3, "rng": 1}
+        return Servers(network="complete(n=4)", conduct=conduct, **settings).run().simulation.sent[3]
+
+    assert count_sent(f"{other} + stale(at=3.5)") == count_sent(f"stale(at=3) + {other}")
