@@ -101,7 +101,10 @@ class Twins(Puppet):
 
         If the honest machine has only just started, start all copies from the beginning.
         """
-        if _normalise_step((state, effects)) == _normalise_step(self.honest.start()):
+        honest = self.honest
+        while isinstance(honest, Puppet):  # the party has not followed any of the joined conducts yet
+            honest = honest.honest
+        if _normalise_step((state, effects)) == _normalise_step(honest.start()):
             return self.start()
         return self._merge_steps([taken_over(copy, state, effects, kept) for copy in self.copies])
 

@@ -91,3 +91,17 @@ def test_colluders_that_are_corrupted_in_turn_get_a_caution_whose_advice_splits_
     advised = (Generals(conduct="colluding", placement="first", rng=seed, **settings) for seed in range(20))
     assert any("agreement" in model.run().verdict.violated for model in advised)
     assert not Generals.Scenario(conduct="adaptive(conduct=colluding)", traitors=1).cautions()
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize("network", ["complete(n=4)", "wheel(n=5)"])
+@pytest.mark.parametrize("conduct", ["honest + equivocating", "crash(at=9) + colluding"])
+def test_a_sender_that_is_corrupted_at_its_start_equivocates_after_another_conduct(network, conduct):
+    def list_decisions(conduct):
+        settings = {"protocol": "oral-messages(m=0)", "traitors": 1, "placement": "first", "rng": 1}
+        model = Generals(network=network, conduct=conduct, **settings).run()
+        return model.opinions[1:].tolist()
+
+    decisions = list_decisions(f"adaptive(conduct={conduct})")
+    assert decisions == list_decisions(conduct)
+    assert set(decisions) == {0, 1}
