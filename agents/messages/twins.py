@@ -15,7 +15,7 @@ from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
-from .faulty_machine import HonestCopy, Puppet, Role, belongs_to_conduct, taken_over
+from .faulty_machine import HonestCopy, Puppet, Role, begins_fault, belongs_to_conduct, taken_over
 from .machine import Effect, Flip, Lead, Machine, Message, Send, State, Step, Timer, Value
 from .queueing_server import ends_service
 from .relay import open_packet
@@ -42,6 +42,11 @@ class _Of(NamedTuple):
 
     side: int
     key: Hashable
+
+    @property
+    def begins_fault(self) -> bool:
+        """Whether the timer begins the fault of a conduct that the copy follows."""
+        return begins_fault(self.key)
 
     @property
     def belongs_to_conduct(self) -> bool:

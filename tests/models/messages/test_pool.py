@@ -118,3 +118,16 @@ def test_a_fault_stays_pending_after_the_restart_of_a_joined_conduct() -> None:
     events = list_events(f"stale(at=5000) + {restart}", "random", "exponential", "bracha")
     expected = list_events(f"honest + {restart}", "random", "exponential", "bracha")
     assert events == expected
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_fault_stays_pending_in_the_copies_of_a_traitor() -> None:
+    events = list_events("crash(at=5000) + equivocating", "random", "exponential", "bracha")
+    assert events == list_events("equivocating", "random", "exponential", "bracha")
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_run_does_not_wait_for_a_late_fault_of_the_copies_of_a_traitor() -> None:
+    conduct = "crash(at=5000) + colluding"
+    model = Generals(network="complete(n=5)", traitors=1, placement="first", conduct=conduct, rng=1).run()
+    assert (model.outcome()["ended"], model.verdict.termination) == ("blocked", "held")
