@@ -13,10 +13,10 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters
 from .base import Faults
 from .faulty_machine import FaultyState, Puppet, Role, begins_fault, belongs_to_conduct
-from .machine import Decide, Effect, Message, Persist, Restart, Send, Step, Stop, Timer
+from .machine import Decide, Effect, Machine, Message, Persist, Restart, Send, State, Step, Stop, Timer
 from .queueing_server import ends_service
 
-__all__ = ["Falling", "Life", "Outage", "Phase"]
+__all__ = ["Falling", "Life", "Outage", "Phase", "is_down_without_disk"]
 
 
 class Outage(Parameters):
@@ -225,3 +225,12 @@ class Falling(Puppet):
                 if isinstance(effect, Persist):
                     life = life._replace(kept=effect.kept)
         return life, left
+
+
+def is_down_without_disk(machine: Machine, state: State) -> bool:
+    """Return whether a party has lost its disk and has not restarted yet. Its state then still shows the lost data."""
+    if not isinstance(machine, Puppet) or not isinstance(state, FaultyState):
+        return False
+    if isinstance(machine, Falling) and machine.outage.loses == "disk" and state.memory.phase is Phase.DOWN:
+        return True
+    return is_down_without_disk(machine.honest, state.inner)

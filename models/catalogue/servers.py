@@ -18,6 +18,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.messages.faulty_machine import honest_state
+from ...agents.messages.outage import is_down_without_disk
 from ...agents.stores.command import Command
 from ...agents.stores.protocols.raft import Raft
 from ..declarations import Alternative
@@ -215,7 +216,10 @@ class Servers(StoreModel[ServersScenario]):
 
         logged: set[Command | None] = set()
         for node in self.truthful_servers:
-            log = protocol.read_log(honest_state(self.simulation.states[node]))
+            state = self.simulation.states[node]
+            if is_down_without_disk(self.simulation.machines[node], state):
+                continue
+            log = protocol.read_log(honest_state(state))
             if log is None:
                 return None
             logged.update(log)

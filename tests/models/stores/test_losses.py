@@ -24,6 +24,16 @@ def test_raft_violates_durability_exactly_if_an_answered_command_is_in_no_log():
     assert statuses == {"held", "violated"}
 
 
+@pytest.mark.parametrize(("loses", "durability"), [("disk", "violated"), ("memory", "held")])
+@pytest.mark.parametrize("joined", ["", " + honest"])
+def test_a_disk_is_lost_in_the_crash_and_not_in_the_restart(loses, durability, joined):
+    conduct = f"crash(at=50, recover=500, loses={loses}){joined}"
+    model = Servers(**LOST_DISKS | {"conduct": conduct, "max_steps": 60}, rng=0).run()
+    assert model.returned
+    assert not honest_state(model.simulation.states[2]).kept.log
+    assert model.verdict.durability == durability
+
+
 def test_a_server_that_crashes_at_the_start_has_an_empty_log():
     assert Servers(traitors=2, conduct="crash(at=0)", rng=1).run().verdict.durability == "held"
 
