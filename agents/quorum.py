@@ -24,7 +24,12 @@ class Votes(dict[int, Value]):
 
     def __init__(self, votes: Mapping[int, Value] | Iterable[tuple[int, Value]] = (), /) -> None:
         try:
-            super().__init__(votes)
+            if hasattr(votes, "keys"):
+                super().__init__(votes)
+                return
+            for node, value in votes:
+                if self.get(node) is None:
+                    self[node] = value
         except TypeError as error:
             raise TypeError(
                 "each vote needs the node that cast it; for a list of values, use Votes(enumerate(values))"
@@ -33,8 +38,8 @@ class Votes(dict[int, Value]):
     def count(self, inbox: Iterable[Mail], topic: str = "") -> None:
         """Add the messages with a topic as votes."""
         for mail in inbox:
-            if mail.topic == topic and mail.value is not None:
-                self.setdefault(mail.sender, mail.value)
+            if mail.topic == topic and mail.value is not None and self.get(mail.sender) is None:
+                self[mail.sender] = mail.value
 
     def _count_values(self) -> dict[Value, int]:
         tally: dict[Any, int] = {}  # for a few votes, this is much faster than a Counter

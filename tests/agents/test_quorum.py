@@ -43,3 +43,13 @@ def test_a_plurality_needs_enough_votes_and_no_tie(values, size, winner):
 def test_votes_without_their_nodes_are_refused():
     with pytest.raises(TypeError, match=r"use Votes\(enumerate"):
         Votes([7, 3])
+
+
+def test_pairs_keep_the_first_vote_of_each_node():
+    assert Votes([(0, 7), (1, None), (0, 3), (1, 0), (1, 5), (0, None)]) == {0: 7, 1: 0}
+
+
+def test_a_node_that_was_silent_at_the_start_can_still_vote():
+    votes = Votes({0: None, 1: 0})
+    votes.count([Mail(0, 7), Mail(1, 7), Mail(0, 3)])
+    assert votes == {0: 7, 1: 0}
