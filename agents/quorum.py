@@ -5,6 +5,7 @@
 """
 
 from collections.abc import Iterable, Mapping
+from enum import Enum
 from typing import Any
 
 from .messages.machine import Value
@@ -49,12 +50,22 @@ class Votes(dict[int, Value]):
         return tally
 
     def quorum(self, size: int) -> Value | None:
-        """Return the value with the most votes if it has at least `size`; else None. In a tie, the smaller one wins."""
+        """Return the value with the most votes if it has at least `size`; else None. In a tie, the smaller one wins.
+
+        If the members of an enumeration cannot be compared, the one that is defined first wins.
+        """
         tally = self._count_values()
-        best = min(tally, key=lambda value: (-tally[value], value), default=None)
-        if best is None or tally[best] < size:
+        most_votes = max(tally.values(), default=0)
+        if most_votes < size:
             return None
-        return best
+
+        leaders: list[Any] = [value for value, votes in tally.items() if votes == most_votes]
+        try:
+            return min(leaders, default=None)
+        except TypeError:
+            if not isinstance(leaders[0], Enum):
+                raise
+            return min(leaders, key=list(type(leaders[0])).index)
 
     def plurality(self, size: int) -> Value | None:
         """Return the value with at least `size` votes and more than any other; else None. A tie decides nothing.

@@ -1,3 +1,5 @@
+from enum import Enum
+
 import pytest
 from accord import Votes
 from accord.agents import Mail
@@ -53,3 +55,16 @@ def test_a_node_that_was_silent_at_the_start_can_still_vote():
     votes = Votes({0: None, 1: 0})
     votes.count([Mail(0, 7), Mail(1, 7), Mail(0, 3)])
     assert votes == {0: 7, 1: 0}
+
+
+def test_the_first_member_of_an_enumeration_wins_a_tie():
+    yes, no, blank = Enum("Choice", {"YES": 3, "NO": 2, "BLANK": 1})
+    for values in ([yes, no], [no, yes]):
+        votes = Votes(enumerate(values))
+        assert (votes.quorum(1), votes.quorum(2)) == (yes, None)
+    assert Votes(enumerate([yes, no, blank, blank])).quorum(2) is blank
+
+
+def test_a_tie_that_decides_nothing_needs_no_order():
+    votes = Votes(enumerate(["blank", 3, 7, 7]))
+    assert (votes.quorum(2), votes.quorum(3)) == (7, None)
