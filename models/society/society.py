@@ -15,6 +15,7 @@ import numpy as np
 from typing_extensions import TypeVar
 
 from ...agents.merkle.ledger import Ledger
+from ...agents.party.base import Party
 from ...agents.party.own_traitors import choose_class_and_keywords
 from ...core.calls import count_as_one_call
 from ...core.display import Displayed
@@ -76,7 +77,8 @@ class Society(Displayed, SocietyState[_Member]):
     - `conduct`, which is None while it is honest, and acts in `hear`, `spread`, `accord.bargain` and `accord.clear`;
     - `gain`, which starts at 0 and is changed only by your code.
 
-    These agents cannot be removed, and any that you create later are observers without a node.
+    These agents cannot be removed. Any others that you create are observers without a node, so you must set attributes
+    such as `gain` yourself. If an observer has one of accord's classes, its `node` merely repeats its `unique_id`.
 
     Parameters
     ----------
@@ -320,6 +322,8 @@ class Society(Displayed, SocietyState[_Member]):
         else:
             self._last_id += 1
             agent.unique_id = self._last_id
+            if isinstance(agent, Party):  # its default `node` can be that of a member
+                vars(agent).setdefault("node", self._last_id)
 
     def deregister_agent(self, agent: mesa.Agent) -> None:
         """Remove an observer. Mesa calls this method for ``agent.remove()``."""

@@ -129,3 +129,12 @@ def test_hear_asks_a_class_of_traitors() -> None:
     first, boaster, thief = society.at
     assert [society.hear(listener, boaster, "value") for listener in (first, thief)] == [None, 89]
     assert (society.hear(boaster, thief, "value"), boaster.opinion) == (78, -1)
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_an_observer_does_not_take_the_place_of_the_last_member(kind: Any) -> None:
+    society = Society(network="path(n=4)", channel="partition(groups=[[0, 1], [2, 3]])", rng=1)
+    observers = [kind(society), kind(society), mesa.Agent(society)]
+    society.agents.set("price", 5)
+    assert [(observer.node, observer.unique_id) for observer in observers[:2]] == [(4, 4), (5, 5)]
+    assert [society.hear(observer, society.at[2], "price") for observer in observers] == [None] * 3
