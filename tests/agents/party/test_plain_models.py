@@ -169,3 +169,14 @@ def test_a_property_can_also_hold_the_opinions() -> None:
     one, other = Negotiator.create_agents(Forum(rng=1), 2)
     other.opinion = one.opinion + 1
     assert stored == [0.2, 1.2]
+
+
+@pytest.mark.parametrize("base", [mesa.Agent, Negotiator])
+@pytest.mark.parametrize("opinion", [0.5, property(lambda _: 0.5)])
+def test_the_opinion_of_an_honest_class_does_not_hide_the_truth_in_quote(base: Any, opinion: Any) -> None:
+    kind = type("Citizen", (base,), {"opinion": opinion, "price": 30})
+    society = Society(kind, network="path(n=2)", conduct={0: Boaster}, rng=1)
+    boaster, listener = society.at
+    assert society.hear(listener, boaster, "price") == 40
+    assert society.spread(20, [boaster], "quorum(size=1)", prices=(0, 100))[listener] == 30
+    assert boaster.opinion == 0.5
