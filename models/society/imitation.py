@@ -1,7 +1,8 @@
 """The rules by which the agents of a `Society` copy successful neighbours."""
 
+from array import array
 from bisect import bisect
-from collections import deque
+from collections import UserDict, UserList, deque
 from collections.abc import Callable, Iterable, MutableSet, Sequence
 from copy import copy
 from itertools import accumulate
@@ -9,6 +10,7 @@ from math import exp
 from typing import Any, Literal, TypeVar, get_args
 
 import numpy as np
+import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ..mesa_model.values import is_finite
@@ -93,12 +95,19 @@ def _role_model(
 
 
 def _copy_trait(trait: Any) -> Any:
-    """Return a trait with its own containers at all depths. Other objects, such as agents, are shared."""
-    if isinstance(trait, dict | list):
-        own = copy(trait)
-        for key, value in trait.items() if isinstance(trait, dict) else enumerate(trait):
+    """Return a trait with its own containers. Other objects, such as agents, are shared.
+
+    Containers inside a set, an array or a table of pandas are shared, too.
+    """
+    if isinstance(trait, dict | list | deque | UserDict | UserList):
+        own: Any = copy(trait)
+        for key, value in trait.items() if isinstance(trait, dict | UserDict) else enumerate(trait):
             own[key] = _copy_trait(value)
         return own
     if type(trait) is tuple:
         return tuple(map(_copy_trait, trait))
-    return copy(trait) if isinstance(trait, MutableSet | deque | np.ndarray) else trait
+    if isinstance(trait, tuple) and hasattr(trait, "_make"):  # a named tuple
+        return trait._make(map(_copy_trait, trait))
+    if isinstance(trait, pd.Series | pd.DataFrame):
+        return trait.copy()
+    return copy(trait) if isinstance(trait, MutableSet | bytearray | array | np.ndarray) else trait

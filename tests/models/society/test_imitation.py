@@ -1,8 +1,10 @@
 """Imitation with given random numbers."""
 
-from collections import deque
+from array import array
+from collections import UserDict, UserList, deque, namedtuple
 
 import numpy as np
+import pandas as pd
 import pytest
 from accord import InputError, Society
 from accord.models.society.imitation import imitate_neighbours
@@ -53,3 +55,24 @@ def test_containers_are_copied_and_other_objects_are_shared():
 def test_a_negative_strength_is_refused():
     with pytest.raises(InputError, match="at least 0"):
         build_star([0] * 4).imitate("trait", by="gain", rule="fermi", strength=-0.5)
+
+
+@pytest.mark.parametrize("trait", [pd.Series([1]), pd.DataFrame([1]), bytearray([1]), array("b", [1])])
+def test_an_imitator_cannot_change_the_table_or_array_of_its_role_model(trait):
+    star = build_star([0, 1, 0, 0])
+    star.at[1].trait = trait
+    star.imitate("trait", by="gain", rule="best")
+    star.at[0].trait[0] += 1
+    assert [np.ravel(agent.trait).tolist() for agent in star.at[:2]] == [[2], [1]]
+
+
+@pytest.mark.parametrize(
+    "trait", [deque([[1]]), UserList([[1]]), UserDict({0: [1]}), namedtuple("Plan", "moves")([1])]
+)
+def test_a_list_inside_another_container_is_copied(trait):
+    star = build_star([0, 1, 0, 0])
+    star.at[1].trait = trait
+    star.imitate("trait", by="gain", rule="best")
+    star.at[0].trait[0].append(2)
+    assert [agent.trait[0] for agent in star.at[:2]] == [[1, 2], [1]]
+    assert type(star.at[0].trait) is type(trait)
