@@ -18,6 +18,8 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
+import numpy as np
+
 from ...core.cautions import Caution
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameter_names import add_suffixes
@@ -326,14 +328,27 @@ def _complete_plan(
     listed_seeds: tuple[int, ...],
 ) -> Plan:
     """Return the plan with the sizes of its networks, its wording, its precision and its seeds."""
-    design = add_network_sizes(plan.design, plan.points.resized) if plan.points.resized else plan.design
+    if plan.points.resized:
+        plan = _state_network_sizes(plan)
     completed = replace(
         plan,
-        design=design,
-        origin=replace(origin, wording=build_wording(design)),
+        origin=replace(origin, wording=build_wording(plan.design)),
         until=_read_precision(until, plan.replicates, most),
     )
     return add_listed_seeds(completed, listed_seeds) if listed_seeds else completed
+
+
+def _state_network_sizes(plan: Plan) -> Plan:
+    """Return the plan whose networks state their sizes, unless its condition needs their labels without sizes."""
+    sized = add_network_sizes(plan.design, plan.points.resized)
+    with suppress(InputError):  # with the new labels, the condition can exclude all points
+        if sized.where is None or np.array_equal(sized.kept, plan.design.kept):
+            return replace(plan, design=sized)
+
+    new_labels = set(map(str, sized.levels["network"])) - set(map(str, plan.design.levels["network"]))
+    if any(label in str(sized.where) for label in new_labels):
+        return plan.with_checked_design(sized)  # the points have other numbers now
+    return plan
 
 
 def _read_precision(until: Mapping[str, float] | None, replicates: int, most: int | None) -> Precision | None:

@@ -251,3 +251,24 @@ def test_a_sample_whose_points_share_their_controls_gets_a_caution(
     plan = build_plan("market", sampled, 1, 1, (), design="sobol", points=8, control=control)
     cautions = [caution for caution in list_plan_cautions(plan) if caution.kind == "shared-seeds"]
     assert [caution.partition(" with ")[0] for caution in cautions] == ([shared] if shared else [])
+
+
+@pytest.mark.parametrize(
+    ("where", "points"),
+    [
+        ("network == 'ring'", [("ring", 0), ("ring", 1)]),
+        ("network == 'ring' or traitors == 0", [("ring", 0), ("ring", 1), ("complete", 0)]),
+        ("network != 'ring' or traitors == 0", [("ring", 0), ("complete", 0), ("complete", 1)]),
+        (
+            "network == 'ring(n=22)' or traitors == 0",
+            [("ring(n=22)", 0), ("ring(n=22)", 1), ("complete(n=22)", 0)],
+        ),
+        ("traitors == 1", [("ring(n=22)", 1), ("complete(n=22)", 1)]),
+    ],
+)
+def test_condition_selects_networks_that_adopt_a_size(where: str, points: list[tuple[str, int]]) -> None:
+    plan = build_plan("market", {"network": ["ring", "complete"], "traitors": [0, 1]}, 1, 0, (), where=where)
+    planned = [plan.design.point(number) for number in range(len(plan.design))]
+    assert [(str(point["network"]), point["traitors"]) for point in planned] == points
+    # the runs use these scenarios
+    assert list(plan.points.scenarios.values()) == [plan.model.Scenario(**point) for point in planned]
