@@ -5,6 +5,7 @@ has its levels only at the points at which the condition is true. At all other p
 A factor such as `network.n` needs no condition, because the levels of `network` show which of them it reaches.
 """
 
+import re
 from collections.abc import Iterable, Mapping
 from itertools import product
 from typing import Any
@@ -35,6 +36,8 @@ from .reach import Reach
 __all__ = ["expand_nested_factors"]
 
 _Point = dict[str, Level]
+# a text in quotes, with the call before it if a method such as `.str.contains` searches for it
+_QUOTED_TEXT = re.compile(r"""(?P<search>\.str\.\w+\(\s*)?(?P<quote>['"])(?P<text>.*?)(?P=quote)""")
 
 
 def expand_nested_factors(
@@ -75,7 +78,7 @@ def expand_nested_factors(
         below = grid(given)
         check_names(model, {**whole.levels, **below.levels})
         reach.warnings += describe_doubtful_keys(model.Scenario, {**whole.levels, **below.levels})
-        points = _nest_grid(points, condition, below)
+        points = _nest_grid(points, _standardise_texts(model, points, condition), below)
         reach.warnings += _describe_lost_nested_levels(model, points, below)
 
     names = [name for given in (reach.factors, *inner.values()) for name in given]
@@ -87,6 +90,27 @@ def _list_points(design: Design) -> list[_Point]:
     _check_size(len(design))
     combinations = product(*map(list_levels, design.levels.values()))
     return [dict(zip(design.levels, levels, strict=True)) for levels in combinations]
+
+
+def _standardise_texts(model: type[AgreementModel], points: list[_Point], condition: str) -> str:
+    """Return the condition with the label of each level that it compares, such as 'ring(n=8)' for 'ring(8)'."""
+    if not isinstance(condition, str):  # its evaluation reports the error
+        return condition
+    fields = model.Scenario.model_fields
+    labels = {
+        (factor, str(level_to_label(level.value))) for point in points for factor, level in point.items()
+    }
+    known = {label for _, label in labels}
+    factors = [factor for factor in fields if factor in condition]
+
+    def standardise_text(match: re.Match[str]) -> str:
+        text = match["text"]
+        if match["search"] or text in known or "(" not in text:
+            return match[0]
+        meant = ((factor, str(build_part(fields[factor], text))) for factor in factors)
+        return next((repr(label) for factor, label in meant if (factor, label) in labels), match[0])
+
+    return _QUOTED_TEXT.sub(standardise_text, condition)
 
 
 def _nest_grid(points: list[_Point], condition: str, below: Design) -> list[_Point]:

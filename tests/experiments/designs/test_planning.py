@@ -272,3 +272,19 @@ def test_condition_selects_networks_that_adopt_a_size(where: str, points: list[t
     assert [(str(point["network"]), point["traitors"]) for point in planned] == points
     # the runs use these scenarios
     assert list(plan.points.scenarios.values()) == [plan.model.Scenario(**point) for point in planned]
+
+
+@pytest.mark.parametrize(
+    ("condition", "traitors"),
+    [
+        ("conduct == 'bluff(share=0.2)'", [1, 0]),
+        ("conduct != 'bluff(share=0.2)'", [0, 1]),
+        ('conduct in ["bluff(0.5)", "bluff(share=0.2)"]', [1, 1]),
+        ("conduct == 'bluff'", [1, 0]),
+        ("conduct.str.startswith('bluff(share=0.2)') or conduct == 'bluff'", [1, 0]),
+    ],
+)
+def test_nested_condition_finds_level_in_any_form(condition: str, traitors: list[int]) -> None:
+    factors = {"conduct": ["bluff(share=0.2)", "bluff(share=0.5)"]}  # the first has the default share
+    points = planned_points("negotiation", factors, nested={condition: {"traitors": 1}})
+    assert [count for _, count in points] == traitors
