@@ -301,7 +301,8 @@ def _list_points(
     model_class = add_open_parameters(
         load_model(model), [*space.common_factors, *space.reach.factors, *inner]
     )
-    factors = add_control_defaults(model_class, space.common_factors, space.control)
+    outer_control = [factor for factor in space.control if factor not in inner]
+    factors = add_control_defaults(model_class, space.common_factors, outer_control)
 
     if method == "grid":
         outer = _parse_factors(factors)

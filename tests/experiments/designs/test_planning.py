@@ -288,3 +288,10 @@ def test_nested_condition_finds_level_in_any_form(condition: str, traitors: list
     factors = {"conduct": ["bluff(share=0.2)", "bluff(share=0.5)"]}  # the first has the default share
     points = planned_points("negotiation", factors, nested={condition: {"traitors": 1}})
     assert [count for _, count in points] == traitors
+
+
+def test_nested_factor_can_have_a_control() -> None:
+    nested = {"traitors > 0": {"conduct": ["silent", "extreme"]}}
+    points = planned_points("averaging", {"traitors": [0, 1]}, nested=nested, control={"conduct": "honest"})
+    labels = [(traitors, str(conduct)) for traitors, conduct in points]
+    assert labels == [(0, "stubborn"), (1, "silent"), (1, "extreme"), (0, "honest"), (1, "honest")]
