@@ -24,6 +24,7 @@ from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
+from .labelled_levels import list_levels
 from .level_forms import levels_to_cells
 
 __all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_sizes"]
@@ -278,7 +279,15 @@ def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[s
         if factor not in kind.model_fields or not any(isinstance(level, Parameters) for level in levels):
             continue
         labels = set(map(str, levels))
+        # a factor such as rule.f can turn the level w-msr into w-msr(f=2)
+        refined = {level.typed: str(level.value) for level in list_levels(levels) if level.added}
         for text in texts:
+            is_searched = re.search(rf"""\(\s*['"]{re.escape(text)}['"]\s*[,)]""", where)
+            if text in refined and text not in labels and not is_searched:
+                yield (
+                    f"where: no level of {factor} is written as {text!r}, because other factors have added parameters; "
+                    f"write levels such as {refined[text]!r}, or {factor}.str.startswith({text.partition('(')[0]!r})"
+                )
             if text in labels or "(" not in text:
                 continue
             meant_label = str(build_part(kind.model_fields[factor], text))
