@@ -143,7 +143,8 @@ def build_plan(
     except InputError as error:
         refusal = _add_bracket_hint_to_error(error, model, space.common_factors)
         if isinstance(refusal, SomePointsError):
-            refusal = InputError(f"{refusal}; to leave out such points, use where (--where in the shell)")
+            names = space.factors if listed_points is None else listed_points.levels
+            refusal = InputError(f"{refusal}; {_advise_on_refused_point(refusal, names, space.control)}")
         raise refusal from None
 
     if method == "grid" and SIZE in space.common_factors:
@@ -160,6 +161,16 @@ def build_plan(
         plan = replace(plan, history=replace(plan.history, build_with_original_attacks=original))
     origin = Origin(space.reach, asks_for_attacks=space.asks_for_attacks, later_attacks=space.later_attacks)
     return _complete_plan(plan, origin, until, most, listed_seeds)
+
+
+def _advise_on_refused_point(error: InputError, factors: Iterable[str], control: Mapping[str, Any]) -> str:
+    """Return the fix for a refused point. A condition cannot remove a control that lacks a parameter of the design."""
+    for factor in factors:
+        part, _, parameter = str(factor).partition(".")
+        if parameter and part in control and f"unknown {control[part]} parameter {parameter!r}" in str(error):
+            alternative = ", or traitors=0" if part == "conduct" else ""
+            return f"the control runs keep {factor}, so use one of its values as the control{alternative}"
+    return "to leave out such points, use where (--where in the shell)"
 
 
 def _check_dicts(control: Mapping[str, Any] | None, nested: Mapping[str, Any] | None) -> None:

@@ -314,3 +314,14 @@ def test_condition_on_level_that_gained_parameters_has_a_caution(where: str, is_
     )
     cautions = [caution for caution in list_plan_cautions(plan) if caution.startswith("where")]
     assert cautions == [expected] * is_unmatched
+
+
+def test_sample_says_which_controls_fit_a_parameter_of_the_conduct() -> None:
+    factors = {"conduct": "bluff", "conduct.share": "0.0..1.0", "traitors": 1}
+    sample: dict[str, Any] = {"design": "random", "points": 2}
+    with pytest.raises(
+        InputError, match=r"keep conduct\.share, so use one of its values as the control, or traitors=0$"
+    ):
+        planned_points("negotiation", factors, control={"conduct": "honest"}, **sample)
+    assert len(planned_points("negotiation", factors, control={"conduct.share": 0}, **sample)) == 3
+    assert len(planned_points("negotiation", factors, control={"traitors": 0}, **sample)) == 4
