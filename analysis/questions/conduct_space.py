@@ -79,6 +79,13 @@ class ConductSpace:
         society = getattr(scenario, "_society", None)
         self.offer_statements(find_says_declaration(society))
 
+    def keep_defaults(self, example: Conduct) -> None:
+        """Leave the parameters that an example changes out of the search, in conducts of exactly its class."""
+        unsearched = dict.fromkeys(list_changed_parameters(example), ())
+        for index, space in enumerate(self._spaces):
+            if space.conduct_class is type(example):
+                self._spaces[index] = replace(space, listed={**space.listed, **unsearched})
+
     def offer_statements(self, says: Says | None) -> None:
         """Let `stubborn` choose among the values that a society has declared, if there are any."""
         if says is not None:

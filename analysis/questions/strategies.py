@@ -13,6 +13,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import conducts
+from ...agents.conducts.crash import Crash
+from ...agents.conducts.replaying import Replaying
 from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import get_name_for_errors
@@ -24,6 +26,7 @@ from ...experiments.designs.level_forms import levels_to_labels
 from ...experiments.designs.levels import expand_levels
 from ...experiments.user_code.own_parts import import_classes_and_rename_levels
 from ...models.agreement import AgreementModel
+from ...models.messages.scenario import MessageScenario
 from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies import topologies
@@ -47,6 +50,13 @@ _PLACEMENTS = ("random", "attribute", "first", "highest-degree", "last")
 _WITNESSES = "witnesses"  # the placement in which the traitors are the model's witnesses
 # The name of the candidate "slander + breach". With default parameters, it repeats "breach + slander".
 _SLANDERERS_FIRST = "slanderers first"
+# Each example changes parameters that a model without a message protocol can refuse.
+_MESSAGE_OPTIONS = (
+    Crash(recover=1, loses="disk", every=2),
+    Crash(reach=0.5),
+    Crash(stagger=1),
+    Replaying(after=1, most=1),
+)
 
 
 @dataclass(frozen=True)
@@ -279,6 +289,8 @@ def _find_candidates(
             errors.append(error)
             continue
         space.suit(scenario)  # adds the parameters that can act only in this scenario
+        if named_conducts is not None and not isinstance(scenario, MessageScenario):
+            _omit_refused_options(model, settings, space)
         candidates[str(level)] = space
 
     if errors and (not candidates or named_conducts is not None):
@@ -296,6 +308,20 @@ def _find_candidates(
         candidates |= accusers
         candidates[_SLANDERERS_FIRST] = candidates.pop("slander + breach")
     return scenario, candidates
+
+
+def _omit_refused_options(
+    model: type[AgreementModel], settings: Mapping[str, Any], space: ConductSpace
+) -> None:
+    """Do not search the parameters that need a message protocol, because the model would refuse every proposal."""
+    classes = set(map(type, space.default.joined))
+    for example in _MESSAGE_OPTIONS:
+        if type(example) in classes:
+            strategy: Strategy = {"conduct": example}
+            try:
+                model.Scenario(**settings, **strategy)
+            except InputError:
+                space.keep_defaults(example)
 
 
 def _list_placements(topology: Any, traitors: int) -> list[str]:

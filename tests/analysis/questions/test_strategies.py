@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from accord.analysis.questions.strategies import Strategies
 from accord.core.errors import InputError
-from accord.models import Averaging, Generals, Market, Negotiation
+from accord.models import Averaging, Generals, Market, Negotiation, PriceLedger
 
 TRAITOR = {"traitors": 1}
 
@@ -62,3 +62,21 @@ def test_traitors_choose_among_levels_that_the_user_gives(last: Any) -> None:
 def test_invalid_factors(factors: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message):
         Strategies.of(Averaging, factors)
+
+
+@pytest.mark.parametrize(
+    ("model", "conduct", "proposed"),
+    [
+        (Averaging, "crash", "crash(at=10)"),
+        (Market, "crash(at=0..50)", "crash(at=50)"),
+        (Negotiation, "bluff(share=0.5) + crash", "bluff(share=0.5) + crash(at=10)"),
+        (PriceLedger, "crash", "crash(at=10, stagger=10)"),
+        (PriceLedger, "replaying", "replaying"),
+    ],
+)
+def test_named_conduct_varies_only_parameters_that_the_model_accepts(
+    model: Any, conduct: str, proposed: str, last: Any
+) -> None:
+    space = strategies(model, conduct=conduct)
+    strategy = space.suggest(last)
+    assert space.check(strategy) == space.check(strategy | {"conduct": proposed})
