@@ -6,7 +6,8 @@ of traitors reaches the model's parameter `traitors`. A traitor crashes `at` rou
 later, and crashes again whenever it becomes leader again. `loses` has the same meaning as in the conduct `crash`.
 **Effect.** Each crash causes an election or a view change, and interrupts the commands in progress. With ``at=0`` the
 leader crashes before any party hears from it. Only the protocols of ledgers have such leaders. With other protocols,
-use the conduct `crash`.
+use the conduct `crash`. The times of the crashes are unknown in advance, so the proven bounds assume that all traitors
+are down at once, even with `recover`.
 **Names.** Crash and restart of leaders, leader assassination, primary failure; an adaptive adversary.
 
 References

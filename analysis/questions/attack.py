@@ -78,7 +78,8 @@ def attack(
     factors
         The parameters of the model, including `traitors`. Where a parameter has several levels, the traitors choose
         among them, and they also choose their conduct and placement unless you fix these at one level. The parameters
-        of a conduct can be ranges, as in "crash(at=0..50)".
+        of a conduct can be ranges, as in "crash(at=0..50)". Among several networks, the traitors choose only nodes that
+        the first one has.
     response
         The traitors' objective: a numeric or boolean column of the runs, such as a reporter or `issue_price`, or a
         property that they try to violate. For a property, the share is taken among the runs that decided it. With None,

@@ -83,7 +83,8 @@ def threshold(
     by
         Another numeric factor, for the horizontal axis of the figure. The default is the first such factor.
     factors
-        Levels of factors, as in `accord.sweep`. They replace those of the study.
+        Levels of factors, as in `accord.sweep`. They replace those of the study. A factor such as `rule.f` must apply
+        to all levels of its part.
     where
         Condition that selects combinations of levels, as in `accord.sweep`.
     replicates
