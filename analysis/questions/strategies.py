@@ -314,9 +314,8 @@ def _omit_refused_options(
     model: type[AgreementModel], settings: Mapping[str, Any], space: ConductSpace
 ) -> None:
     """Do not search the parameters that need a message protocol, because the model would refuse every proposal."""
-    classes = set(map(type, space.default.joined))
     for example in _MESSAGE_OPTIONS:
-        if type(example) in classes:
+        if type(example) in map(type, space.default.joined):
             strategy: Strategy = {"conduct": example}
             try:
                 model.Scenario(**settings, **strategy)

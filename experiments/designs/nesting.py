@@ -96,18 +96,17 @@ def _standardise_texts(model: type[AgreementModel], points: list[_Point], condit
     """Return the condition with the label of each level that it compares, such as 'ring(n=8)' for 'ring(8)'."""
     if not isinstance(condition, str):  # its evaluation reports the error
         return condition
-    fields = model.Scenario.model_fields
     labels = {
         (factor, str(level_to_label(level.value))) for point in points for factor, level in point.items()
     }
     known = {label for _, label in labels}
-    factors = [factor for factor in fields if factor in condition]
+    fields = {factor: field for factor, field in model.Scenario.model_fields.items() if factor in condition}
 
     def standardise_text(match: re.Match[str]) -> str:
         text = match["text"]
         if match["search"] or text in known or "(" not in text:
             return match[0]
-        meant = ((factor, str(build_part(fields[factor], text))) for factor in factors)
+        meant = ((factor, str(build_part(field, text))) for factor, field in fields.items())
         return next((repr(label) for factor, label in meant if (factor, label) in labels), match[0])
 
     return _QUOTED_TEXT.sub(standardise_text, condition)
