@@ -205,7 +205,7 @@ def test_a_cell_of_the_summary_can_name_a_factor_with_a_single_level() -> None:
     result = accord.sweep("averaging", {"traitors": [0, 1], "max_steps": 3}, record=())
     answer = Answer("{n}", holds="n > 0", n=cell("nodes", traitors=1, max_steps=3))
     assert fill_in_answer(answer, result, {}) == str(result.runs["nodes"].iloc[0])
-    with pytest.raises(accord.InputError, match="lack .*max_steps=4"):
+    with pytest.raises(accord.InputError, match=r"lack .*max_steps=4"):
         fill_in_answer(Answer("{n}", holds="n > 0", n=cell("nodes", traitors=1, max_steps=4)), result, {})
 
 
