@@ -13,6 +13,8 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
+from ...agents.opinions.rules.broadcast_gossip import BroadcastGossip
+from ...agents.opinions.rules.deffuant import Deffuant
 from .changing_lies import ChangingLies, find_changing_lies
 from .columns import HIGH, LOW
 from .engine import Opinions
@@ -32,6 +34,8 @@ _ARRIVED = 1e-3
 # A run has diverged if its range is more than this factor times the largest of three values: the initial range, the
 # tolerance and the size of the greatest lie.
 _DIVERGED = 1e12
+# The share of the distance to a speaker by which a listener usually moves in a meeting.
+_HALFWAY = 0.5
 
 
 class Ending(NamedTuple):
@@ -158,6 +162,8 @@ class Endings:
             unsure = np.flatnonzero((moves <= limit) & ~has_new_quotes & ~is_at_rest)
             if len(unsure) and self._is_time_to_test_contacts(stretch.first_step):
                 is_at_rest[unsure] = engine.are_absorbed(columns[unsure], limit)
+                for index in np.flatnonzero(is_at_rest & ~has_agreed):
+                    is_at_rest[index] = not self._is_converging_slowly(columns[index], limit)
         elif self._changing_lies is not None:  # a lie that is ignored now may count later
             unsure = np.flatnonzero(is_at_rest & has_new_quotes)
             is_at_rest[unsure] = ~self._changing_lies.mark_threatened_runs(
@@ -200,6 +206,22 @@ class Endings:
             is_final[index] = self._finality.is_final(stretch.columns[places[index]], still_steps[index])
         return is_final
 
+    def _is_converging_slowly(self, column: int, limit: float) -> bool:
+        """Return whether parties that differ may still agree, although no contact moves them by more than `limit`.
+
+        The limit assumes that a listener moves halfway to the speaker. Under a slower rule, moves of this size leave
+        wider gaps. Unless some gap is wider still, and so separates two clusters, the run needs a stricter limit.
+        """
+        share = _find_share_of_move(self._rule)
+        if share >= _HALFWAY:
+            return False
+        is_honest = self._engine.honest[:, column]
+        widest_gap = np.diff(np.sort(self._engine.now[is_honest, column])).max()
+        links_per_gap = 1 + np.count_nonzero(~is_honest)  # traitors can stand between two honest opinions
+        if widest_gap > links_per_gap * limit / share:
+            return False
+        return not self._engine.are_absorbed(np.array([column]), limit * share / _HALFWAY)[0]
+
     def _has_jumped_in_unison(self, column: int) -> bool:
         """Return whether parties that agree have all left an earlier common opinion, which can still arrive."""
         audible = self._engine.list_audible_opinions(column)
@@ -224,3 +246,10 @@ class Endings:
             if not self._first_resting_step or step != self._last_resting_step + 1:
                 self._first_resting_step = step
             self._last_resting_step = step
+
+
+def _find_share_of_move(rule: Rule) -> float:
+    """Return the share of the distance to a speaker by which a listener moves, if a parameter of the rule sets it."""
+    if isinstance(rule, Deffuant):
+        return rule.mu
+    return 1 - rule.gamma if isinstance(rule, BroadcastGossip) else _HALFWAY

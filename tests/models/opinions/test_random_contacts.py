@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 from accord.agents.opinions.rules import rules
+from accord.models import Averaging
 from accord.models.networks import network
 from accord.models.opinions.layout import Layout
 from accord.models.opinions.random_contacts import RandomContacts
@@ -47,3 +48,17 @@ def test_mass_moves_but_is_conserved() -> None:
         assert pushing.mass is not None
         assert pushing.mass.sum() == pytest.approx(4)
         assert pushing.mass @ opinions == pytest.approx(6)
+
+
+@pytest.mark.parametrize("rule", ["deffuant(epsilon=1, mu=0.02)", "broadcast-gossip(gamma=0.98)"])
+@pytest.mark.parametrize("traitors", [0, 1])
+def test_small_moves_are_not_mistaken_for_lasting_disagreement(rule: str, traitors: int) -> None:
+    settings = {"network": "path(n=3)", "initial": [0, 0.5, 1], "conduct": "honest", "tolerance": 0.2}
+    model = Averaging(**settings, rule=rule, traitors=traitors, rng=1).run()
+    assert model.verdict.agreement == "held"
+
+
+def test_distant_clusters_of_a_slow_rule_end_the_run_at_once() -> None:
+    rule = "deffuant(epsilon=0.2, mu=0.1)"
+    model = Averaging(network="path(n=3)", rule=rule, initial=[0, 0.006, 1], tolerance=0.01, rng=1).run()
+    assert (model.verdict.agreement, model.clock) == ("violated", 1)
