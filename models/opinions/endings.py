@@ -159,8 +159,10 @@ class Endings:
             is_at_rest = has_agreed & ~has_traitors
             # parties that influence each other, directly or through others, then differ by at most the tolerance
             limit = self._tolerance / (2 * len(engine.honest))
-            unsure = np.flatnonzero((moves <= limit) & ~has_new_quotes & ~is_at_rest)
-            if len(unsure) and self._is_time_to_test_contacts(stretch.first_step):
+            # under delays, rest must last for several steps, so a test that has passed is repeated at once
+            is_due = self._is_time_to_test_contacts(stretch.first_step) | (self._steps_at_rest[runs] > 0)
+            unsure = np.flatnonzero((moves <= limit) & ~has_new_quotes & ~is_at_rest & is_due)
+            if len(unsure):
                 is_at_rest[unsure] = engine.are_absorbed(columns[unsure], limit)
                 for index in np.flatnonzero(is_at_rest & ~has_agreed):
                     is_at_rest[index] = not self._is_converging_slowly(columns[index], limit)

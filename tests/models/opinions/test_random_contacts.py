@@ -62,3 +62,12 @@ def test_distant_clusters_of_a_slow_rule_end_the_run_at_once() -> None:
     rule = "deffuant(epsilon=0.2, mu=0.1)"
     model = Averaging(network="path(n=3)", rule=rule, initial=[0, 0.006, 1], tolerance=0.01, rng=1).run()
     assert (model.verdict.agreement, model.clock) == ("violated", 1)
+
+
+def test_a_run_with_few_meetings_comes_to_rest_on_delayed_links() -> None:
+    links = "delayed(of=path(n=4), low=1, high=1)"
+    model = Averaging(
+        network=links, rule="deffuant(meetings=1)", initial=[0, 0, 1, 1], max_steps=20, rng=1
+    ).run()
+    assert (model.verdict.agreement, model.verdict.termination) == ("violated", "held")
+    assert model.clock == 5  # the first test of all contacts, after four meetings, and one step for the delay
