@@ -192,7 +192,11 @@ class Vectors(AgreementModel[VectorsScenario]):
         rule = self.scenario.rule
         if self.network.delays is not None and self.network.delays.any():
             return False
-        return None if rule.is_linear else bool(rule.conserves_average)
+        if not rule.is_linear and rule.conserves_average is not None:
+            return rule.conserves_average
+        if self.network.changes is not None and not self.network.directed:  # no single matrix can decide
+            return self.scenario.weights.conserves_average
+        return None
 
     def _build_coordinate_settings(self, setting: Setting) -> list[Setting]:
         """Return a setting for each coordinate.

@@ -122,3 +122,20 @@ def test_each_coordinate_can_have_its_own_column() -> None:
     assert model.run().opinions[0].tolist() == pytest.approx([2, 5, 8], abs=1e-3)
     with pytest.raises(InputError, match="has 3 columns; omit dimensions"):
         Vectors(parties=people, initial="attribute(name=[x, y, z])", dimensions=2)
+
+
+@pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        ({"rule": "momentum", "network": "path(n=4)"}, "held"),
+        ({"rule": "momentum", "network": "path(n=4)", "weights": "uniform"}, "inconclusive"),
+        ({"rule": "linear", "network": "failing(of=path(n=4))"}, "held"),
+        ({"rule": "linear", "network": "failing(of=path(n=4))", "traitors": 1}, "violated"),
+        ({"rule": "linear", "network": "failing(of=path(n=4))", "weights": "uniform"}, "inconclusive"),
+    ],
+)
+def test_the_mean_of_vectors_is_judged_like_that_of_numbers(
+    settings: dict[str, object], expected: str
+) -> None:
+    for model in (Averaging, Vectors):
+        assert model(**settings, max_steps=5, rng=1).run().verdict.average == expected
