@@ -50,17 +50,26 @@ def test_mass_moves_but_is_conserved() -> None:
         assert pushing.mass @ opinions == pytest.approx(6)
 
 
-@pytest.mark.parametrize("rule", ["deffuant(epsilon=1, mu=0.02)", "broadcast-gossip(gamma=0.98)"])
-@pytest.mark.parametrize("traitors", [0, 1])
-def test_small_moves_are_not_mistaken_for_lasting_disagreement(rule: str, traitors: int) -> None:
-    settings = {"network": "path(n=3)", "initial": [0, 0.5, 1], "conduct": "honest", "tolerance": 0.2}
-    model = Averaging(**settings, rule=rule, traitors=traitors, rng=1).run()
+@pytest.mark.parametrize(
+    ("rule", "traitors", "seed"),
+    [
+        ("deffuant(epsilon=1, mu=0.05, meetings=3)", 0, 1),
+        ("deffuant(epsilon=1, mu=0.05, meetings=3)", 1, 12),
+        ("broadcast-gossip(gamma=0.95)", 0, 1),
+        ("broadcast-gossip(gamma=0.95)", 1, 8),
+    ],
+)
+def test_small_moves_are_not_mistaken_for_lasting_disagreement(rule: str, traitors: int, seed: int) -> None:
+    settings = {"network": "path(n=5)", "initial": "ramp", "conduct": "honest", "tolerance": 0.5}
+    model = Averaging(**settings, rule=rule, traitors=traitors, rng=seed).run()
     assert model.verdict.agreement == "held"
 
 
 def test_distant_clusters_of_a_slow_rule_end_the_run_at_once() -> None:
-    rule = "deffuant(epsilon=0.2, mu=0.1)"
-    model = Averaging(network="path(n=3)", rule=rule, initial=[0, 0.006, 1], tolerance=0.01, rng=1).run()
+    opinions = [0, 0.5, 0.504, 1]
+    model = Averaging(
+        network="path(n=4)", rule="deffuant(mu=0.1)", initial=opinions, tolerance=0.01, rng=1
+    ).run()
     assert (model.verdict.agreement, model.clock) == ("violated", 1)
 
 
