@@ -8,6 +8,7 @@ from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.opinions.rules import Contact, Coordinates, Rule, rules
+from ...agents.opinions.rules.sznajd import Sznajd
 from ...agents.party.stage import find_parts_with_agents
 from ...core.errors import InputError
 from ..agreement import AnyScenario
@@ -252,6 +253,24 @@ class AveragingScenario(PartyScenario):
             for kind in classes
             if kind.settles is None
         ]
+
+    def cautions(self) -> list[str]:
+        """Also warn if the test for rest can overlook an opinion that a traitor passes on."""
+        sentences = super().cautions()
+        if not (self.traitors and isinstance(self.rule, Sznajd) and self.rule.divided):
+            return sentences
+        fixed = self._build_fixed_links()
+        is_one_way = (
+            getattr(remove_wrappers(self.network), "directed", False)
+            if fixed is None
+            else not fixed.is_mutual
+        )
+        if is_one_way and self.weights.keeps_directions and not isinstance(self.network, ChangingTopology):
+            sentences.append(
+                f"with rule={self.rule} on a directed network, a run can end without agreement although a party may "
+                "still adopt an opinion that it hears through a traitor; use divided=false, or an undirected network"
+            )
+        return sentences
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each property of the links that the run ignores."""

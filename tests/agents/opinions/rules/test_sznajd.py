@@ -1,5 +1,6 @@
 """Sznajd's model: plays by hand, and the probability that an opinion wins on a ring."""
 
+import networkx as nx
 import numpy as np
 import pytest
 from accord.agents.opinions.rules.sznajd import Sznajd
@@ -56,3 +57,15 @@ def test_pairs_of_traitors_lie_alike_in_a_batch(network: str) -> None:
     seeds = [Seed(1, replicate) for replicate in range(4)]
     singles = [record for seed in seeds for record in Averaging.run_many(scenario, [seed], ["parties"])]
     assert list(Averaging.run_many(scenario, seeds, ["parties"])) == singles
+
+
+@pytest.mark.parametrize(
+    ("divided", "directed", "traitors", "warns"),
+    [(True, True, 1, True), (False, True, 1, False), (True, False, 1, False), (True, True, 0, False)],
+)
+def test_divided_pairs_with_traitors_on_directed_networks_cause_a_caution(
+    divided: bool, directed: bool, traitors: int, warns: bool
+) -> None:
+    path = nx.path_graph(3, create_using=nx.DiGraph if directed else nx.Graph)
+    scenario = Averaging.Scenario(network=path, rule=Sznajd(divided=divided), traitors=traitors)
+    assert any("through a traitor" in sentence for sentence in scenario.cautions()) is warns
