@@ -894,7 +894,7 @@ class Negotiation(_Negotiation):
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             roles: party of the domain that each node plays, as attribute(name=...) or by name, such as {ann: seller, '*': buyer}; neighbours with the same role have no session; none: the names of the nodes if all of them are roles, or else the earlier node of each link plays the first party
             capacity: greatest number of deals of a party, or of each party as attribute(name=...); its best offers in other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the price range; none: no limit
-            rival_offers: what a party learns about the outside option of the other: nothing (hidden), what the other says (told), or what the other can prove (signed)
+            rival_offers: what a party learns about the outside option of the other: nothing (hidden), what the other says (told), or what the other can prove (signed); with information=complete, a tactic such as zeuthen also sees the true option as part of the other's reservation value
         """
 
 class _ExactlyOptimisation(Protocol):
