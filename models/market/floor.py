@@ -198,6 +198,14 @@ class Floor:
         self._latest_quotes[node] = quotes
         return quotes
 
+    def keep_opening_prices(self, nodes: NDArray[np.intp], prices: NDArray[np.float64]) -> None:
+        """Store the first price of each lying trader as its initial opinion, unless it already has one."""
+        if not self._liars:
+            return
+        for node, price in zip(nodes.tolist(), prices.tolist(), strict=True):
+            if self.lies(node) and not isnan(price):
+                self._opening_prices.setdefault(node, price)
+
     def seal(self, node: int, price: float) -> float:
         """Return the price that a trader submits to an auctioneer in a sealed order; NaN if it submits no order."""
         order = self._falsify_quote(node, price, [node])[0] if self.lies(node) and not isnan(price) else price

@@ -116,6 +116,7 @@ def _collect_orders(session: Session) -> tuple[list[Order], list[Order]]:
     """Ask for an order for each remaining unit. Return the bids and the asks, best first."""
     owners, limits = session.all_left()
     prices = np.asarray(session.prices(owners, limits=limits))
+    session.keep_opening_prices(owners, prices)  # while each trader's units are still in order
 
     lots = session.turns.permutation(len(owners))  # the stable sort below then breaks ties at random
     owners, prices = owners[lots], prices[lots]

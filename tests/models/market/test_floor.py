@@ -74,3 +74,21 @@ def test_one_false_price_for_all_is_not_caught(network: str | None) -> None:
     model.session.open()
     assert set(model.session.tell(int(model.traitors[0]), 100).values()) == {200}
     assert not model.caught
+
+
+@pytest.mark.parametrize("institution", ["call-auction", "uniform-price", "continuous-double-auction"])
+@pytest.mark.parametrize(("conduct", "ticks"), [("stubborn", 9), ("drift(rate=1)", 10)])
+def test_the_initial_opinion_is_the_price_of_the_first_unit(
+    institution: str, conduct: str, ticks: int
+) -> None:
+    schedules = Schedules(((9, 6, 2),), ((1, 4),), 0, 12)
+    given = {
+        "valuation": schedules,
+        "institution": institution,
+        "trader": "truthful",
+        "periods": 1,
+        "tick": 1,
+    }
+    for seed in range(4):
+        model = Market(**given, conduct={"buyer": conduct}, record=["offers"], rng=seed).run()
+        assert {price for _, _, node, _, price in model.session.offers or () if node == 0} == {ticks}
