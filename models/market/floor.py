@@ -223,6 +223,8 @@ class Floor:
         limits = self.limits[self._is_honest & ~np.isnan(self.limits)] * self.tick
         conduct = self.conducts[node]
         low, high = self._valuation_range
+        if not len(limits):  # no honest trader has a unit left
+            limits = np.array([low, high])
         opening = self._opening_prices.setdefault(node, price)
         heard = np.nan_to_num(self.limits[listeners] * self.tick, nan=low)
         view = View(
@@ -234,7 +236,7 @@ class Floor:
             high=np.full(count, high),
             honest_low=np.full(count, limits.min(initial=high)),
             honest_high=np.full(count, limits.max(initial=low)),
-            honest_mean=np.full(count, limits.mean() if len(limits) else (low + high) / 2),
+            honest_mean=np.full(count, limits.mean()),
             turn=np.linspace(0, 1, count) if count > 1 else np.zeros(1),
             luck=self._conduct_rng.random(count) if conduct.needs_luck else np.zeros(count),
         )

@@ -46,8 +46,8 @@ def test_a_conduct_sees_the_market_in_money_and_quotes_permitted_ticks() -> None
         "opening": [7, 5, 5, 7],
         "low": [1] * 4,
         "high": [12] * 4,
-        "honest_low": [4, 4, 6, 12],  # at last, no honest trader has a unit
-        "honest_high": [8, 8, 6, 1],
+        "honest_low": [4, 4, 6, 1],  # at last, no honest trader has a unit
+        "honest_high": [8, 8, 6, 12],
         "honest_mean": [6, 6, 6, 6.5],
         "luck": [0] * 4,
     }
@@ -92,3 +92,9 @@ def test_the_initial_opinion_is_the_price_of_the_first_unit(
     for seed in range(4):
         model = Market(**given, conduct={"buyer": conduct}, record=["offers"], rng=seed).run()
         assert {price for _, _, node, _, price in model.session.offers or () if node == 0} == {ticks}
+
+
+@pytest.mark.parametrize(("side", "price"), [("high", 4), ("low", 0)])
+def test_the_price_range_replaces_the_honest_range_if_nobody_is_honest(side: str, price: float) -> None:
+    model = Market(traitors=22, conduct=f"plausible(side={side})", periods=1, rng=1).run()
+    assert model.outcome()["price"] == price
