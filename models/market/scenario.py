@@ -450,10 +450,8 @@ class MarketScenario(DealingScenario, FittedScenario):
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
-        if type(conduct) is Crash and not conduct.is_down(self.periods):
-            return (
-                f"the market closes after period {self.periods}, before the crash; use conduct='crash(at=0)'"
-            )
+        if type(conduct) is Crash and not conduct.is_down(self.held_periods):
+            return f"the market closes after period {self.held_periods}, before the crash; use conduct='crash(at=0)'"
         return hinders(self, conduct) or super().hinders(conduct)
 
     def largest_ring(self) -> float:

@@ -33,6 +33,8 @@ UNEVEN = Schedules(((9,), (8, 7)), ((1,), (2,)), 0, 10)
         ({**FREE, "conduct": "shill"}, False),
         ({"traitors": 1, "conduct": "breach(start=5, above=4)"}, False),
         ({"traitors": 1, "conduct": "breach(start=4)", "max_steps": 3}, True),
+        ({"traitors": 1, "conduct": "crash(at=3)", "max_steps": 3}, True),
+        ({"traitors": 1, "conduct": "crash(at=3)", "max_steps": 4}, False),
         ({"traitors": 1, "conduct": "breach(above=4.01)"}, True),
         ({"traitors": 1, "conduct": "breach(above=4.01, lure=true)"}, False),
         ({"traitors": 1, "conduct": "breach(start=6, lure=true)"}, True),
