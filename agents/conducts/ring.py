@@ -9,9 +9,12 @@ ones, even if a later partner would be better. In a `trade` whose limits are ran
 sends the member with the highest value or the lowest cost. If it has both buyers and sellers, it compares the distances
 of their limits from their favourite ends of the price range. With limits from attributes, a sweep warns if the member
 misses a better partner.
-**Effect.** The members of a ring do not compete with each other, so the price changes in their favour. In a
-second-price auction with ``active=1``, a winner from the ring pays only the best bid from outside the ring. But the
-ring may lose profitable trades. No party can distinguish the lie from weak demand or supply.
+**In a market.** `active` counts units, so one member can have all the truthful claims. The ring ignores the network,
+and so it can choose a member that has no neighbour on the other side.
+**Effect.** Only the truthful claims of a ring compete with each other, so the price can change in its favour. In a
+second-price auction with ``active=1``, a winner from the ring pays only the best bid from outside the ring. With a
+larger `active`, the ring's two best values compete, so truthful bidders pay as much for a single unit as without the
+ring. The ring may also lose profitable trades. No party can distinguish the lie from weak demand or supply.
 **Names.** Bidding ring, cartel, collusive bidding, phases of the moon; demand or supply reduction.
 
 References
