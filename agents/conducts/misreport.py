@@ -5,6 +5,8 @@
 claim is true. With a `factor` below 1, it claims a higher value or a lower cost than the true one. In a negotiation,
 this applies to the domain `trade`. In other domains, the traitor multiplies its reservation value. A multiple of 0 is
 no lie, and 0 is the default reservation value. The conduct `bluff` also lies then.
+**In a market.** The traders `q-learning` and `roth-erev` choose their prices by the claim, but learn from their true
+gains.
 **In price-ledger.** This is the default conduct of `price-ledger`, with a `factor` of 1.5. A lying server tells all its
 neighbours `factor` times the true price, without an upper limit, and forwards nothing. The deal itself is honest.
 **In a society.** In `spread`, the traitor multiplies a positive number by `factor`, and divides a negative one. It does
