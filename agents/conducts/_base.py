@@ -52,7 +52,8 @@ class View:
 
     Each array has one entry for each pair of a traitor and a neighbour that hears its quote. The pairs may belong to
     several runs. All arrays have the same shape, so a conduct computes all quotes at once, without loops. If parties
-    make deals, the opinions are the numbers that they quote, such as prices.
+    make deals, the opinions are the numbers that they quote, such as prices. In a market, however, `listener` and the
+    honest opinions are limit prices: the value or cost of each trader's next unit.
 
     Parameters
     ----------

@@ -9,6 +9,8 @@ audience also send messages to each other, which traitors with another conduct c
 The copies differ only in their inputs. A party that only repeats what it was
 told therefore never lies, such as the server of a disk, or a party other than the sender of a broadcast. The conduct
 `corrupting` changes the messages of such a party.
+**In a market.** The opinions are limit prices, as for `plausible`. An order in a call auction has no listener, so the
+traitor's own limit price decides which end of the honest range it quotes.
 **Effect.** No quote is an outlier, so no rule can detect a lie by its size. The traitors confirm each other's lies. The
 honest parties do not agree if the traitors have more influence than the links between the two camps.
 **Names.** Coordinated attack, rushing adversary with full information, camp splitting.

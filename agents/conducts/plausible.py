@@ -2,6 +2,8 @@
 
 **Lie.** The traitors see all opinions before they speak. In every step, each traitor quotes the largest honest opinion
 to all parties, or the smallest.
+**In a market.** The honest opinions are not quotes, but the limit prices of all honest buyers and sellers with units
+left. If there are none, the traitor quotes an end of the price range.
 **Effect.** The quote is never an outlier, so no rule can detect it by its size. The opinions stay in the range of the
 honest ones, but move to one end of it. With linear averaging on a complete network, each traitor counts as one more
 party with the largest honest opinion. Rules that ignore extreme opinions ignore the quote, too.
