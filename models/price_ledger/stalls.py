@@ -71,6 +71,8 @@ def aim_at_stall(
         return traitors
 
     others = np.setdiff1d(np.arange(network.n), [*spot.nodes, *spot.victims, *spared])
+    if len(spot.nodes) + len(others) < len(traitors):  # the victim's node is needed for a traitor
+        return traitors
     return np.concatenate([spot.nodes, rng.permutation(others)])[: len(traitors)].astype(np.intp)
 
 

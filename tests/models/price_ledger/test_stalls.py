@@ -115,3 +115,9 @@ def test_the_largest_networks_on_which_all_sets_are_tried(traitors, nodes):
 )
 def test_other_settings_keep_their_nodes(mechanism, traitors):
     assert all(keeps_nodes(mechanism, network=SITES, traitors=traitors, rng=seed) for seed in range(3))
+
+
+def test_the_aim_at_a_stall_keeps_all_traitors_if_they_fill_every_node_but_the_witnesses():
+    settings = {"network": "ring(n=8)", "witnesses": 3, "traitors": 5, "placement": "spare-witnesses(of=cut)"}
+    model = PriceLedger(mechanism="signed-quorum", rng=0, **settings)
+    assert set(model.traitors.tolist()) == set(range(8)) - model.witness_nodes
