@@ -11,12 +11,14 @@ delivers nothing. It also ends trimmed averaging if the lies change for ever, bu
 """
 
 from collections.abc import Collection
-from math import inf
+from math import inf, isnan
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.drift import Drift
 from ...agents.conducts.random import Random
+from ...agents.conducts.replaying import Replaying
 from ...agents.mechanisms import Mechanism
+from ...agents.mechanisms.merkle import Merkle
 from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ...agents.party.parts import Agents
@@ -113,15 +115,31 @@ class Rest:
         return None if ending is None else self._postpone_ending_for_lies(ending)
 
     def _postpone_ending_for_lies(self, ending: Ending) -> Ending | None:
-        """Return the ending, unless a lie that the channel has delayed or lost can still change an entry."""
+        """Return the ending, unless a lie that is under way or lost can still change an entry."""
         history, post = self._history, self._post
         if self._records_once and not history.audit.is_missing.any():
             return ending
-        if post.are_first_lies_under_way():
+        if post.are_first_lies_under_way() or self._is_valid_proof_under_way():
             return None
         if post.last_lost_lie == history.clock:  # the liar will try again
             return self._find_ending_by_patience(self._changed_at)
         return ending
+
+    def _is_valid_proof_under_way(self) -> bool:
+        """Return whether a liar has turned to the true price, with a proof that fills a missing entry.
+
+        This happens to conducts that quote honest opinions. Quorums ignore it, because they count only the first vote.
+        """
+        task, post = self._task, self._post
+        if not (type(task.mechanism) is Merkle and isinstance(post, Post) and self._have_lies_changed()):
+            return False
+        for listener, deal, mail in post.generate_messages_under_way():
+            is_missing = task.is_learner[listener] and isnan(self._history.ledgers[listener, deal])
+            if is_missing and mail.value == task.prices[deal]:
+                singles = task.conducts[mail.sender].singles if mail.sender in task.conducts else ()
+                if not any(isinstance(single, Replaying) for single in singles):
+                    return True
+        return False
 
     def _find_ending_of_records(self) -> Ending | None:
         """Apply the rule for servers that record prices, and then fall silent."""

@@ -1,4 +1,4 @@
-"""When averaging servers stop: not while their opinions creep, but in spite of lies that they trim for ever."""
+"""When servers stop: not while opinions creep or proofs travel, but in spite of lies that they trim for ever."""
 
 import networkx as nx
 import pytest
@@ -85,3 +85,37 @@ def test_the_caution_on_a_late_liar_names_the_setting_that_lets_it_lie():
     assert early.runs["true_share"].item() == 1
     assert any("patience" in caution for caution in early.cautions)
     assert sweep("price-ledger", factors | {"patience": 70}, seed=1).runs["true_share"].item() == 0
+
+
+BEHIND_A_TRAITOR = {"mechanism": "merkle", "network": "path(n=4)", "witnesses": [1], "pairs": 1}
+BEHIND_A_TRAITOR |= {"traitors": 1, "placement": "given(nodes=[2])", "conduct": "plausible"}
+
+
+@pytest.mark.parametrize("channel", ["constant", "constant(delay=3)"])
+def test_a_run_waits_for_the_proof_of_a_traitor_that_has_turned_to_the_true_price(channel):
+    # The price is 53, and servers 0 and 3 guess 61 and 28. Once server 0 has learnt it, no honest opinion is higher.
+    model = PriceLedger(channel=channel, lies_use_channel=True, rng=2, **BEHIND_A_TRAITOR).run()
+    assert model.ledger(3) == (53,)
+    assert model.verdict.termination == "held"
+
+
+def test_a_run_waits_for_a_delayed_proof_although_the_traitor_has_turned_to_another_price():
+    settings = {
+        "mechanism": "merkle",
+        "network": "path(n=5)",
+        "pairs": 2,
+        "traitors": 1,
+        "conduct": "colluding",
+    }
+    model = PriceLedger(channel="exponential(mean=2)", lies_use_channel=True, rng=495, **settings).run()
+    final, rounds = model.audit, model.rounds
+    for _ in range(20):
+        rounds.play_round(rounds.take_turn)
+    assert rounds.history.audit.measure_movement_since(final) == 0
+
+
+def test_a_run_does_not_wait_for_a_new_lie_without_a_valid_proof():
+    # The price is 51, and the traitor turns from the guess 72 of server 0 to the guess 53 of server 3.
+    model = PriceLedger(rng=5, **BEHIND_A_TRAITOR).run()
+    assert (model.clock, model.ledger(3)) == (4, (None,))
+    assert model.verdict.termination == "violated"
