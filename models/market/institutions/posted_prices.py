@@ -7,7 +7,7 @@ price for its next unit.
 **Known.** In experiments with people, prices tend to be higher than in a double auction, and the surplus smaller [1]_.
 Simulated prices are usually lower, because a buyer whose strategy bids below its value refuses profitable offers. For
 the known result, make only the buyers truthful: `trader="truthful", sellers="zero-intelligence"`. The mean price is
-then about 2.20, against 1.95 in the default double auction, and efficiency is 0.66 against 0.95. The higher price comes
+then about 2.17, against 2.00 in the default double auction, and efficiency is 0.65 against 0.93. The higher price comes
 from the passive buyers, who would pay even more in a double auction.
 **Names.** Posted-offer market, retail market, take it or leave it.
 
