@@ -11,12 +11,14 @@ no party accepts it. Parties without units left do not reduce their margins. A m
 price heard by a random amount: at most `spread` times the price heard, plus `nudge` ticks. Because the margin is a
 share of the cost, a seller with a cost of 0 always asks 0, and never learns. If a value or cost is negative, the
 margin is a share of its absolute value, and the party does not learn either.
-**Known.** Prices converge to the equilibrium even with flat supply, excess demand or excess supply. In these markets,
-the prices of zero-intelligence traders do not converge to it [1]_.
+**Known.** In the continuous double auction, prices converge to the equilibrium even with flat supply, excess demand or
+excess supply. In these markets, the prices of zero-intelligence traders do not converge to it [1]_.
 **Limits.** The default `nudge` is that of the Bristol Stock Exchange, whereas Cliff used 5 ticks. If the values span
 few ticks, the default hardly moves a rounded price, and many trades are lost. At 50 ticks or fewer, accord warns. In
 a call auction, a party hears only the deals, and learns nothing from the rejection of its own order. If all parties are
-ZIP traders, their margins can therefore grow until trade stops for good, and accord warns.
+ZIP traders, their margins can therefore grow until trade stops for good, and accord warns. Posted prices and one-sided
+auctions cause no warning, but margins can grow there too, so that fewer units trade in later periods. In a one-sided
+auction with sealed bids or a falling clock, buyers hear no losing bid, so their bids drift downwards.
 **Names.** ZIP, zero intelligence plus.
 
 References

@@ -9,7 +9,8 @@ so a later entry can return to it. All other random entries draw new values and 
 An entry with `redraw=true` has new values and costs in each of its periods.
 **Prices.** Prices are those of all valuations that have begun, in steps of the market's `tick`. Results depend on this
 range and this step.
-**Known.** The prices of `zip` traders converge to the equilibrium [1]_, so they follow a shock within a few periods.
+**Known.** In the continuous double auction, the prices of `zip` traders converge to the equilibrium [1]_, so they
+follow a shock within a few periods.
 **Names.** Demand shock, supply shock, market shift, comparative statics.
 
 References
