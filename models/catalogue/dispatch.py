@@ -342,7 +342,8 @@ class Dispatch(DealingModel[DispatchScenario]):
         """Sign the schedule, and catch the traitors that do not deliver, contradict themselves or stay silent."""
         schedule = self.powers[-1]
         honours_deal = honoured_by(self.conduct, self.liars, self._delivery_draws)
-        defaulters = self.liars[~honours_deal]
+        owes_power = schedule[self.liars] != 0  # a failed or idle unit has nothing to withhold
+        defaulters = self.liars[owes_power & ~honours_deal]
         self._delivers[defaulters] = False
         ending = Ending.BREACHED if len(defaulters) else Ending.AGREED
         self.deals.append(Deal(tuple(range(self.units.n)), tuple(schedule.tolist()), self.clock, ending))

@@ -208,6 +208,13 @@ def test_a_broken_deal_is_caught_and_not_paid(payment: str) -> None:
     assert model.outcome()["breached"] == 1
 
 
+def test_a_unit_that_owes_no_power_breaks_no_deal() -> None:
+    model = liar("breach", 5, events="unit-fails(at=5, unit=5)")
+    assert model.powers[-1][5] == 0
+    assert model.deals[0].ending is Ending.AGREED
+    assert not model.caught
+
+
 @pytest.mark.parametrize(
     ("conduct", "topology", "caught"),
     [
