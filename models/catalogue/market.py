@@ -336,6 +336,12 @@ class Market(DealingModel[MarketScenario]):
         first = self.closes[number - 2] if number > 1 else 0
         return self.deals[first : self.closes[number - 1]]
 
+    def label(self, node: int) -> str:
+        """Return a trader's name. A number from n upwards is a traitor's new identity, which stays anonymous."""
+        if node >= self.network.n and self.network.labels is not None:
+            return f"newcomer {node}"
+        return super().label(node)
+
     @property
     def has_names(self) -> bool:
         """Whether the traders have names. By default, they are only numbered, such as "buyer 1"."""

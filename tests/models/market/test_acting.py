@@ -106,6 +106,19 @@ def test_a_grudge_equals_the_rule_own(conduct):
     assert is_renamed == ("rename" in conduct)
 
 
+def test_an_agent_can_read_the_label_of_a_new_identity():
+    labels = []
+
+    def remember_deal(self, deal):
+        if not self.is_traitor:
+            labels.append(self.model.label(deal.partner))
+
+    reader = own(Dealer, name_price=truthful, remember_deal=remember_deal)
+    settings = {"valuation": ONE_PAIR["valuation"], "institution": "call-auction", "periods": 3}
+    run(trader=reader, traitors=1, placement="last", conduct="breach(rename=0)", **settings)
+    assert labels == ["seller 1", "newcomer 2", "newcomer 3"]
+
+
 def test_a_traitor_knows_who_refuses_it():
     willing = []
 
