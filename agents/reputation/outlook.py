@@ -90,7 +90,10 @@ class Outlook:
 
     def members(self, share: float) -> int:
         """Return a share of the traitors as a number, rounded up."""
-        return ceil(round(share * len(self.traitors), 9))
+        exact = share * len(self.traitors)
+        if 0 < exact < 1:
+            return 1
+        return ceil(round(exact, 9))
 
     def get_name(self, node: int) -> int:
         """Return the name by which the tallies know a node."""

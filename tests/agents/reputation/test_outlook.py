@@ -6,7 +6,8 @@ from accord.agents.reputation.tally import Tally
 
 
 @pytest.mark.parametrize(
-    ("share", "traitors", "members"), [(1, 4, 4), (0.5, 3, 2), (0.01, 4, 1), (0.28, 25, 7)]
+    ("share", "traitors", "members"),
+    [(1, 4, 4), (0.5, 3, 2), (0.01, 4, 1), (0.28, 25, 7), (1e-10, 3, 1), (0, 3, 0)],
 )
 def test_a_share_is_rounded_up_without_rounding_errors(share, traitors, members):
     assert Outlook.members(SimpleNamespace(traitors=range(traitors)), share) == members
