@@ -19,6 +19,7 @@ from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.market.traders.shaded import Shaded
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
+from ...agents.reputation.rules import Reputation
 from ...agents.reputation.rules.accusers import Accusers
 from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
@@ -93,6 +94,12 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
             f"conduct=slander has no effect without accusations; use reputation=accusers{network} or conduct=breach",
         )
     is_unlimited = isinstance(rule, Accusers) and rule.quota is None
+    lacks_tallies = rule.takes_accusations and type(rule).tallies is Reputation.tallies
+    tallies_fix = f"define the property tallies in {type(rule).__name__}"
+    if lacks_tallies and any(isinstance(single, Slander) and single.patient for single in singles):
+        yield Caution.idle(
+            "patient", f"patient has no effect without tallies; {tallies_fix}, or omit patient"
+        )
     for option in ("prey", "careful", "defenceless", "drain"):
         if any(isinstance(single, Breach) and getattr(single, option) for single in singles):
             fault = "finds no victim" if option == "defenceless" else "has no effect"
@@ -100,6 +107,10 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
                 yield Caution.idle(
                     option,
                     f"{option} {fault} without accusations; use reputation=accusers{network}, or omit {option}",
+                )
+            elif lacks_tallies:
+                yield Caution.idle(
+                    option, f"{option} {fault} without tallies; {tallies_fix}, or omit {option}"
                 )
             elif is_unlimited and option in ("defenceless", "drain"):
                 yield Caution.idle(

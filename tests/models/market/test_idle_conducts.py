@@ -3,6 +3,9 @@
 from typing import Any
 
 import pytest
+from accord.agents.reputation.rules.accusers import Accusers
+from accord.agents.reputation.rules.own import Own
+from accord.agents.reputation.tally import Accusation
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
@@ -55,3 +58,21 @@ UNEVEN = Schedules(((9,), (8, 7)), ((1,), (2,)), 0, 10)
 )
 def test_a_conduct_is_idle_only_if_no_traitor_can_use_it(given: dict[str, Any], is_idle: bool) -> None:
     assert len(Market.Scenario(**given).idle_settings()) == is_idle
+
+
+class Listening(Own):
+    def take(self, accusation: Accusation) -> bool:
+        return True
+
+
+class Counting(Accusers):
+    pass
+
+
+@pytest.mark.parametrize("option", ["patient", "prey", "careful", "defenceless", "drain"])
+def test_an_option_that_counts_accusations_needs_the_tallies_of_a_rule(option: str) -> None:
+    name = "slander" if option == "patient" else "breach"
+    settings = ACCUSERS | {"conduct": f"{name}({option}=true)"}
+    (caution,) = Market.Scenario(**settings | {"reputation": Listening()}).idle_settings()
+    assert caution.endswith(f"without tallies; define the property tallies in Listening, or omit {option}")
+    assert not Market.Scenario(**settings | {"reputation": Counting()}).idle_settings()
