@@ -3,7 +3,7 @@
 **Lie.** The traitor breaks each signed deal with probability `p`. After a breach, nothing is delivered and nothing is
 paid. The other party has lost the chance to make such a deal with another party. In a market with ``escrow=false``, the
 traitor keeps what it received. The other parameters work only in markets, where they choose the time and the victims.
-**Effect.** With escrow, both parties lose their gains from the deal. Every party whose deal is broken detects the lie.
+**Effect.** With escrow, both parties lose their gains from the deal. Every honest victim detects the lie.
 **Names.** Breach of contract, default, reneging, settlement failure, theft, exit scam (with `start`), whitewashing
 (with `rename`).
 
