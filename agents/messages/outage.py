@@ -13,7 +13,7 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters
 from .base import Faults
 from .faulty_machine import FaultyState, Puppet, Role, begins_fault, belongs_to_conduct
-from .machine import Decide, Effect, Machine, Message, Persist, Restart, Send, State, Step, Stop, Timer
+from .machine import Decide, Effect, Flip, Machine, Message, Persist, Restart, Send, State, Step, Stop, Timer
 from .queueing_server import ends_service
 
 __all__ = ["Falling", "Life", "Outage", "Phase", "is_down_without_disk"]
@@ -68,12 +68,15 @@ class Life(NamedTuple):
         The data that the party persisted last.
     missed
         Timers that expired while the party was down.
+    held
+        The effects of the step in which the party crashes, as long as some of its coin flips have no result.
     """
 
     phase: Phase = Phase.UP
     number: int = 0
     kept: Any = None
     missed: tuple[Hashable, ...] = ()
+    held: tuple[Effect, ...] = ()
 
 
 class _Again(NamedTuple):
@@ -141,6 +144,13 @@ class Falling(Puppet):
         """
         if memory.phase is Phase.DOWN:  # the result of a coin flip in the last step may still arrive
             return self._truncate_effects(memory, effects, 0)
+
+        # a wrapped conduct may flip a coin for each recipient, so only the results show what the step sends
+        if memory.phase is Phase.DOOMED and (memory.held or any(map(_is_flip_of_conduct, effects))):
+            held = _replace_first_flip(memory.held, effects)
+            if any(isinstance(effect, Flip) for effect in held):
+                return memory._replace(held=held), [effect for effect in effects if isinstance(effect, Flip)]
+            memory, effects = memory._replace(held=()), held
 
         sent = sum(len(self._list_other_recipients(effect)) for effect in effects)
         if memory.phase is Phase.DOOMED and sent:
@@ -225,6 +235,16 @@ class Falling(Puppet):
                 if isinstance(effect, Persist):
                     life = life._replace(kept=effect.kept)
         return life, left
+
+
+def _is_flip_of_conduct(effect: Effect) -> bool:
+    return isinstance(effect, Flip) and belongs_to_conduct(effect.key)
+
+
+def _replace_first_flip(held: Sequence[Effect], results: Sequence[Effect]) -> tuple[Effect, ...]:
+    """Return the held effects with the results in place of the first coin flip, which is always answered next."""
+    place = next((index for index, effect in enumerate(held) if isinstance(effect, Flip)), 0)
+    return (*held[:place], *results, *held[place + 1 :])
 
 
 def is_down_without_disk(machine: Machine, state: State) -> bool:

@@ -93,6 +93,22 @@ def test_the_share_is_of_all_that_is_sent_in_one_step(chatter: Callable, transcr
     assert lines == ["0: word(0, 0) -> 1 2", "0: word(1, 0) -> 3"]
 
 
+@pytest.mark.parametrize("inner", ["random", "corrupting(p=0.5)", "corrupting(p=0.5) + random"])
+@pytest.mark.parametrize(("reach", "reached"), [(0.5, "1 2"), (0.75, "1 2 3"), (1, "1 2 3 4")])
+def test_the_share_includes_the_messages_that_depend_on_coins(
+    inner: str, reach: float, reached: str, chatter: Callable, transcript: Callable
+) -> None:
+    lines = transcript(f"{inner} + crash(at=0, reach={reach})", chatter(), coins=[1] * 8)
+    assert [line.split(" -> ")[1] for line in lines] == reached.split()
+
+
+def test_each_recipient_of_an_interrupted_broadcast_keeps_its_own_coin(
+    chatter: Callable, transcript: Callable
+) -> None:
+    lines = transcript("random + crash(at=0, reach=0.75)", chatter(), coins=[1, 0, 3, 2])
+    assert lines == ["0: word(1, 0) -> 1", "0: word(0, 0) -> 2", "0: over -> 3"]
+
+
 def test_how_bad_it_is() -> None:
     kinds = ["crash", "crash(recover=1)", "crash(recover=1, loses=memory)", "crash(recover=1, loses=disk)"]
     assert [conducts.choose(kind).faults for kind in [*kinds, "crash + crash(recover=1)"]] == [
