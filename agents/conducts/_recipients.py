@@ -4,6 +4,8 @@ A conduct that treats all messages alike has the same effect on a message as on 
 because run files record these events. All other conducts, including those of users, need `Routing`.
 """
 
+from itertools import dropwhile
+
 from . import Conduct
 from .adaptive import Adaptive
 from .corrupting import Corrupting
@@ -22,7 +24,13 @@ _UNIFORM = Adaptive, Corrupting, Crash, Delaying, Honest, Hunting, Silent, Stale
 
 def may_distinguish_recipients(conduct: Conduct) -> bool:
     """Return whether some part of a conduct may treat the recipients of a message differently."""
-    return not all(map(_treats_recipients_alike, conduct.singles))
+    return _interrupts_delayed_message(conduct) or not all(map(_treats_recipients_alike, conduct.singles))
+
+
+def _interrupts_delayed_message(conduct: Conduct) -> bool:
+    """Return whether the party crashes while it sends a delayed message, whose packets would leave one at a time."""
+    from_delay = dropwhile(lambda single: not isinstance(single, Delaying), conduct.singles)
+    return any(isinstance(single, Crash) and single.reach > 0 for single in from_delay)
 
 
 def _treats_recipients_alike(single: Conduct) -> bool:

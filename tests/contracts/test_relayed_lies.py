@@ -109,6 +109,12 @@ def test_an_interrupted_broadcast_reaches_the_first_recipients(conduct, network)
     assert sorted(recipient for recipient, _ in statements) == [1, 2, 3]
 
 
+@pytest.mark.parametrize("network", ["complete(n=9)", "torus(n=9)"])
+def test_a_crash_after_a_whole_delayed_message_lets_it_reach_all_recipients(network):
+    statements = count_statements(network, "delaying + crash(at=0, reach=1)", "oral-messages", 0)
+    assert sorted(recipient for recipient, _ in statements) == list(range(1, 9))
+
+
 def test_forwarded_packets_are_attacked_by_their_next_hop():
     """On the path 0-1-2-3, party 1 cuts both parties behind it off the sender if it ignores party 2."""
     settings = {"network": "path(n=4)", "protocol": "dolev-strong", "f": 0, "initial": "bits(p=1)"}
