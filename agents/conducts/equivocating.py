@@ -10,6 +10,7 @@ sends to half of the servers and half of the clients, and receives requests only
 leader therefore receive different requests, and propose them to different audiences. The copies differ only in their
 inputs. A party that only repeats what it was told therefore never lies, such as the server of a disk, or a party other
 than the sender of a broadcast. The conduct `corrupting` changes the messages of such a party.
+The copies persist nothing, so in ``equivocating + crash``, ``loses=memory`` erases all their data.
 In a `Society` with several classes, the listeners are interleaved, so that each class hears low and high values.
 **Limits.** If all honest values are equal, their range is taken to have the width 1, also in a `Society`, so quotes
 can lie outside the true range.
