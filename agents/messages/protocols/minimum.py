@@ -1,7 +1,7 @@
 """Smallest input: parties send their inputs to each other once, and decide the smallest input that they hear.
 
-**Rule.** A party sends its input to all. As soon as it has heard the inputs of n - `missing` parties, including its
-own, it decides the smallest of them.
+**Rule.** A party sends its input to all. As soon as it has heard the inputs of n - `missing` parties, it decides
+the smallest of them. Its own input is the first that it hears, unless the messages of others take no time.
 **Guarantee.** The network may be asynchronous. With ``missing=0`` the parties wait for all inputs. They then agree, but
 they wait forever if one party crashes. With ``missing=f`` they always decide, even if f parties crash, but they can
 decide different values. No deterministic protocol that can decide either value avoids both failures [1]_. These two are
