@@ -7,7 +7,8 @@ If timers expired in this time, the party handles them at the restart. With ``lo
 data that it persisted, and ignores its old timers. With ``loses=disk`` it keeps no data. With `stagger`, the traitors
 crash one after the other, in the order of their ids. With `every`, each traitor crashes repeatedly, once in `every`
 rounds. Like the times of all conducts, these are multiplied by `pace`, but not by the length of a relay's routes.
-In ``delaying + crash``, `reach` applies only to the recipients of the next delayed message.
+In ``delaying + crash``, `reach` applies only to the recipients of the next delayed message. A restart after a loss of
+data also restarts the conducts that are joined before `crash`, whose times then count from this restart.
 In a model without messages, the party quotes honestly for `at` steps and is then `silent`, and the other
 parameters are refused. In `settlement`, `at` counts the rounds of the price search. In alternating offers, the party
 can still accept an offer in step `at`. A counteroffer would belong to the next step, so the party leaves instead,

@@ -8,10 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from itertools import combinations
 from math import inf
 from typing import TYPE_CHECKING
 
 from ...agents.conducts import Conduct
+from ...agents.conducts._several import Several
 from ...agents.conducts.adaptive import Adaptive
 from ...agents.conducts.colluding import Colluding
 from ...agents.conducts.crash import Crash
@@ -22,6 +24,7 @@ from ...agents.conducts.selective import Selective
 from ...agents.conducts.stale import Stale
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.messages.machine import Decide, Send
+from ...agents.messages.outage import Outage
 from ...agents.messages.protocols import Problem
 from ...agents.messages.protocols.ben_or import BenOr
 from ...agents.messages.protocols.minimum import Minimum
@@ -40,7 +43,7 @@ from .simulation import TIMER, Choice, Luck, Simulation
 if TYPE_CHECKING:
     from .scenario import MessageScenario
 
-__all__ = ["describe_broken_collusion", "idle_clients", "idle_traitors", "misread"]
+__all__ = ["describe_broken_collusion", "describe_crash_order", "idle_clients", "idle_traitors", "misread"]
 
 _ANSWERING = Problem.REGISTER, Problem.DISK
 """The problems in which a server only answers the client that asked."""
@@ -89,6 +92,21 @@ def describe_broken_collusion(scenario: MessageScenario) -> Iterator[str]:
             CautionKind.DECISIVE_SETTING,
             subject="conduct",
         )
+
+
+def describe_crash_order(scenario: MessageScenario) -> Iterator[str]:
+    """Yield a caution if a crash is joined before one that loses data, whose restart also restarts the first."""
+    conduct = scenario.conduct
+    kinds = conduct.kinds if isinstance(conduct, Several) else (conduct,)
+    pairs = (pair for kind in kinds for pair in combinations(kind.singles, 2))
+    for inner, outer in pairs if scenario.traitors else ():
+        if isinstance(inner, Crash) and isinstance(outer, Outage) and outer.loses != "nothing":
+            yield Caution(
+                f"conduct={inner} begins again at each restart of {outer}, so its crash can come late, twice or "
+                "never; let only the first of the joined conducts lose data, or use a single crash with every=...",
+                CautionKind.DECISIVE_SETTING,
+                subject="conduct",
+            )
 
 
 def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator[str]:

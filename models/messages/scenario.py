@@ -35,7 +35,7 @@ from .guarantees import (
     recovers_fully,
     unguaranteed,
 )
-from .idle_conducts import describe_broken_collusion, idle_traitors
+from .idle_conducts import describe_broken_collusion, describe_crash_order, idle_traitors
 from .schedulers import Scheduler, schedulers
 from .setup import MessageSetup
 
@@ -236,8 +236,8 @@ class MessageScenario(PartyScenario):
         return describe_channel_use_of_weights(self.channel)
 
     def cautions(self) -> list[str]:
-        """Add sentences on collusion and the delays of links. One draw stands for all those of a random network."""
-        sentences = [*super().cautions(), *describe_broken_collusion(self)]
+        """Add sentences on collusion, crashes and link delays. One draw stands for all those of a random network."""
+        sentences = [*super().cautions(), *describe_broken_collusion(self), *describe_crash_order(self)]
         if has_link_delays(self.channel):
             with suppress(InputError):  # the runs report a draw that does not fit
                 setup = self.setup_class.of(self, Seed(0))

@@ -55,3 +55,21 @@ class Mine(Bracha):
 )
 def test_no_warning(given: dict[str, Any]) -> None:
     assert Generals.Scenario(**given).idle_settings() == []
+
+
+@pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+@pytest.mark.parametrize(
+    ("given", "count"),
+    [
+        ({"traitors": 1, "conduct": "crash + crash(at=2, recover=1, loses=memory)"}, 1),
+        ({"traitors": 1, "conduct": "crash + delaying + hunting(recover=1, loses=disk)"}, 1),
+        ({"conduct": {0: "crash + crash(at=2, recover=1, loses=disk)", 1: "silent"}}, 1),
+        ({"conduct": {0: "crash", 1: "crash(at=2, recover=1, loses=disk)"}}, 0),
+        ({"traitors": 1, "conduct": "crash(recover=1, loses=memory) + crash(at=3)"}, 0),
+        ({"traitors": 1, "conduct": "crash + crash(at=2, recover=1)"}, 0),
+        ({"traitors": 0, "conduct": "crash + crash(at=2, recover=1, loses=memory)"}, 0),
+    ],
+)
+def test_a_crash_that_a_later_loss_of_data_restarts_gets_a_caution(given: dict[str, Any], count: int) -> None:
+    cautions = Generals(**given, rng=1).scenario.cautions()
+    assert sum("begins again at each restart" in caution for caution in cautions) == count
