@@ -38,7 +38,8 @@ class Traitor(Host):
     neighbours : list
         The agents with which it is linked.
     opinion : float
-        In `quote`: the value that an honest agent would tell.
+        In `quote`: the value that an honest agent would tell. This does not hold if you derive your class from both
+        `Traitor` and an honest class that makes `opinion` a property, so let the society combine the two.
     machine, state
         Only in message-passing models: the faulty state machine of its conduct, and the state of this machine.
 

@@ -180,3 +180,49 @@ def test_the_opinion_of_an_honest_class_does_not_hide_the_truth_in_quote(base: A
     assert society.hear(listener, boaster, "price") == 40
     assert society.spread(20, [boaster], "quorum(size=1)", prices=(0, 100))[listener] == 30
     assert boaster.opinion == 0.5
+
+
+@pytest.mark.parametrize("opinion", [0.5, property(lambda _: 0.5)])
+def test_a_traitor_keeps_its_class_in_quote(opinion: Any) -> None:
+    class Plotter(Traitor):
+        def quote(self, listener: Any) -> float:
+            return self.opinion if type(listener) is type(self) else 9
+
+    kind = type("Citizen", (mesa.Agent,), {"opinion": opinion})
+    society = Society(kind, network="path(n=3)", conduct={0: Plotter, 1: Plotter}, rng=1)
+    speaker, *listeners = society.at
+    assert [society.hear(listener, speaker, "opinion") for listener in listeners] == [0.5, 9]
+    assert not type(speaker).__subclasses__()
+
+
+def test_a_traitor_keeps_the_property_opinion_of_its_honest_class() -> None:
+    class Citizen(mesa.Agent):
+        price = 30
+
+        @property
+        def opinion(self) -> float:
+            return self.percent / 100
+
+        @opinion.setter
+        def opinion(self, value: float) -> None:
+            self.percent = 100 * value
+
+    class Doubler(Traitor):
+        def quote(self, listener: Any) -> float:
+            self.opinion *= 2
+            return self.opinion
+
+    society = Society(Citizen, network="path(n=2)", conduct={0: Doubler}, rng=1)
+    doubler, listener = society.at
+    doubler.opinion = 0.25
+    assert society.hear(listener, doubler, "price") == 60
+    assert (doubler.opinion, doubler.percent) == (0.25, 25)
+
+
+def test_a_class_of_traitors_can_fix_its_opinion() -> None:
+    class Zealot(Boaster):
+        opinion = 89
+
+    society = Society(network="path(n=2)", conduct={0: Zealot}, rng=1)
+    society.agents.set("value", 30)
+    assert society.hear(society.at[1], society.at[0], "value") == 99
