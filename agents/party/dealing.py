@@ -50,7 +50,10 @@ class MarketTurn(NamedTuple):
 
 
 class TableTurn:
-    """The argument of ``answer_offer``. Offers are dicts by issue, and gains are relative to the outside option."""
+    """The argument of ``answer_offer``. Offers are dicts by issue.
+
+    Gains are relative to the outside option, and are not discounted.
+    """
 
     offer: dict[str, Any] | None  # the offer to answer; None for the agent that begins
     partner: int
