@@ -1,5 +1,6 @@
 """Supply and demand in a table, with one row for each unit. `file.py` describes the columns."""
 
+from array import array
 from collections.abc import Collection, Iterator
 from logging import getLogger
 from math import isfinite
@@ -154,4 +155,17 @@ def _units(table: Spreadsheet) -> Iterator[tuple[str, str, float]]:
             ) from None
         if not (isfinite(number) and number >= 0):
             raise table.fault(row, f"the value is {shorten_text(amount)}; use a finite number >= 0")
-        yield trader, side.lower(), number
+        yield trader, side.lower(), _restore_decimal(number)
+
+
+def _restore_decimal(number: float) -> float:
+    """Return the short decimal that a number of single precision stands for, as in Stata; else the number itself.
+
+    Otherwise, a buyer with the value 2.3 could bid only 2.29.
+
+    >>> _restore_decimal(2.299999952316284), _restore_decimal(2.29999995), _restore_decimal(1 / 1024)
+    (2.3, 2.29999995, 0.0009765625)
+    """
+    decimal = float(f"{number:.6g}")  # single precision keeps six digits
+    (single,) = array("f", [decimal])
+    return decimal if single == number and not number.is_integer() else number

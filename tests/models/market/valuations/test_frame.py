@@ -5,6 +5,7 @@ import pickle
 import pandas as pd
 import pytest
 from accord.core.errors import InputError
+from accord.models import Market
 from accord.models.market.valuations import valuations
 
 TABLE = pd.DataFrame({"trader": ["a", "b"], "side": ["buyer", "seller"], "value": [6, 2]})
@@ -31,3 +32,10 @@ def test_prices_end_at_twice_the_greatest_number(values: list[float], high: floa
 def test_periods_and_values_out_of_range_name_their_row(wrong: dict[str, list[float]]) -> None:
     with pytest.raises(InputError, match="row 1"):
         valuations.choose(TABLE.assign(**wrong))
+
+
+def test_values_of_single_precision_mean_their_decimals():
+    values = pd.Series([2.3, 1.1], dtype="float32")
+    table = pd.DataFrame({"trader": ["ann", "bob"], "side": ["buyer", "seller"], "value": values})
+    market = Market(valuation=table, trader="truthful", institution="first-price", rng=1).run()
+    assert market.deals[0].outcome == pytest.approx(2.3)
