@@ -59,13 +59,14 @@ class Votes(dict[int, Value]):
         if most_votes < size:
             return None
 
-        leaders: list[Any] = [value for value, votes in tally.items() if votes == most_votes]
+        leaders = [value for value, votes in tally.items() if votes == most_votes]
         try:
             return min(leaders, default=None)
         except TypeError:
-            if not isinstance(leaders[0], Enum):
+            kind: Any = type(leaders[0])
+            if not issubclass(kind, Enum):
                 raise
-            return min(leaders, key=list(type(leaders[0])).index)
+            return min(leaders, key=list(kind).index)
 
     def plurality(self, size: int) -> Value | None:
         """Return the value with at least `size` votes and more than any other; else None. A tie decides nothing.

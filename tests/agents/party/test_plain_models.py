@@ -164,7 +164,7 @@ def test_a_property_can_also_hold_the_opinions() -> None:
     stored = [0.2, 0.7]
 
     class Forum(mesa.Model):
-        opinions = property(lambda _: stored)
+        opinions = property(lambda _: {"opinion": stored}["opinion"])
 
     one, other = Negotiator.create_agents(Forum(rng=1), 2)
     other.opinion = one.opinion + 1
