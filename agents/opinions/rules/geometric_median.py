@@ -43,6 +43,10 @@ Values = NDArray[np.float64]
 _STEPS = 100  # Newton's method needs far fewer steps, except for very flat cases
 _ROUNDING = 4 * np.finfo(float).eps
 _LARGEST = 1e305  # the distances of greater opinions could be infinite
+# As shares of a place's greatest coordinate: the distance within which points can stop the search at this place, and
+# the error that is worth correcting
+_CLOSE = 1e-10
+_NOTICEABLE = 1e-6
 
 
 class GeometricMedian(Rule):
@@ -63,7 +67,8 @@ class GeometricMedian(Rule):
         some = np.flatnonzero(spoken.any(axis=1))
         some = some[np.argsort(spoken[some].sum(axis=1), kind="stable")]
         if len(some):
-            medians[some] = _find_medians(_Sets.of(parties[some], spoken[some]))
+            sets = _Sets.of(parties[some], spoken[some])
+            medians[some] = _correct_stalled_searches(sets, _find_medians(sets).T).T
         return medians.reshape(own.shape)
 
 
@@ -162,6 +167,27 @@ def _find_medians(sets: _Sets) -> Values:
         nearest = _View.of(sets, sets.points[view.distances.argmin(axis=0), :, np.arange(len(left))].T)
         view = nearest.where(view.are_worse(nearest), view)
     return medians.T
+
+
+def _correct_stalled_searches(sets: _Sets, places: Values) -> Values:
+    """Return the geometric medians, (k, m), given the places at which the searches have ended.
+
+    A search can stall among points that differ only by rounding, because their directions are unreliable. A second
+    search treats such points as equal.
+    """
+    sizes = np.abs(places).max(axis=0)
+    offsets = np.abs(sets.points - places).max(axis=1)
+    is_close = offsets <= _CLOSE * sizes
+    is_suspect = (is_close & (offsets > 0)).any(axis=0) & ~is_close.all(axis=0)
+    if not is_suspect.any():
+        return places
+
+    merged = _Sets(np.where(is_close[:, None], places, sets.points), sets.counts)
+    others = places.copy()
+    others[:, is_suspect] = _find_medians(merged.only(is_suspect)).T
+    is_far = np.abs(others - places).max(axis=0) > _NOTICEABLE * sizes
+    is_better = _View.of(sets, places).are_worse(_View.of(sets, others))
+    return np.where(is_far & is_better, others, places)
 
 
 class _View(NamedTuple):

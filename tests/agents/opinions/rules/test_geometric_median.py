@@ -50,6 +50,13 @@ def test_the_search_can_begin_at_a_point() -> None:
     assert median(points) == pytest.approx([0, 0], abs=1e-14)
 
 
+@pytest.mark.parametrize("twin", [0.3, 0.1 + 0.2, 0.3 + 1e-15])
+def test_points_that_differ_only_by_rounding_do_not_stop_the_search(twin: float) -> None:
+    # on the diagonal, the optimum sees the last two points at an angle of 120 degrees
+    points = [[0.3, 0.3], [twin, 0.3], [1, 1], [2, 0], [0, 2]]
+    assert median(points) == pytest.approx([1 - 3**-0.5] * 2, abs=1e-12)
+
+
 def lattice(sides: int) -> st.SearchStrategy[np.ndarray]:
     """Return sets of points with small integer coordinates. Many of them are equal, on a line or symmetric."""
     shapes = st.tuples(st.integers(1, 7), st.just(sides))
