@@ -363,8 +363,6 @@ def _build_batch(
     rule = scenario.rule.facing(scenario.traitors)
     if not rule.is_linear and rule.conserves_average is not None:
         conserves = rule.conserves_average
-    if settings[0].network.delays is not None:
-        conserves = False
 
     create_batch = Batch if stage is None else partial(SteppedRun, stage)
     return create_batch(

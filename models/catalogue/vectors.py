@@ -188,10 +188,8 @@ class Vectors(AgreementModel[VectorsScenario]):
         )
 
     def _predict_conservation_of_mean(self) -> bool | None:
-        """Return whether the updates conserve the mean opinion; None if this depends on the weight matrix."""
+        """Return whether the updates conserve the mean without delays; None if the weight matrix decides."""
         rule = self.scenario.rule
-        if self.network.delays is not None and self.network.delays.any():
-            return False
         if not rule.is_linear and rule.conserves_average is not None:
             return rule.conserves_average
         if self.network.changes is not None and not self.network.directed:  # no single matrix can decide

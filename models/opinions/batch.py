@@ -76,8 +76,8 @@ class Batch:
     max_steps
         Maximal number of steps in each run. With None, it is 1,000, or up to 50,000 if theory expects agreement.
     conserves
-        Whether the rule and the weights conserve the mean opinion in a run without traitors. With None, the weight
-        matrix of each run decides.
+        Whether the rule and the weights conserve the mean opinion in a run without traitors or delays. With None, the
+        weight matrix of each run decides.
     joined
         Whether all runs end together. The runs are then the coordinates of vectors.
     engine
@@ -365,12 +365,19 @@ class Batch:
             moved=bool(self._moved[run]),
             lied=bool(self._lied[run]),
             outside=self._monitor.outside.get(run),
-            conserves=self._is_balanced(run) if self._conserves is None else self._conserves,
+            conserves=self._conserves_mean(run),
             shifted=self._monitor.shifted.get(run),
             rested=self._endings.get_start_of_rest(self.steps(run)),
             has_changing_links=self.opinions.is_changing,
             awaits_lie=self._endings.is_waiting_for_lie(run, self.steps(run)),
         )
+
+    def _conserves_mean(self, run: int) -> bool:
+        """Return whether the updates of a run would conserve the mean if there were no traitors."""
+        delays = self._settings[run].network.delays
+        if delays is not None and delays.any():
+            return False
+        return self._is_balanced(run) if self._conserves is None else self._conserves
 
     def _is_balanced(self, run: int) -> bool:
         """Return whether the weights conserve the mean: all columns of their matrix sum to one."""

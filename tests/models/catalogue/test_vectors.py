@@ -139,3 +139,13 @@ def test_the_mean_of_vectors_is_judged_like_that_of_numbers(
 ) -> None:
     for model in (Averaging, Vectors):
         assert model(**settings, max_steps=5, rng=1).run().verdict.average == expected
+
+
+@pytest.mark.parametrize(
+    ("high", "traitors", "expected"), [(0, 0, "held"), (0, 1, "violated"), (3, 0, "inconclusive")]
+)
+def test_only_real_delays_leave_the_mean_unjudged(high: int, traitors: int, expected: str) -> None:
+    network = f"delayed(of=path(n=4), high={high})"
+    for model in (Averaging, Vectors):
+        run = model(network=network, rule="linear", traitors=traitors, max_steps=5, rng=1).run()
+        assert run.verdict.average == expected
