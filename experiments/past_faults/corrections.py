@@ -82,6 +82,7 @@ SOCIETY = "any Society"
 OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
 _RESUMED = "any sweep that was resumed"
+_CONDITIONAL = "any sweep with a condition"
 
 
 _ScenarioT = TypeVar("_ScenarioT", bound=Scenario)
@@ -961,6 +962,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         FILES,
         "the diagonal of a symmetric matrix weights a party's own opinion",
         uses_matrix_diagonal,
+    ),
+    "sized-conditions": Correction(
+        _CONDITIONAL,
+        "if where names a network whose size the model chooses, rows no longer show the settings of other runs",
+        lambda scenario: False,  # it concerns a design: see `has_mislabelled_runs`
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

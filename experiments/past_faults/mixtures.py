@@ -46,6 +46,7 @@ from .inner_settings import has_wrong_inner_settings
 from .inputs import are_read_differently
 from .old_seeds import warn_of_old_seeds
 from .shared_state import shared_state
+from .sized_conditions import has_mislabelled_runs
 
 __all__ = ["check_same_corrections", "collections_in", "may_show_symptom", "scenarios_of"]
 
@@ -69,6 +70,8 @@ def check_same_corrections(
     manifest, layout = read_manifest_and_layout(folder)
     missing = _list_missing_corrections(manifest, plan)
     controls_lack_traitors = has_lost_control_seats(manifest)
+    if has_mislabelled_runs(folder, manifest, layout):  # also if complete: the call would replace its wording
+        raise _build_refusal(folder, CORRECTIONS["sized-conditions"])
     if not missing and not controls_lack_traitors:
         return
     try:

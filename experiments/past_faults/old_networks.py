@@ -25,7 +25,7 @@ from ..folders.restored_levels import is_network_known, list_ambiguous_factors
 from ..maintenance.stored_networks import Difference, StoredNetworks
 from .restored_scenarios import TRAITOR_PARTS, build_scenario_without, restore_design
 
-__all__ = ["describe_unknown_network", "find_other_network", "may_mix_equal_sizes"]
+__all__ = ["compare_stored_networks", "describe_unknown_network", "find_other_network", "may_mix_equal_sizes"]
 
 _MAX_POINTS_OF_LEVEL = 20
 
@@ -37,7 +37,11 @@ def find_other_network(folder: Path, manifest: Mapping[str, Any], layout: Layout
     places = range(len(layout.design.levels["network"]))
     if len(manifest["sessions"]) < 2 and all(is_network_known(manifest, place) for place in places):
         return None
+    return compare_stored_networks(folder, manifest, layout)
 
+
+def compare_stored_networks(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Difference | None:
+    """Return a run of a built-in model whose network certainly differs from that of its restored levels, if any."""
     with suppress(InputError), warnings.catch_warnings(action="ignore"):
         design = restore_design(folder, manifest, layout)
         build_scenario = partial(build_scenario_without, TRAITOR_PARTS, layout, design)

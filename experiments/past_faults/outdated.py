@@ -20,6 +20,7 @@ from .corrections import ANY, CORRECTIONS, FILES, MESA, Correction, has_lost_con
 from .mixtures import collections_in, may_show_symptom, scenarios_of
 from .old_networks import find_other_network, may_mix_equal_sizes
 from .restored_scenarios import TRAITOR_PARTS, build_scenario_without, restore_design
+from .sized_conditions import has_mislabelled_runs
 
 __all__ = ["describe_missing_corrections", "warn_of_missing_corrections"]
 
@@ -70,6 +71,8 @@ def _examine_folder(
         certain.append("control-seats")
     if has_ignored_entries(manifest):
         certain.append("nested-entries")
+    if has_mislabelled_runs(folder, manifest, layout):
+        certain.append("sized-conditions")
     other_network = find_other_network(folder, manifest, layout) if "typed-networks" in missing else None
     if other_network and other_network.is_mixed:
         certain.append("typed-networks")
