@@ -57,7 +57,7 @@ from .precision import Precision
 from .reach import SIZE, Reach
 from .rounding import round_sample
 from .sampling import METHODS, draw_sample, read_range
-from .tables import is_table, read_table_points
+from .tables import Points, is_table, read_table_points
 from .wording import build_wording
 
 __all__ = ["DESIGNS", "build_plan"]
@@ -312,7 +312,8 @@ def _list_points(
     model_class = add_open_parameters(
         load_model(model), [*space.common_factors, *space.reach.factors, *inner]
     )
-    outer_control = [factor for factor in space.control if factor not in inner]
+    table = read_table_points(design, model_class.Scenario.model_fields) if method == "table" else Points()
+    outer_control = [factor for factor in space.control if factor not in inner and factor not in table]
     factors = add_control_defaults(model_class, space.common_factors, outer_control)
 
     if method == "grid":
@@ -320,7 +321,6 @@ def _list_points(
         levels = expand_nested_factors(model_class, outer, space.nested, space.reach)
         return paired(levels, where=space.where, control=parse_control(space.control, outer))
     if method == "table":
-        table = read_table_points(design, model_class.Scenario.model_fields)
         listed = paired(_add_constant_factors(table, factors), where=space.where, control=space.control)
         return replace(listed, sources=table.notes)
     if method == "paired":

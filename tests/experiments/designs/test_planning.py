@@ -325,3 +325,11 @@ def test_sample_says_which_controls_fit_a_parameter_of_the_conduct() -> None:
         planned_points("negotiation", factors, control={"conduct": "honest"}, **sample)
     assert len(planned_points("negotiation", factors, control={"conduct.share": 0}, **sample)) == 3
     assert len(planned_points("negotiation", factors, control={"traitors": 0}, **sample)) == 4
+
+
+def test_a_control_can_name_a_column_of_a_table() -> None:
+    table = pd.DataFrame({"network.n": [3, 5, 7], "discount": [0.5, 1.0, 0.9]})
+    design = build_plan("legislature", {}, 1, 0, (), design=table, control={"discount": 1.0}).design
+    points = [tuple(design.point(number).values()) for number in range(len(design))]
+    assert points == [(3, 0.5), (7, 0.9), (3, 1.0), (5, 1.0), (7, 1.0)]
+    assert design.find_control_points(range(5)).tolist() == [2, 4, 2, 3, 4]
