@@ -313,6 +313,9 @@ def _list_points(
         load_model(model), [*space.common_factors, *space.reach.factors, *inner]
     )
     table = read_table_points(design, model_class.Scenario.model_fields) if method == "table" else Points()
+    if table and has_traitor_share(model_class.Scenario):
+        baseline = adapt_baseline_to_traitor_factor(space.control, [*table, *space.factors])
+        space = replace(space, control=baseline)
     outer_control = [factor for factor in space.control if factor not in inner and factor not in table]
     factors = add_control_defaults(model_class, space.common_factors, outer_control)
 

@@ -333,3 +333,9 @@ def test_a_control_can_name_a_column_of_a_table() -> None:
     points = [tuple(design.point(number).values()) for number in range(len(design))]
     assert points == [(3, 0.5), (7, 0.9), (3, 1.0), (5, 1.0), (7, 1.0)]
     assert design.find_control_points(range(5)).tolist() == [2, 4, 2, 3, 4]
+
+
+def test_a_control_without_traitors_fits_a_table_of_shares() -> None:
+    table = pd.DataFrame({"traitor_share": [0.1, 0.2]})
+    design = build_plan("market", {}, 1, 0, (), design=table, control={"traitors": 0}).design
+    assert design.levels == {"traitor_share": (0.1, 0.2, 0)}
