@@ -214,9 +214,12 @@ class Acting(mesa.Agent):
         )
         strangers = set(nodes).difference(self.model.audience(self.node))
         if strangers:
+            stranger = strangers.pop()
+            if stranger in self.model.neighbours(self.node):
+                raise InputError(f"party {self.node} hears {stranger}, but this link is one-way; use say instead")
             relay = ", or use relay=True" if hasattr(self.model.scenario, "relay") else ""
             raise InputError(
-                f"party {self.node} has no link to {quote_value(strangers.pop())}; send to self.neighbours or to their "
+                f"party {self.node} has no link to {quote_value(stranger)}; send to self.neighbours or to their "
                 f"nodes{relay}"
             )
 
