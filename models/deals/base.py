@@ -89,9 +89,9 @@ class DealingScenario(PartyScenario):
                     f"traitors={self.traitors}, but placement={self.placement} has only {named} of the parties; check "
                     "the names, or use fewer traitors"
                 )
-        if self.traitors and isinstance(self.placement, RolePlacement):
-            _, roles = self._cast()
-            self.placement.draw_nodes(roles, self.traitors, np.random.default_rng(0))
+        if self.traitors and self.placement.needs_roles:
+            network, roles = self._cast()
+            self.placement.with_roles(roles).check_fit(network, self.traitors)
         return self
 
     def _named_placement(self) -> NamedPlacement | None:
@@ -116,7 +116,7 @@ class DealingScenario(PartyScenario):
     def check_parties_fit_network(self, network: Network) -> None:
         """Raise InputError unless the network has a node for each traitor, and the placement works on it."""
         check_enough_honest_parties(self.traitors, network.name, network.n, honest=0)
-        if self.traitors and not isinstance(self.placement, NamedPlacement | RolePlacement):
+        if self.traitors and not (isinstance(self.placement, NamedPlacement) or self.placement.needs_roles):
             self.placement.check_fit(network, self.traitors)
 
     def idle_settings(self) -> list[str]:
@@ -300,7 +300,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
         if isinstance(placement, RolePlacement):
             rng = self.seed.stream(Purpose.PLACEMENT)
             return placement.draw_nodes(self.node_roles, self.scenario.traitors, rng)
-        return self._choose_most_harmful_nodes(placement)
+        return self._choose_most_harmful_nodes(placement.with_roles(self.node_roles))
 
     def _choose_most_harmful_nodes(self, placement: Placement) -> NDArray[np.intp]:
         """Return the traitors' nodes among the candidates of a placement, which usually has only one."""

@@ -58,6 +58,15 @@ class Placement(Parameters, ABC):
         """Return this placement for a society whose nodes have these classes. Most placements ignore them."""
         return self
 
+    def with_roles(self, roles: Sequence[str]) -> "Placement":
+        """Return this placement for a run whose nodes have these roles, such as buyer. Most placements ignore them."""
+        return self
+
+    @property
+    def needs_roles(self) -> bool:
+        """Whether the placement can choose nodes only after `with_roles`."""
+        return False
+
     @property
     def spares_sender(self) -> bool:
         """Whether the sender of a broadcast must stay honest, even if a conduct corrupts parties during the run."""

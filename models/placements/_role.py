@@ -1,7 +1,7 @@
 """The base class of placements that choose among the parties with one role."""
 
 from collections.abc import Sequence
-from typing import ClassVar
+from typing import ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -30,6 +30,17 @@ class RolePlacement(Placement):
 
     role: ClassVar[str]
 
+    _roles: tuple[str, ...] = ()
+
+    def with_roles(self, roles: Sequence[str]) -> Self:
+        placement = self.model_copy()
+        placement._roles = tuple(roles)
+        return placement
+
+    @property
+    def needs_roles(self) -> bool:
+        return True
+
     def draw_nodes(self, roles: Sequence[str], traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return the traitors' nodes, ascending, given the role of each node. Raise InputError if too few have it."""
         nodes = np.flatnonzero([role == self.role for role in roles])
@@ -38,8 +49,8 @@ class RolePlacement(Placement):
         return np.sort(draw_from_group(self, nodes, traitors, rng))
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
-        """Raise InputError, because a network alone has no roles."""
-        raise InputError(self._describe_missing_role())
+        """Return one random placement. Raise InputError before `with_roles`, because a network alone has no roles."""
+        return self.draw_nodes(self._roles, traitors, rng)[None]
 
     def _describe_missing_role(self) -> str:
         return (

@@ -54,6 +54,13 @@ class Worst(Placement):
     def with_classes(self, classes: Sequence[type]) -> Self:
         return self.model_copy(update={"of": self.of.with_classes(classes)})
 
+    def with_roles(self, roles: Sequence[str]) -> Self:
+        return self.model_copy(update={"of": self.of.with_roles(roles)}) if self.needs_roles else self
+
+    @property
+    def needs_roles(self) -> bool:
+        return self.of.needs_roles
+
     @property
     def spares_sender(self) -> bool:
         return self.of.spares_sender

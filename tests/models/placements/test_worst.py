@@ -1,7 +1,9 @@
 """The worst of several draws: on a star nothing harms like the hub."""
 
 import numpy as np
-from accord.models import Averaging
+import pytest
+from accord.core.errors import InputError
+from accord.models import Averaging, Market
 from accord.models.networks.network import Network
 from accord.models.placements.worst import Worst
 from accord.models.seeds import Seed
@@ -26,3 +28,24 @@ def test_side_by_side_equals_alone() -> None:
     seeds = [Seed(1, replicate) for replicate in range(4)]
     alone = [Averaging(scenario, rng=seed).run().recorded() for seed in seeds]
     assert Averaging.run_many(scenario, seeds) == alone
+
+
+@pytest.mark.parametrize(("role", "nodes"), [("buyer", [0, 1, 2]), ("seller", [3, 4, 5])])
+def test_it_searches_one_side_of_a_market(role: str, nodes: list[int]) -> None:
+    settings = {
+        "valuation": "smith(buyers=3, sellers=3)",
+        "institution": "call-auction",
+        "trader": "truthful",
+    }
+    settings |= {"periods": 1, "rng": 1}
+    truthful = Market(**settings).run().gains()
+
+    def measure_loss(placement: str) -> float:
+        model = Market(**settings, traitors=1, conduct="breach", placement=placement).run()
+        assert model.traitors[0] in nodes
+        return float((truthful - model.gains())[model.honest].sum())
+
+    losses = [measure_loss(f"given(nodes=[{node}])") for node in nodes]
+    assert measure_loss(f"worst(of={role})") == max(losses) > min(losses)
+    with pytest.raises(InputError, match="has only 3"):
+        Market.Scenario(valuation=settings["valuation"], traitors=4, placement=f"worst(of={role})")
