@@ -216,7 +216,9 @@ class Acting(mesa.Agent):
         if strangers:
             stranger = strangers.pop()
             if stranger in self.model.neighbours(self.node):
-                raise InputError(f"party {self.node} hears {stranger}, but this link is one-way; use say instead")
+                raise InputError(
+                    f"party {self.node} hears {stranger}, but this link is one-way; use say instead"
+                )
             relay = ", or use relay=True" if hasattr(self.model.scenario, "relay") else ""
             raise InputError(
                 f"party {self.node} has no link to {quote_value(stranger)}; send to self.neighbours or to their "

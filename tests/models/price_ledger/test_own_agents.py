@@ -1,6 +1,7 @@
 """Users' servers, traitors and negotiators, and the end of their runs."""
 
 import accord
+import networkx as nx
 import pytest
 from accord.agents import Mechanism, NoEffectWarning, SettingWarning
 from accord.models import PriceLedger
@@ -248,3 +249,13 @@ def test_a_server_cannot_bypass_the_lies_unnoticed():
         run(mechanism=Spy)
     with pytest.warns(NoEffectWarning, match="no lie reached"):
         accord.sweep("price-ledger", {"mechanism": Guesser, "traitors": 3})
+
+
+def test_a_server_cannot_send_against_a_one_way_link():
+    class Replier(accord.Server):
+        def step(self):
+            self.send(self.neighbours, 1)
+
+    ring = nx.cycle_graph(4, create_using=nx.DiGraph)
+    with pytest.raises(accord.InputError, match="this link is one-way; use say"):
+        PriceLedger(network=ring, witnesses=[0], mechanism=Replier, rng=1).run()
