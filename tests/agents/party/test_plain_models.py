@@ -140,27 +140,19 @@ def test_an_observer_does_not_take_the_place_of_the_last_member(kind: Any) -> No
     assert [society.hear(observer, society.at[2], "price") for observer in observers] == [None] * 3
 
 
-@pytest.mark.parametrize("kind", [mesa.Agent, Negotiator])
 @pytest.mark.parametrize(
-    ("collect", "opinions"),
-    [
-        (lambda model: [agent.opinion for agent in model.at], [10, 11, 12]),
-        (lambda model: model.agents.get("opinion"), [10, 11, 12]),
-        (lambda model: tuple(agent.opinion for agent in model.at if not agent.is_traitor), (10, 11)),
-    ],
+    "collect",
+    [lambda model: [agent.opinion for agent in model.at], lambda model: model.agents.get("opinion")],
 )
-def test_a_property_can_collect_the_opinions_of_the_agents(kind: Any, collect: Any, opinions: Any) -> None:
+def test_a_property_that_collects_the_opinions_of_the_agents_needs_another_name(collect: Any) -> None:
     class Forum(Society):
         opinions = property(collect)
 
-    forum = Forum(kind, network="path(n=3)", conduct={2: Boaster}, rng=1)
-    for agent in forum.at:
-        agent.opinion = 10 + agent.node
-    assert forum.opinions == opinions
-    assert forum.hear(forum.at[1], forum.at[2], "opinion") == 22
+    with pytest.raises(InputError, match="give the property another name"):
+        Forum(Negotiator, network="path(n=3)", rng=1).at[0].opinion = 10
 
 
-def test_a_property_can_also_hold_the_opinions() -> None:
+def test_a_property_can_hold_the_opinions() -> None:
     stored = [0.2, 0.7]
 
     class Forum(mesa.Model):
