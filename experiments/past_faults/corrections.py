@@ -968,5 +968,12 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "if where names a network whose size the model chooses, rows no longer show the settings of other runs",
         lambda scenario: False,  # it concerns a design: see `has_mislabelled_runs`
     ),
+    "sealed-zip": Correction(
+        "market",
+        "in a call auction, a zip trader also learns from the first deal of a period",
+        wrong_economics.has_zip_in_call_auction,
+        fits_levels=partial(stored_parts.may_mention_strategy, word="zip"),
+        ignores_conduct=True,
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -20,7 +20,7 @@ from ...models.bargaining.procedures.sealed_offers import SealedOffers
 from ...models.bargaining.seating import Seating
 from ...models.market.institutions.call_auction import CallAuction
 from ...models.networks.attributes import numbers
-from ...models.networks.built import build_undirected_network
+from ...models.networks.built import build, build_undirected_network
 from ...models.networks.routes import is_complete
 from .affected_runs import list_tactics_named
 
@@ -33,6 +33,7 @@ __all__ = [
     "chooses_ring_member",
     "gossips_on_incomplete_network",
     "has_belief_traders",
+    "has_zip_in_call_auction",
     "imitates_several_rivals",
     "learns_beside_public_bans",
     "widened_price_range",
@@ -120,3 +121,13 @@ def gossips_on_incomplete_network(scenario: "MarketScenario") -> bool:
     if not isinstance(scenario.reputation, Accusers) or scenario.reputation.record:
         return False
     return not is_complete(build_undirected_network(scenario.topology, np.random.default_rng(0)))
+
+
+def has_zip_in_call_auction(scenario: "MarketScenario") -> bool:
+    """Return whether a ZIP trader can trade its only unit in a call auction, and bid again in a later period."""
+    if type(scenario.institution).trade is not CallAuction.trade or scenario.held_periods == 1:
+        return False
+    if not any(isinstance(strategy, Zip) for strategy in scenario.assigned_strategies):
+        return False
+    schedules = build(scenario.valuation, np.random.default_rng(0))
+    return any(len(units) == 1 for units in (*schedules.values, *schedules.costs))

@@ -66,6 +66,13 @@ UNAFFECTED |= {
     "record": ("market", GOSSIP | {"reputation": "accusers(q=1)"}),
 }
 
+SEALED = {"trader": "zip", "sellers": "shaded", "institution": "call-auction", "periods": 3}
+AFFECTED["sealed-zip"] = ("market", SEALED)
+UNAFFECTED |= {
+    "one-call": ("market", SEALED | {"periods": 1}),
+    "several-units": ("market", SEALED | {"valuation": "uniform(units=2)"}),
+}
+
 # endings
 DRIFT = {"rule": "trimmed-mean(f=1)", "network": "complete(n=10)", "traitors": 2, "conduct": "drift"}
 SNOWBALL = {"voters": 100, "traitors": 20, "beta": 3, "k": 5, "alpha": 4}
@@ -82,7 +89,7 @@ UNAFFECTED |= {
 @pytest.fixture(autouse=True)
 def released(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    for subject in ("conducts", "economics", "endings"):
+    for subject in ("conducts", "economics", "endings", "auctions"):
         with tarfile.open(Path(__file__).with_name(f"released_0120_{subject}.tar.xz")) as archive:
             for member in filter(tarfile.TarInfo.isfile, archive):
                 Path(member.name).parent.mkdir(exist_ok=True, parents=True)

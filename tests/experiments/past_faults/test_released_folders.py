@@ -362,6 +362,7 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
         "belief-traders",
         "banned-quotes",
         "self-bans",
+        "sealed-zip",
         "late-drift",
         "snowball-streaks",
     ):
