@@ -1,6 +1,5 @@
 """Supply and demand in a table, with one row for each unit. `file.py` describes the columns."""
 
-from array import array
 from collections.abc import Collection, Iterator
 from logging import getLogger
 from math import isfinite
@@ -161,11 +160,12 @@ def _units(table: Spreadsheet) -> Iterator[tuple[str, str, float]]:
 def _restore_decimal(number: float) -> float:
     """Return the short decimal that a number of single precision stands for, as in Stata; else the number itself.
 
-    Otherwise, a buyer with the value 2.3 could bid only 2.29.
+    Otherwise, a buyer with the value 2.3 could bid only 2.29. Single precision keeps at most seven digits.
 
-    >>> _restore_decimal(2.299999952316284), _restore_decimal(2.29999995), _restore_decimal(1 / 1024)
-    (2.3, 2.29999995, 0.0009765625)
+    >>> _restore_decimal(2.299999952316284), _restore_decimal(12345.669921875), _restore_decimal(2.29999995)
+    (2.3, 12345.67, 2.29999995)
     """
-    decimal = float(f"{number:.6g}")  # single precision keeps six digits
-    (single,) = array("f", [decimal])
-    return decimal if single == number and not number.is_integer() else number
+    if number.is_integer():
+        return number
+    decimal = float(np.format_float_scientific(np.float32(number), precision=6))
+    return decimal if float(np.float32(decimal)) == number else number
