@@ -34,6 +34,7 @@ def test_verify_lists_what_is_not_a_result(
     assert (link, last) == ("link        report.md", "verified    a")
 
 
+@pytest.mark.heavy
 def test_compare_is_like_diff(called: Callable[..., int], capsys: pytest.CaptureFixture[str]) -> None:
     for name, rule in (("a", "linear"), ("b", "w-msr")):
         called("sweep", "averaging", "network=petersen", "max_steps=5", f"rule={rule}", "--out", name)

@@ -302,6 +302,7 @@ def test_the_command_of_a_page_repeats_the_runs_of_a_society() -> None:
     assert Result.open("results/village").runs["honest_gain"].tolist() == pytest.approx(shown, rel=0.005)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("is_text", [False, True])
 def test_readers_replay_a_run_with_the_code_of_the_authors(
     is_text: bool, monkeypatch: pytest.MonkeyPatch

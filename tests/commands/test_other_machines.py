@@ -166,6 +166,7 @@ def test_converted_files_and_code_count_as_unchanged(
     assert verify("r") == verify("parts") == []
 
 
+@pytest.mark.heavy
 def test_converted_run_files_networks_and_copies_without_originals(cloned: Callable[..., None]) -> None:
     Path("net.csv").write_bytes(LINKS)
     checksum = sweep("averaging", SETTINGS).manifest["files"]["net.csv"]
@@ -204,6 +205,7 @@ def litter(folder: Path) -> None:
     (folder / ".git" / "hook").symlink_to("elsewhere")
 
 
+@pytest.mark.heavy
 def test_files_of_file_managers_disturb_nothing(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     Path("net.csv").write_bytes(LINKS)
     settings = {**SETTINGS, "network": ["net.csv", nx.path_graph(4)]}
@@ -232,6 +234,7 @@ def test_code_cannot_hide_behind_the_names_of_file_managers(tmp_path: Path) -> N
     assert besides_results(tmp_path) == {"._other.py": "code", ".DS_Store": "code"}
 
 
+@pytest.mark.heavy
 @skip_on_windows("the test creates files with names that Windows forbids")
 def test_names_in_a_bundle_are_legal_on_windows(caplog: pytest.LogCaptureFixture) -> None:
     names = ["why?.csv", "con.csv", "net.csv", "NET.csv"]

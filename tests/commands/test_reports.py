@@ -129,6 +129,7 @@ def test_opinions_under_a_trust_matrix_are_drawn(called: Called, capsys: pytest.
     assert Path("trust/figures/trajectories.png").exists()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_renamed_entry_writes_files_with_the_name_that_was_typed(called: Called) -> None:
     assert called("sweep", "generals", "protocol=ben-or", "--replicates", "2", "--out", "r") == 0
@@ -138,6 +139,7 @@ def test_a_renamed_entry_writes_files_with_the_name_that_was_typed(called: Calle
     assert "not drawn again: [rounds](figures/rounds.png)" in Path("r/report.md").read_text()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_figure_of_negotiations_does_not_hide_the_efficiency_of_a_market(called: Called) -> None:
     assert called("sweep", "market", "periods=1,2", "--out", "r") == 0
@@ -145,6 +147,7 @@ def test_a_figure_of_negotiations_does_not_hide_the_efficiency_of_a_market(calle
     assert "(figures/efficiency.png)" in Path("r/report.md").read_text()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_column_of_the_runs_can_be_the_measure(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     assert called("sweep", "averaging", "network=petersen", "traitors=0,1", "max_steps=3", "--out", "r") == 0

@@ -9,6 +9,7 @@ import pytest
 Called = Callable[..., int]
 
 
+@pytest.mark.heavy
 def test_the_offered_command_prints_the_table_of_its_python_call(
     called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:

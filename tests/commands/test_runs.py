@@ -262,6 +262,7 @@ def test_an_output_file_that_cannot_be_written_is_reported_before_the_search(
     assert not told.out
 
 
+@pytest.mark.heavy
 def test_a_chart_too_wide_for_the_terminal_is_left_to_a_file(
     called: Called, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -339,6 +340,7 @@ def test_runs_without_messages_have_a_verdict_only(
         assert len(told.err.splitlines()) == 1
 
 
+@pytest.mark.heavy
 def test_invalid_replays_are_reported_in_one_line(
     called: Called, runs: tuple[int, int], capsys: pytest.CaptureFixture[str]
 ) -> None:

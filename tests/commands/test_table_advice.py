@@ -41,6 +41,9 @@ def workbook(table: dict[str, Any]) -> None:
         pd.DataFrame(table).to_excel(writer, sheet_name="Data", index=False)
 
 
+@pytest.mark.heavy_except(
+    "averaging-settings0-network.connected=giant-nodes-3", "averaging-settings4-parties.missing=drop-nodes-2"
+)
 @pytest.mark.parametrize(
     ("model", "settings", "advice", "column", "expected"),
     [
@@ -91,6 +94,7 @@ def test_the_giant_component_in_sweeps_and_questions(network: Any) -> None:
     assert found.table["parameter"].tolist() == ["rule.mu"]
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_study_needs_quotes_around_a_dotted_name(called: Callable[..., int]) -> None:
     text = 'question = "?"\nmodel = "averaging"\n[factors]\nnetwork = "two.csv"\n'
@@ -167,6 +171,7 @@ def test_rounded_votes_fit_the_solver() -> None:
     load_model("legislature").Scenario(weights=[round(each / divisor) for each in weights])
 
 
+@pytest.mark.heavy
 def test_parameters_say_how_a_data_frame_of_links_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
     links = pd.DataFrame({"a": [*"xyz"], "b": [*"yzx"], "trust": [1, 2, 3], "age": [7, 8, 9]})
     reading = {

@@ -159,6 +159,7 @@ def test_buyers_and_sellers(model: str, given: dict[str, int], sides: tuple[int,
     assert (schedules.buyers, schedules.sellers) == sides
 
 
+@pytest.mark.heavy
 def test_sweeps_keep_all_levels() -> None:
     assert swept("averaging", liars=[0, 2])["traitors"].tolist() == [0, 2]
     assert swept("averaging", n=[5, 8])["nodes"].tolist() == [5, 8]
@@ -234,6 +235,7 @@ def test_a_factor_applies_to_the_levels_that_have_it() -> None:
     assert sweep("averaging", factors, where="rule == 'w-msr'").runs["rule.f"].tolist() == [1, 2]
 
 
+@pytest.mark.heavy
 def test_the_name_of_a_figure_or_a_factor_can_be_plotted() -> None:
     factors = {"network": "ring", "reputation": ["none", "accusers"], "conduct": "breach", "traitors": [0, 2]}
     result = sweep("market", factors)

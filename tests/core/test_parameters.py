@@ -93,6 +93,7 @@ def test_names_in_kebab_case() -> None:
     assert get_public_name(type("WMSRRule", (), {})) == "wmsr-rule"
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=400)
 @given(
     st.integers(),
@@ -138,6 +139,7 @@ def test_a_state_does_not_count_for_equality() -> None:
 PIECES = [*"()[]{},=:+'\" \n", "ring", "n", "1e999", "-1", "None", "\x1b[1m", "x" * 5_000, "[" * 500]
 
 
+@pytest.mark.heavy
 @settings(derandomize=True, deadline=None, max_examples=300)
 @given(st.lists(st.sampled_from(PIECES)).map("".join))
 def test_any_text_is_read_or_refused(text: str) -> None:

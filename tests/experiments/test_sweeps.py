@@ -128,6 +128,7 @@ def test_pairs_run_side_by_side(walk: Any) -> None:
     assert list(zip(runs["drift"], runs["steps"], strict=True)) == [(0, 2), (1, 5)]
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_points_that_are_left_out_have_no_runs(walk: Any, tmp_path: Path) -> None:
@@ -169,6 +170,7 @@ def assert_steps_equal(one: Result, two: Result) -> None:
     assert one.steps.equals(two.steps)
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
@@ -280,6 +282,7 @@ def test_invalid_settings_are_reported(walk: Any, settings: Any, complaint: str)
         sweep(walk, {}, **settings)
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_importing_experiments_loads_neither_mesa_nor_pandas() -> None:
     text = """

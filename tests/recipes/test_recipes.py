@@ -67,6 +67,12 @@ def test_list_and_show_find_it(file: Path, capsys: pytest.CaptureFixture[str]) -
         assert name in capsys.readouterr().out
 
 
+@pytest.mark.heavy_except(
+    "averaging-conduct-boasting-others4",
+    "averaging-rule-imitation-others3",
+    "generals-scheduler-latest-others10",
+    "negotiation-domain-house-others11",
+)
 @pytest.mark.parametrize(
     ("model", "factor", "level", "others"),
     [
@@ -98,6 +104,7 @@ def test_a_sweep_takes_it_as_a_level(model: str, factor: str, level: Any, others
     assert set(runs[factor]) == {level}
 
 
+@pytest.mark.heavy
 def test_a_study_writes_a_report_with_its_measure_and_figure(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

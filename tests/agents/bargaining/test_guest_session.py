@@ -180,6 +180,7 @@ def test_a_guest_learns_its_outside_option(sao: Any) -> None:
     assert 1 <= model.outcome()["deals"] <= 2
 
 
+@pytest.mark.heavy
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_guests_can_have_every_conduct(sao: Any) -> None:
     settings = {

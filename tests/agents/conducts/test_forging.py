@@ -52,6 +52,7 @@ def test_it_does_not_provoke_itself(chatter: Callable, transcript: Callable, let
     assert lines[len(FORGED) + 2 :] == ["0.5: letter(word(0, 0)) -> 1"] * 100
 
 
+@pytest.mark.heavy_except("1")
 @pytest.mark.slow
 @pytest.mark.parametrize("f", [1, 2, 3])
 def test_it_parts_the_camps_below_the_bound_of_phase_king_whenever_the_last_king_is_a_traitor(f: int) -> None:

@@ -455,6 +455,7 @@ def false_accepts(bits: int, depth: int, trials: int, every_level: bool) -> int:
     return accepted
 
 
+@pytest.mark.heavy_except("3-3-False")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("bits", "depth", "every_level"), [(3, 3, False), (5, 2, False), (3, 3, True), (5, 2, True), (4, 5, True)]

@@ -69,6 +69,7 @@ def said(model, factors, **options):
     return [str(warning.message) for warning in seen if "no lie reached" in str(warning.message)]
 
 
+@pytest.mark.heavy_except("averaging-factors0-False", "averaging-factors4-False", "generals-factors13-False")
 @pytest.mark.parametrize(
     ("model", "factors", "warns"),
     [

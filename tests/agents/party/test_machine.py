@@ -72,6 +72,9 @@ class Voter(accord.General):
 CONDUCTS = [each for each in Generals.Scenario.choices("conduct") if each not in ("stale", "language-model")]
 
 
+@pytest.mark.heavy_except(
+    "constant-adaptive", "constant-forging", "loss(p=0.2)-adaptive", "loss(p=0.2)-forging"
+)
 @pytest.mark.parametrize("conduct", [*CONDUCTS, "crash(at=0, reach=0.5)", "equivocating + selective"])
 @pytest.mark.parametrize("channel", ["constant", "loss(p=0.2)"])
 def test_a_voting_agent_equals_the_machine(conduct, channel):

@@ -155,6 +155,7 @@ def test_what_would_not_act_is_refused(kind, given, message):
         kind(**given)
 
 
+@pytest.mark.heavy_except("biased-averaging", "exchange", "negotiation", "settlement")
 @pytest.mark.parametrize("name", sorted({*models} - {"averaging", "generals"}))
 def test_no_other_model_ignores_a_class(name):
     refused = {"rule": Haggler, "protocol": Voter}

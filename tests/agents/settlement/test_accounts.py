@@ -90,6 +90,7 @@ ROWS = st.lists(
 )
 
 
+@pytest.mark.heavy
 @settings(deadline=None)
 @given(
     ROWS,

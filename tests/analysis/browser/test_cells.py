@@ -109,6 +109,7 @@ def test_the_map_of_quotas_is_that_of_the_figure_and_the_report() -> None:
     assert np.concatenate(marks).tolist() == pytest.approx(values)
 
 
+@pytest.mark.heavy
 def test_a_cell_shows_the_most_harmful_settings_like_the_figure_and_the_report() -> None:
     attacks = {"placement": ["last", "first"], "conduct": ["corrupting", "silent"]}
     below = {"network.n": [3, 4], "network": "complete", "f": 1, "allow_below_bound": True}
@@ -177,6 +178,7 @@ def labels(shown: Cells) -> list[str]:
     return [each["label"]["formatter"] for each in shown.option["series"][0]["data"]]
 
 
+@pytest.mark.heavy
 def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     # with 30 liars, no voter decides
     found = sweep("sampling", {"voters": 100, "traitors": [0, 30], "max_steps": 60}, replicates=2)

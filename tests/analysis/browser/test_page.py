@@ -40,6 +40,11 @@ def test_an_address_opens_a_scene_or_a_run(search: str, expected: tuple[Address,
     assert opened(search) == expected
 
 
+@pytest.mark.heavy_except(
+    "model=%00-unknown model",
+    "model=averaging&network=ring(n=-network",
+    "model=averaging&seed=x-seed='x' must be a whole number",
+)
 @pytest.mark.parametrize(
     ("query", "told"),
     [
@@ -98,6 +103,7 @@ def failing_scene(monkeypatch):
     return scene
 
 
+@pytest.mark.heavy
 def test_the_home_page_shows_an_error_in_place_of_one_picture(rendered, failing_scene):
     widgets = rendered(At("/"))()
     texts = [str(getattr(widget, "unsafe_innerHTML", "")) for widget in widgets]

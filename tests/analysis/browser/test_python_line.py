@@ -39,6 +39,9 @@ def check_line(playback: Playback) -> None:
     assert names["model"].recorded().run == pytest.approx(playback.model.recorded().run, nan_ok=True)
 
 
+@pytest.mark.heavy_except(
+    "agree-and-drift", "last-proposer-takes-all", "polite-robots", "thieving-neighbours"
+)
 @pytest.mark.parametrize("name", scenes())
 def test_the_line_repeats_a_scene(name: str) -> None:
     check_line(play_scene(name))

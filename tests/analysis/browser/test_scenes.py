@@ -862,6 +862,9 @@ def differs(run: Run, scenario: Scenario, seed: int) -> bool:
     )
 
 
+@pytest.mark.heavy_except(
+    "agree-and-drift", "last-proposer-takes-all", "polite-robots", "thieving-neighbours"
+)
 @pytest.mark.filterwarnings(
     "ignore::accord.core.errors.SettingWarning", "ignore::accord.core.errors.NoEffectWarning"
 )

@@ -27,6 +27,7 @@ def playback() -> Playback:
     return Playback(models["averaging"], Address("averaging", SETTINGS, seed=3))
 
 
+@pytest.mark.heavy
 def test_the_command_has_the_same_runs(playback: Playback) -> None:
     sweep = SmallSweep(playback, {"traitors": "0..2", "rule": "linear,w-msr"}, 2)
     assert list(sweep.compute()) == list(range(1, 13))

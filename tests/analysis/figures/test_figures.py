@@ -201,6 +201,7 @@ def test_draws_many_runs_with_labels_and_a_legend(figure: Figure, own: Result, a
     assert pixels(again.get_figure()) == drawn  # the same runs give the same picture
 
 
+@pytest.mark.heavy_except("alternatives", "disagreement", "negotiation-welfare", "safety-liveness")
 def test_draws_one_run_with_its_own_columns_and_without_axes(figure: Figure, own: Result) -> None:
     from matplotlib import pyplot as plt
 
@@ -241,6 +242,7 @@ def test_draws_or_refuses_runs_of_other_models(
                 figure.page(other)
 
 
+@pytest.mark.heavy_except("alternatives", "disagreement", "negotiation-welfare", "safety-liveness")
 def test_names_the_column_that_is_missing(figure: Figure, own: Result, ax: Axes) -> None:
     frame = frame_of(figure, own, 1)
     for column in figure.needs:

@@ -81,6 +81,7 @@ def test_given_axes_show_the_first_mechanism_and_name_it(ring: Result) -> None:
         assert ax.get_title(loc="left").startswith("Shown: mechanism = averaging (1 of 3 levels).")
 
 
+@pytest.mark.heavy_except("generals-factors1")
 @pytest.mark.parametrize(
     ("model", "factors"),
     [
@@ -133,6 +134,7 @@ def test_a_run_with_an_error_is_a_failure() -> None:
     assert read_texts(tolerance_map.page(result).axes[0]) == ["100", "0"]
 
 
+@pytest.mark.heavy
 def test_the_weak_spots_share_a_panel_that_shows_the_worst_of_them() -> None:
     """Two silent witnesses are all that there are, whereas `local` finds no room for two traitors."""
     settings = {

@@ -85,6 +85,7 @@ def test_a_search_cannot_break_what_is_proven() -> None:
     assert (set(answer.proven), answer.broken) == ({"validity", "agreement"}, ())
 
 
+@pytest.mark.heavy
 def test_small_values_can_be_the_aim_and_violated_guarantees_are_reported(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -140,6 +140,7 @@ def test_a_missing_package_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
         sensitivity("averaging", {"traitors": "0..1"}, "steps")
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 @pytest.mark.filterwarnings("ignore:the response is random")
 def test_the_response_can_be_a_value_at_a_step(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -9,6 +9,7 @@ pytestmark = pytest.mark.usefixtures("blank_figures")
 FACTORS = {"network": "complete", "network.n": [4, 5, 9]}
 
 
+@pytest.mark.heavy
 def test_a_random_response_needs_replicates(tmp_path):
     with pytest.warns(SettingWarning, match="replicates=10") as caught:
         found = sensitivity("averaging", FACTORS, "initial_mean", samples=8, out=tmp_path)

@@ -76,6 +76,7 @@ def test_real_numbers_and_a_second_factor_give_a_curve(tmp_path: Path) -> None:
     assert {each.name for each in (tmp_path / "figures").iterdir()} == {"threshold.png", "threshold.pdf"}
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_a_constant_response_is_reported_and_its_runs_are_kept(tmp_path: Path) -> None:
     with pytest.raises(InputError, match="stays above the target"):
@@ -142,6 +143,7 @@ def test_cut_runs_make_no_threshold(tmp_path: Path) -> None:
     assert threshold("averaging", "max_steps", **question, out=tmp_path).table.equals(found.table)
 
 
+@pytest.mark.heavy
 def test_a_response_that_no_run_decides_has_advice() -> None:
     with pytest.raises(
         InputError, match=r"no run decided 'agreement'.*greater max_steps.*agreement == 'held'"

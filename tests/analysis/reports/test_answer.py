@@ -104,6 +104,7 @@ def test_a_long_table_keeps_the_baseline_the_extreme_changes_and_all_levels() ->
     assert "Of 105 rows" in title
 
 
+@pytest.mark.heavy
 def test_undecided_runs_give_ranges_and_bounds() -> None:
     factors = {"network": ["ring(n=12)", "complete(n=12)"], "max_steps": [5, 6]}
     result = accord.sweep("averaging", factors, replicates=3, record=())
@@ -143,6 +144,7 @@ class Counting(mesa.Model):
         self.datacollector.collect(self)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_a_model_can_use_the_names_of_the_counts(tmp_path: Path) -> None:
     result = accord.sweep(Counting, {"runs": [1, 2], "max_steps": 2}, replicates=3)

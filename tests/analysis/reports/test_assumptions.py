@@ -89,6 +89,12 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
     assert omitted not in text
 
 
+@pytest.mark.heavy_except(
+    "averaging-factors0-rule.f follows traitors.",
+    "coalition-factors17-",
+    "generals-factors8-",
+    "registers-factors13-",
+)
 @pytest.mark.parametrize(
     ("model", "factors", "clause"),
     [

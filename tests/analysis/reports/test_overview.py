@@ -82,6 +82,7 @@ def test_inconclusive_runs_are_counted_beside_the_violations(tmp_path: Path) -> 
     assert "2 of 3 runs were inconclusive about `termination`" in report
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_dash_in_the_name_of_a_level_needs_no_note(tmp_path: Path) -> None:
     factors = {"network": {"Erdős–Rényi": "erdos-renyi(n=6, p=0.9)", "Ring": "ring(n=6)"}}

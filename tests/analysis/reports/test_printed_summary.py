@@ -114,6 +114,7 @@ def test_cautions_come_last_and_are_set_apart():
     assert cautions.startswith("Caution: ")
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_neutral_values_and_theory_are_left_to_reports(bluffs):
     assert "break_off" not in str(bluffs.summary())
@@ -150,6 +151,7 @@ def test_the_label_of_lies_says_that_it_counts_only_deals():
     assert find_result_title("lies", [*totals, "lies_of_deals"]) == "Lies"  # the user's own reporter
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_the_assumptions_end_with_the_call_that_tests_them(bluffs):
     calls = 'result.robustness("realised_efficiency") and result.robustness("honest_change")'

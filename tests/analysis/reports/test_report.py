@@ -268,6 +268,7 @@ def test_a_report_of_some_levels_says_so(result: Result, tmp_path: Path) -> None
     assert "w-msr" not in (tmp_path / "part" / "tables" / "tolerance.csv").read_text(encoding="utf-8")
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_no_table_is_repeated_and_no_section_is_empty(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": "petersen", "traitors": [1, 2], "max_steps": 5}, replicates=2)

@@ -8,6 +8,7 @@ from accord.models.catalogue import models
 from matplotlib.colors import to_rgba
 
 
+@pytest.mark.heavy_except("averaging", "dispatch", "matching", "servers")
 @pytest.mark.parametrize("name", models)
 def test_every_model_has_a_picture_before_and_during_its_run(name: str) -> None:
     model = models[name](rng=1)

@@ -11,6 +11,12 @@ AUCTION = {"institution": "second-price", "valuation": "private-values", "period
 PIE = {"domain": "pie(discount=0.9)", "tactic": "equilibrium", "deadline": 5, "information": "complete"}
 
 
+@pytest.mark.heavy_except(
+    "averaging-factors0-steps-tolerated",
+    "chain-factors13-stale-stale",
+    "ledgers-factors8-safe-throughput",
+    "negotiation-factors5-first_party_gain-total_gain",
+)
 @pytest.mark.parametrize(
     ("model", "factors", "lead", "first_column"),
     [

@@ -95,6 +95,7 @@ def test_against_no_traitors_the_changes_appear_as_themselves(star):
     assert "Traitor change" in star.latex(against=NO_TRAITORS)
 
 
+@pytest.mark.heavy
 def test_the_gains_stay_in_other_comparisons_and_without_traitors(star):
     assert "honest_gain" in read_titles(star.summary(against={"deadline": 100}))
     assert "Honest gain" in star.latex(against={"deadline": 100})

@@ -81,6 +81,7 @@ def test_a_sample_that_does_not_show_how_much_values_vary_has_no_interval(sample
     assert np.isnan(mean_interval(sample)).all()
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_intervals_cover_the_true_value_in_small_samples() -> None:
     # the standard error of each coverage is at most 0.005

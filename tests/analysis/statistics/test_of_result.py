@@ -46,6 +46,7 @@ def test_differences_are_paired(result: Any) -> None:
     assert table.iloc[1][["surplus_low", "surplus_high"]].tolist() == pytest.approx([*expected])
 
 
+@pytest.mark.heavy
 def test_a_baseline_that_ran_only_once_serves_all_conducts(result: Any) -> None:
     fewer = accord.sweep(
         "market", FACTORS, where="traitors > 0 or conduct == 'breach'", replicates=8, record=()

@@ -25,6 +25,7 @@ def result() -> Result:
     return accord.sweep("averaging", factors, replicates=6, progress=False)
 
 
+@pytest.mark.heavy
 def test_means_and_intervals_are_those_of_accord(result: Result) -> None:
     only = result.select(network="petersen", rule="w-msr")
     ax = draw(only, "steps", x="traitors").ax
@@ -48,6 +49,7 @@ def test_a_property_is_the_share_of_runs_in_which_it_held(result: Result) -> Non
         assert bar == pytest.approx([float(each) for each in share_interval(count, 6)])
 
 
+@pytest.mark.heavy
 def test_further_factors_have_colours_and_panels(result: Result) -> None:
     grid = draw(result)
     assert grid.axes.size == 2  # by network
@@ -100,10 +102,12 @@ def test_arguments_that_do_not_fit_are_refused(
         result.plot(*columns, **options)
 
 
+@pytest.mark.heavy
 def test_the_factor_of_the_colours_is_not_the_default_axis(result: Result) -> None:
     assert draw(result.select(network="petersen"), "steps", by="traitors").ax.get_xlabel() == "Rule"
 
 
+@pytest.mark.heavy
 def test_equal_replicates_have_no_interval_and_a_remark(result: Result) -> None:
     factors = {"network": "ring(n=3)", "initial": "given(values=[0, 1, 2])", "max_steps": [1, 99]}
     equal = accord.sweep("averaging", factors, replicates=3, progress=False)
@@ -169,6 +173,7 @@ def test_only_samples_are_scattered() -> None:
     assert "also differ in rule.mu" in _note(drawn)
 
 
+@pytest.mark.heavy
 def test_one_panel_is_drawn_on_given_axes(result: Result) -> None:
     ax = plt.subplots()[1]
     with pytest.raises(
@@ -195,6 +200,7 @@ def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[
         assert flaws(result.plot("steps", by="network", width=3.4).figure) == []
 
 
+@pytest.mark.heavy
 def test_a_list_of_results_and_their_paired_differences() -> None:
     factors = {"conduct": "breach", "traitors": [0, 2, 8], "periods": 1}
     result = accord.sweep("market", factors, replicates=3, record=())

@@ -43,6 +43,7 @@ def test_each_point_is_the_worst_row_of_the_summary(attacked, name, choose):
     assert len(worst.drop_duplicates(["conduct", "placement"])) > 1
 
 
+@pytest.mark.heavy
 def test_the_figure_names_the_worst_attack_and_seaborn_draws_its_runs(attacked):
     grid = attacked.plot(kind="line")
     assert "worst conduct and placement: the lowest" in grid.figure.get_suptitle()

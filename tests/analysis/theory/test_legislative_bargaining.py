@@ -71,6 +71,7 @@ def test_a_large_legislature() -> None:
     assert not shares[51:].any()
 
 
+@pytest.mark.heavy
 @given(quotas, discounts)
 @settings(deadline=None, max_examples=60)
 def test_by_lot_is_what_backward_induction_finds(sizes: tuple[int, int], discount: float) -> None:

@@ -50,6 +50,7 @@ def test_runs_with_the_same_seed_are_paired():
     assert table["total_high"].iloc[-1] == pytest.approx(3 * np.mean(DRAWS) + half_width)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
 def test_a_folder_grows_only_if_seeds_are_appended(tmp_path):
     sweep_savings(seed=SEEDS[:2], out=tmp_path)
@@ -68,6 +69,7 @@ def test_parts_can_be_merged_and_resumed(tmp_path):
     assert resume(tmp_path, model=Savings).runs["total"].tolist() == DRAWS
 
 
+@pytest.mark.heavy
 def test_all_ways_to_repeat_a_run_use_its_seed(tmp_path):
     result = sweep_savings(seed=SEEDS, shift=1, out=tmp_path / "runs")
     with ZipFile(bundle(result.folder)) as archive:

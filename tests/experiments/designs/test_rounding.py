@@ -67,6 +67,7 @@ def test_conditions_and_controls_use_the_rounded_values() -> None:
     assert found["tax"].iloc[-1] == 0
 
 
+@pytest.mark.heavy
 def test_a_folder_with_unrounded_points_still_grows(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def sample(folder: str, points: int) -> pd.DataFrame:
         factors = {**CALL, "ceiling": "1..3"}
@@ -84,6 +85,7 @@ def test_a_folder_with_unrounded_points_still_grows(tmp_path: Path, monkeypatch:
     assert old["surplus"].tolist() == new["surplus"].tolist()
 
 
+@pytest.mark.heavy
 def test_sensitivity_and_fit_round_too(tmp_path: Path) -> None:
     (setting,) = settings_of(Market, {"tax": "0..1"}, (), {})
     assert setting.design(Market, np.array([[0.123], [0.5]]), [{}]).levels["tax"] == (0.12, 0.5)

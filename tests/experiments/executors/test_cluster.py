@@ -105,6 +105,7 @@ def same(one: Result, other: Result) -> bool:
     return runs[0].equals(runs[1]) and one.steps.equals(other.steps)
 
 
+@pytest.mark.heavy
 def test_a_sweep_survives_a_worker_and_continues_after_the_scheduler(
     machines: Machines, walks: Any, tmp_path: Path
 ) -> None:
@@ -161,6 +162,7 @@ def test_the_warning_about_differing_values_waits_for_no_run(
         sweep(names["Slow"], max_steps=1, replicates=1, cluster=machines.address)
 
 
+@pytest.mark.heavy
 def test_a_stopped_sweep_leaves_no_process(
     walks: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -241,6 +243,7 @@ main(sys.argv[1:])
 """
 
 
+@pytest.mark.heavy
 def test_a_scheduler_without_accord_is_reported(walks: Any, tmp_path: Path) -> None:
     local = "--host 127.0.0.1 --port 0 --dashboard-address 127.0.0.1:0 --no-dashboard --scheduler-file"
     file = tmp_path / "scheduler.json"

@@ -23,6 +23,7 @@ from ...systems import skip_on_windows
 from ...waiting import PATIENCE, with_enough_time
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
 def test_a_failing_run_does_not_affect_others(walks: Any) -> None:
     # a failing run first stops its whole block; the repetition with single runs then isolates it
@@ -51,6 +52,7 @@ def test_a_failing_run_does_not_affect_others(walks: Any) -> None:
     with_enough_time(check)
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("copied_workers")
 @skip_on_windows("Windows has no SIGKILL")
 def test_a_run_whose_worker_is_killed_is_repeated_once(walk: Any, tmp_path: Path) -> None:

@@ -50,6 +50,7 @@ def test_a_line_appears_each_minute_although_no_run_finishes(
     assert ("6/4000" in capfd.readouterr().err) == bool(shown)
 
 
+@pytest.mark.heavy
 def test_all_rounds_of_a_sweep_have_one_clock(walk: Any, capfd: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     clocks = []
 

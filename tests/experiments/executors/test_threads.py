@@ -63,6 +63,7 @@ def test_ctrl_c_does_not_wait_for_open_requests() -> None:
     answered.set()
 
 
+@pytest.mark.heavy
 def test_a_sweep_asks_in_threads_and_has_the_results_of_one_thread(monkeypatch: pytest.MonkeyPatch) -> None:
     met = Event()
 

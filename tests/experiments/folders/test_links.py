@@ -82,6 +82,7 @@ def test_the_folder_itself_can_be_a_link(folder: Path) -> None:
     assert bundle(link, folder.with_name("link.zip")).exists()
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_links_in_other_folders_are_the_users_business(folder: Path, tmp_path: Path) -> None:
     paper = tmp_path / "paper"

@@ -242,6 +242,7 @@ def test_a_manifest_changed_by_hand_is_reported(folder: Path, change: dict[str, 
         read_manifest_and_layout(folder)
 
 
+@pytest.mark.heavy
 def test_a_lost_or_damaged_manifest_is_restored_from_its_copy(
     walk: Any, folder: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

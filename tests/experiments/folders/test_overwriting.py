@@ -121,6 +121,7 @@ def test_a_dry_run_renames_nothing(capsys: pytest.CaptureFixture[str]) -> None:
     assert not renamed()
 
 
+@pytest.mark.heavy
 def test_recorded_answers_stay_and_no_request_is_wasted(caplog: pytest.LogCaptureFixture) -> None:
     def ask(model: str, deadline: int) -> Result:
         factors = {"tactic": f"language-model(model={model})", "deadline": deadline}
@@ -171,6 +172,7 @@ def test_a_folder_does_not_grow_before_it_is_refused() -> None:
     assert not verify(OLD)
 
 
+@pytest.mark.heavy_except("lost-options0")
 @pytest.mark.parametrize("options", [{}, {"design": "random", "points": 2, "tolerance": "0.1..0.2"}])
 @pytest.mark.parametrize("damage", ["newer", "unreadable", "lost"])
 def test_a_folder_without_a_usable_manifest_is_renamed(damage: str, options: dict[str, Any]) -> None:

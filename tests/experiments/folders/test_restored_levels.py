@@ -161,6 +161,7 @@ def test_an_interrupted_sweep_ends_like_an_uninterrupted_one(model, workers, mon
     pd.testing.assert_frame_equal(resumed.steps, whole.steps)
 
 
+@pytest.mark.heavy
 def test_all_readers_of_a_folder_get_the_typed_network():
     sweep("market", MARKET, replicates=2, seed=1, out="folder")
     result = Result.open("folder")

@@ -49,6 +49,7 @@ class Rare(mesa.Model):
         self.datacollector.collect(self)
 
 
+@pytest.mark.heavy
 def test_equal_numbers_have_no_interval_and_need_many_replicates(caplog: pytest.LogCaptureFixture) -> None:
     (row,) = estimates(sweep(Rare, {"max_steps": 1}, replicates=15, until={"thefts": 1})).itertuples()
     assert row.replicates == 60

@@ -68,6 +68,7 @@ def test_a_reopened_folder_says_it_once(walk: Any, tmp_path: Path, caplog: Any) 
     assert take_message(caplog).startswith("1 of 3 runs failed with trouble=raise;")
 
 
+@pytest.mark.heavy
 def test_a_continued_folder_counts_earlier_failures(walk: Any, tmp_path: Path, caplog: Any) -> None:
     factors = {"trouble": "raise", "unlucky": [1, 2]}
     accord.sweep(walk, factors, out=tmp_path).to_pandas()

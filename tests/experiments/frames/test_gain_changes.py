@@ -243,6 +243,7 @@ def test_robustness_gives_a_societys_baseline_the_other_conduct():
     assert table[["before", "after"]].to_numpy().tolist() == [[-3, -5]]
 
 
+@pytest.mark.heavy
 def test_a_reporter_keeps_the_name_of_a_change():
     runs = sweep(Shop, SHOP, traitors=[0, 1], reporter="honest_change").runs
     assert runs["honest_change"].tolist() == [77, 77]

@@ -18,6 +18,7 @@ def mark_intervals(result, name="false_share", **options):
     return (result.summary(name, **options)[f"{name}_high"] > 0).tolist()
 
 
+@pytest.mark.heavy_except("settings0-expected0")
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
@@ -57,6 +58,7 @@ def test_an_attack_keeps_its_intervals():
     assert found.table["mean_high"][0] > 0
 
 
+@pytest.mark.heavy
 def test_a_comparison_keeps_its_intervals():
     results = [
         accord.sweep(

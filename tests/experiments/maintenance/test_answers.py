@@ -82,6 +82,7 @@ def test_workers_record_the_answers_that_they_use(tmp_path: Path) -> None:
     assert_same(shared, resume(without_runs(shutil.copytree(shared.folder, tmp_path / "b"))))
 
 
+@pytest.mark.heavy
 def test_a_bundle_announces_its_prompts_and_repeats_elsewhere(
     first: Result, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -31,6 +31,7 @@ def aged(folder: Path) -> None:
     (folder / "manifest.json").write_text(json.dumps(manifest))
 
 
+@pytest.mark.heavy_except("averaging-factors2-")
 @pytest.mark.parametrize(
     ("model", "factors", "told"),
     [

@@ -95,6 +95,7 @@ def test_another_user_can_continue_without_the_files_of_the_author(
     assert resume(folder).runs["value"].equals(frame["value"])
 
 
+@pytest.mark.heavy
 def test_the_archive_has_the_model_and_no_paths_in_tracebacks(
     walks_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -93,6 +93,7 @@ _LONG_STUDIES = (
 )
 
 
+@pytest.mark.heavy_except("alternatives", "deterrence", "market-liars", "selfish-mining")
 @pytest.mark.parametrize(
     "name",
     [pytest.param(name, marks=pytest.mark.heavy) if name in _LONG_STUDIES else name for name in studies],

@@ -1,6 +1,7 @@
 """The study of bluffs: the game of two parties gives its curve."""
 
 import accord
+import pytest
 from accord.analysis.measures.incentives import incentives
 from accord.experiments.studies import studies
 
@@ -21,6 +22,7 @@ def test_the_game_of_two_parties():
         assert (own[1, True] - own[0, False], own[2, True] - own[1, False]) == game
 
 
+@pytest.mark.heavy
 def test_the_curve_on_a_ring_is_that_of_two_such_games():
     factors = {"conduct": "bluff(share=0.6)", "network": "ring(n=4)", "traitors": [*range(5)]}
     table = incentives.of(STUDY.but(factors=factors, replicates=20).run())

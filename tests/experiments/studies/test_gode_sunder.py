@@ -12,6 +12,7 @@ def test_its_design_is_complete() -> None:
     assert {"zero-intelligence", "zero-intelligence(constrained=false)"} < set(STUDY.factors["trader"])
 
 
+@pytest.mark.heavy
 def test_its_small_size_is_near_the_papers_numbers(small) -> None:
     # D. K. Gode, S. Sunder, Journal of Political Economy 101 (1993) 119-137, table 2; market 5 is reconstructed
     result = small("gode-sunder")

@@ -14,6 +14,7 @@ def test_its_design_is_complete() -> None:
     assert (min(STUDY.factors["traitors"]), max(STUDY.factors["traitors"])) == (1, 6)  # of twelve traders
 
 
+@pytest.mark.heavy
 def test_its_small_size_shows_the_effect_of_each_lie(small) -> None:
     result = small("market-liars")
     assert set(result.runs["status"]) == {"ok"}

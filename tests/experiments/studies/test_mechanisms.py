@@ -52,6 +52,7 @@ def test_the_page_has_the_errors(topology):
     assert rankings.format_errors(topology) in page.read_text(encoding="utf-8")
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys):
     show_report(write_report(small("mechanisms"), STUDY, tmp_path))
@@ -64,6 +65,7 @@ def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys
     assert max(map(len, table)) <= 100
 
 
+@pytest.mark.heavy
 def test_the_answer_quotes_random_traitors_and_lying_hubs_with_intervals():
     quoted = "network.str.contains('torus') == (placement == 'random')"
     result = STUDY.at_small_size().but(factors={"traitors": 6}, where=quoted, replicates=8).run()

@@ -1,5 +1,6 @@
 """The study of replication: the counted cost of a command equals the formula."""
 
+import pytest
 from accord.agents.messages.protocols import Problem, protocols
 from accord.analysis.measures.command_cost import command_cost
 from accord.analysis.theory.message_cost import messages
@@ -26,6 +27,7 @@ def test_its_small_size_matches_the_formulas(small) -> None:
     assert len(table) == 9
 
 
+@pytest.mark.heavy
 def test_hotstuff_is_cheaper_from_a_known_number_of_servers() -> None:
     pbft, hotstuff = ([messages(name, n, 1) for n in range(4, 9)] for name in ("pbft", "hotstuff"))
     assert [a > b for a, b in zip(pbft, hotstuff, strict=True)] == [False, True, True, True, True]

@@ -1,5 +1,6 @@
 """The study of sparse networks: its design, and the connectivity bound at its small size."""
 
+import pytest
 from accord.agents.messages.protocols import protocols
 from accord.experiments.studies import studies
 from accord.models.networks.routes import connectivity
@@ -17,6 +18,7 @@ def test_its_protocols_tolerate_the_traitors_on_a_complete_network() -> None:
     assert all(protocols.choose(text).least(max(factors["traitors"])) <= 12 for text in factors["protocol"])
 
 
+@pytest.mark.heavy
 def test_its_small_size_finds_the_bound(small) -> None:
     runs = small("sparse").runs
     assert set(runs["status"]) == {"ok"}

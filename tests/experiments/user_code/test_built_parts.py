@@ -89,6 +89,7 @@ USES = {
 }
 
 
+@pytest.mark.heavy_except("{'network': 'chords.py:Chords'}")
 @pytest.mark.parametrize(
     "factors",
     [

@@ -69,6 +69,7 @@ def list_doubts():
     return [caution for caution in Result.open("out").cautions if caution.kind == "differing-repeat"]
 
 
+@pytest.mark.heavy_except("0.125-1-repeated0")
 @pytest.mark.parametrize(
     ("seconds", "replicates", "repeated"),
     [

@@ -92,6 +92,7 @@ CHANGED_BY_RUNS = {
 }
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("name", CHANGED_BY_RUNS)
 def test_a_repeat_notices_an_edit_of_a_value_that_runs_change(script: Script, name: str, caplog: Any) -> None:
     swept(script(*CHANGED_BY_RUNS[name]))
@@ -251,6 +252,7 @@ def test_a_file_in_a_parameter_counts(script: Script, is_factor: bool) -> None:
         played(tactic, **more)
 
 
+@pytest.mark.heavy
 def test_a_changed_file_that_the_code_names_is_refused_only_if_it_matters(script: Script) -> None:
     module = script("FILES = {'w': 'w.txt'}", "self.opinion = min(np.loadtxt(FILES['w']).item(), 1)")
     Path("w.txt").write_text("1")

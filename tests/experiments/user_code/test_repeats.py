@@ -181,6 +181,7 @@ def test_a_repeat_asks_no_server(
     assert "a repeated run asks no server" in caplog.text
 
 
+@pytest.mark.heavy
 def test_a_result_keeps_its_data_until_another_sweep_replaces_it(notebook: Notebook) -> None:
     module = notebook("log.append(self.rent)", "self.size > 2 and log.append(self.rent)")
     first, second = (sweep(module.Town, size=[1, 2], max_steps=1, replicates=1, out="out") for _ in range(2))

@@ -74,6 +74,7 @@ def sweep_shop(notebook: Any, replicates: int, **options: Any) -> None:
     assert result.counts == {"ok": replicates}
 
 
+@pytest.mark.heavy_except("bar")
 @pytest.mark.parametrize("kind", LASTING)
 def test_lasting_changes_are_not_repeated(notebook: Any, kind: str, caplog: Any) -> None:
     exec(CELL.format(*LASTING[kind]), vars(notebook))

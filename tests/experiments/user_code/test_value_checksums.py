@@ -90,6 +90,7 @@ def test_the_rest_of_an_object_with_a_lock_counts() -> None:
     assert first.endswith(INCOMPLETE)
 
 
+@pytest.mark.heavy
 def test_the_order_of_sets_does_not_count() -> None:
     code = (
         "from accord.experiments.user_code.value_checksums import compute_value_checksum\n"

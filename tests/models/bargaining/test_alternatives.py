@@ -117,6 +117,7 @@ def test_the_hub_of_a_star_gains_from_its_alternatives():
     assert run(capacity=[3] + [1] * 8).outcome()["deals"] == 3
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_each_leaf_wins_equally_often():
     given = {"network": "star(n=4)", "deadline": 8}

@@ -131,6 +131,12 @@ def test_a_liar_may_harm_itself_and_an_honest_party_never() -> None:
     assert model.tables[0].bargain.disagreement[0] == pytest.approx(0.5)
 
 
+@pytest.mark.heavy_except(
+    "{'network': 'ring(n=5)', 'traitors': 2}-bluff",
+    "{'procedure': 'monotonic-concession'}-extreme",
+    "{'procedure': 'sealed-offers', 'domain': 'trade'}-silent",
+    "{'tactic': 'micro', 'rivals': 'tit-for-tat'}-misreport",
+)
 @pytest.mark.parametrize("conduct", [name for name, kind in conducts.items() if kind.works_on("deals")])
 @pytest.mark.parametrize(
     "play",

@@ -118,6 +118,10 @@ def test_a_conduct_changes_the_offers_of_a_tactic_without_bid() -> None:
     assert Negotiation(**PIE, **lying, tactic=Responder()).run().deals[0].ending == "left"
 
 
+@pytest.mark.heavy_except(
+    "{'domain': 'pie(steps=10)', 'deadline': 12}-[0]",
+    "{'domain': 'pie(steps=10)', 'deadline': 12}-[1, 2, 3, 4]",
+)
 @pytest.mark.parametrize("seeds", [[0], pytest.param([1, 2, 3, 4], marks=pytest.mark.slow)], ids=str)
 @pytest.mark.parametrize("settings", SETTINGS, ids=str)
 @pytest.mark.slow

@@ -71,6 +71,12 @@ def test_friends_of_the_busiest_count_for_more_under_uniform_weights() -> None:
     assert model.verdict.average == "inconclusive"
 
 
+@pytest.mark.heavy_except(
+    "0-circulant(n=8, offsets=[1, 2, 3])",
+    "1-circulant(n=8, offsets=[1, 2])",
+    "2-complete(n=4)",
+    "3-complete(n=5)",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "network",

@@ -143,6 +143,7 @@ def test_the_honest_find_the_least_cost(rows: list[tuple[float, ...]], level: fl
     assert model.gains() == pytest.approx(model.dues(), abs=1e-2)
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=40)
 @given(
     st.sampled_from([name for name in conducts if conducts[name].works_on("deals")]),

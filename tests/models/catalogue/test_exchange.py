@@ -127,6 +127,12 @@ def singly(first: NDArray[Any], second: NDArray[Any], n: int) -> Iterator[NDArra
     yield from (np.array([each]) for each in range(len(first)))
 
 
+@pytest.mark.heavy_except(
+    "complete(n=40)-breach(p=0.5)-barter(a=0.5, spread=0.3)",
+    "complete(n=40)-misreport-coin",
+    "karate-breach(p=0.5)-barter(a=0.5, spread=0.3)",
+    "karate-misreport-coin",
+)
 @pytest.mark.parametrize("rule", [PRICED, "coin", "split"])
 @pytest.mark.parametrize("conduct", ["misreport", "breach(p=0.5)", "random", "equivocating", "ring + silent"])
 @pytest.mark.parametrize("network", ["complete(n=40)", "karate"])
@@ -374,6 +380,7 @@ def test_a_liar_is_caught_by_the_honest_only() -> None:
         assert set(model.caught) == {1}  # the first meets nobody but the second
 
 
+@pytest.mark.heavy
 def test_placements_that_try_several_take_the_one_that_costs_the_honest_most() -> None:
     model = run(
         exchange=PRICED, network="complete(n=6)", traitors=1, conduct="silent", placement="worst(draws=6)"

@@ -244,6 +244,7 @@ def test_runs_that_are_bound_to_be_the_same_are_made_once(
 LIES = [name for name in conducts if conducts[name].works_on("messages")]
 
 
+@pytest.mark.heavy_except("bracha-adaptive", "bracha-honest", "phase-king-adaptive", "phase-king-honest")
 @pytest.mark.slow
 @pytest.mark.parametrize("conduct", LIES)
 @pytest.mark.parametrize("protocol", ["bracha", "phase-king"])

@@ -52,6 +52,7 @@ def test_waits_that_have_not_ended_count() -> None:
     assert model.outcome()["mean_wait"] > 45  # 64 if all had ended; without the others, it was about 41
 
 
+@pytest.mark.heavy
 def test_the_traffic_of_waiting_threads_depends_on_the_lock() -> None:
     def traffic(lock: str, hold: int) -> float:
         row = Locks(lock=lock, threads=16, hold=hold, max_steps=2000, rng=1).run().outcome()

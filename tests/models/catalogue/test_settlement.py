@@ -114,6 +114,7 @@ def honest_gains(conduct: str) -> float:
     return sum(model.gains()[model.honest].sum() for model in models)
 
 
+@pytest.mark.heavy_except("drift(rate=0.1)")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "conduct",

@@ -119,6 +119,7 @@ def test_drafts(draft: str, drafts: tuple[int, int]) -> None:
 # Safety and liveness
 
 
+@pytest.mark.heavy_except("adaptive-bracha", "crash-ratification", "honest-ratification", "selective-bracha")
 @pytest.mark.parametrize("protocol", VOTED)
 @pytest.mark.parametrize("conduct", ACTING)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
@@ -256,6 +257,7 @@ def test_whatever_happens_safety_holds(data: st.DataObject) -> None:
 # Replay
 
 
+@pytest.mark.heavy
 def test_it_is_made_again_and_shrunk() -> None:
     model = split("colluding", 7, 2, 4)
     again = Schedule.of(model).replay(model)

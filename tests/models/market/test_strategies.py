@@ -68,6 +68,7 @@ def test_a_mix_of_one_strategy_trades_as_this_strategy() -> None:
     assert mixed.deals == pure.deals
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_convergence_depends_on_the_shares() -> None:
     # Posada and López-Paredes, "How to choose the bidding strategy in continuous double auctions", Journal of
@@ -79,6 +80,7 @@ def test_convergence_depends_on_the_shares() -> None:
     assert alpha(0) > alpha(0.5) > alpha(1)
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_learning_traders_get_more_of_their_dues_than_random_ones() -> None:
     settings = {"valuation": "gode-sunder(market=1)", "mix": {"zip": 0.5}, "tick": 1}

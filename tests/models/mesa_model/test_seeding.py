@@ -74,6 +74,7 @@ def sweep_draws(replicates=3, workers=1, out=None, **factors):
     ).runs
 
 
+@pytest.mark.heavy_except("again", "new-rng")
 @pytest.mark.parametrize(
     "way",
     ["nothing", "seed", "scenario", "empty-scenario", "again", "again-without", "new-random", "new-rng"],
@@ -117,6 +118,7 @@ def test_a_fixed_seed_without_an_integer_has_a_checksum(way):
         assert (sweep_draws(way=way, fixed=42)["model_seed"] < 0).all()
 
 
+@pytest.mark.heavy_except("fixed-1")
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("factor", ["fixed", "model_seed"])
 @pytest.mark.usefixtures("copied_workers")

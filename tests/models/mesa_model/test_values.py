@@ -167,6 +167,7 @@ def test_runs_with_different_values_share_a_column(
         assert known(joined([tables["steps"]])["value"].to_pylist()[1::2]) == expected
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_lists_are_compared_and_have_no_mean(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     one, other = (sweep(Shop, {"kind": "gaps", "max_steps": steps}, replicates=2) for steps in (1, 2))

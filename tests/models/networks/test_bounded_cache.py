@@ -66,6 +66,7 @@ def test_a_sweep_of_450_domains_draws_each_once(monkeypatch):
     assert len(states) == len(set(states)) >= 450
 
 
+@pytest.mark.heavy
 def test_the_capacity_changes_no_result(monkeypatch):
     tables = []
     for capacity in (0, 1_000_000, 100_000_000):

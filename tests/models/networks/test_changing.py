@@ -16,6 +16,12 @@ NETWORKS = [
 ]
 
 
+@pytest.mark.heavy_except(
+    "deffuant-2-adaptive(of=karate)",
+    "linear-0-delayed(of=karate)",
+    "momentum-0-failing(of=karate, p=0.3)",
+    "push-sum-2-switching(of=karate, parts=3)",
+)
 @pytest.mark.parametrize("network", NETWORKS)
 @pytest.mark.parametrize(
     ("rule", "traitors"), [("linear", 0), ("w-msr", 2), ("momentum", 0), ("deffuant", 2), ("push-sum", 2)]

@@ -67,6 +67,9 @@ def looped(start: Setting, rule: Rule, conduct: str, steps: int) -> np.ndarray:
     return x
 
 
+@pytest.mark.heavy_except(
+    "colluding-friedkin-johnsen", "drift-median", "honest-friedkin-johnsen", "random-median"
+)
 @pytest.mark.parametrize("rule", [rule for rule in RULES if rule.contact is Contact.ALL], ids=str)
 @pytest.mark.parametrize("conduct", [name for name in conducts if conducts[name].works_on("opinions")])
 def test_arrays_do_what_a_loop_over_parties_does(rule: Rule, conduct: str) -> None:
@@ -98,6 +101,12 @@ def final(run: int, shared: bool, rule: Rule, conduct: str) -> np.ndarray:
     return finals([member(run, shared)], rule, conduct)[0]
 
 
+@pytest.mark.heavy_except(
+    "networks of their own-colluding-broadcast-gossip",
+    "networks of their own-random-min",
+    "one network-colluding-broadcast-gossip",
+    "one network-random-min",
+)
 @pytest.mark.parametrize("rule", RULES, ids=str)
 @pytest.mark.parametrize("conduct", ["random", "equivocating", "silent", "colluding", "stubborn(value=2)"])
 @pytest.mark.parametrize("shared", [True, False], ids=["one network", "networks of their own"])
@@ -108,6 +117,7 @@ def test_a_run_is_the_same_to_the_last_bit_in_any_company(rule: Rule, conduct: s
     assert all(np.array_equal(one, two) for one, two in zip(together, alone, strict=True))
 
 
+@pytest.mark.heavy
 def test_a_star_has_one_hub_and_its_sum_is_in_the_same_order_too() -> None:
     star = Network.from_edges(40, [0] * 39, range(1, 40))
     for rule in RULES:
@@ -176,6 +186,12 @@ def starts(shared: bool) -> list[Setting]:
     return [setting(KARATE if shared else random_network(run), run, run) for run in range(4)]
 
 
+@pytest.mark.heavy_except(
+    "compiled-networks of their own-colluding-hegselmann-krause",
+    "compiled-one network-colluding-min",
+    "numpy-networks of their own-colluding-majority",
+    "numpy-one network-colluding-median",
+)
 @pytest.mark.parametrize("rule", LEAPING, ids=str)
 @pytest.mark.parametrize(
     "conduct", ["silent", "stubborn(value=2)", "equivocating(reach=0.3)", "colluding", "drift(swing=0.2)"]

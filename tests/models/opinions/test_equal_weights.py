@@ -30,6 +30,7 @@ def same_with_and_without_list(kind: Any, monkeypatch: pytest.MonkeyPatch, **par
         np.testing.assert_equal(*found)
 
 
+@pytest.mark.heavy_except("broadcast-gossip-0", "hegselmann-krause-0", "min-0", "quantised-0")
 @pytest.mark.parametrize("traitors", [0, 2])
 @pytest.mark.parametrize("rule", Averaging.Scenario.choices("rule"))
 def test_all_rules(rule: str, traitors: int, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -58,6 +59,7 @@ def test_runs_come_to_rest_at_the_same_step(
     same_with_and_without_list(Averaging, monkeypatch, rule=rule, initial="bits")
 
 
+@pytest.mark.heavy_except("friedkin-johnsen")
 @pytest.mark.parametrize("rule", ["voter", "sznajd", "push-sum", "linear", "friedkin-johnsen"])
 def test_people_without_a_network_need_less_memory_than_their_links(rule: str) -> None:
     n = 3_000

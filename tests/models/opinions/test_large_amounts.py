@@ -8,6 +8,7 @@ BILLIONS = "uniform(high=1e9)"
 TRILLIONS = "uniform(low=1e12, high=1.000001e12)"
 
 
+@pytest.mark.heavy_except("Averaging-settings0")
 @pytest.mark.parametrize(
     ("model", "settings"),
     [

@@ -49,6 +49,12 @@ CONDUCTS = [
 ]
 
 
+@pytest.mark.heavy_except(
+    "complete(n=9)-colluding",
+    "delayed(of=petersen)-colluding",
+    "failing(of=petersen, p=0.2)-colluding",
+    "karate-colluding",
+)
 @pytest.mark.parametrize("conduct", CONDUCTS)
 @pytest.mark.parametrize(
     "network", ["karate", "complete(n=9)", "failing(of=petersen, p=0.2)", "delayed(of=petersen)"]

@@ -119,6 +119,7 @@ def test_arrays_and_agents_give_the_same_records(random):
     assert type(compare_paths(random.randrange(1000), record, **parameters).rounds) is ArrayRounds
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(random=st.randoms(use_true_random=True))

@@ -79,6 +79,12 @@ def read_shares(model):
     return [model.outcome()[f"{kind}_share"] for kind in ("true", "false", "missing")]
 
 
+@pytest.mark.heavy_except(
+    "Checker-merkle-faults0-crash(at=2)",
+    "Checker-merkle-faults1-honest",
+    "QuickSceptic-quorum-faults0-crash(at=2)",
+    "QuickSceptic-quorum-faults1-honest",
+)
 @pytest.mark.parametrize(
     "conduct", ["misreport", "equivocating", "random", "forging", "crash(at=2)", "honest"]
 )

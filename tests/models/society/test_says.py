@@ -159,6 +159,7 @@ def test_the_warning_names_the_setting_with_idle_traitors():
         accord.sweep(Poll, factors | varied, replicates=3)
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_attack_warns_if_no_conduct_can_act():
     pytest.importorskip("optuna")

@@ -90,6 +90,7 @@ def with_values(name: str, values: Any, **settings: Any) -> Society:
 # Known answers ------------------------------------------------------------------------------------
 
 
+@pytest.mark.heavy_except("highest-degree")
 @pytest.mark.parametrize("placement", ["random", "highest-degree", "worst(draws=3)"])
 @pytest.mark.slow
 def test_gains_and_traitors_are_those_of_a_negotiation(placement: str) -> None:

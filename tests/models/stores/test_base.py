@@ -178,6 +178,7 @@ def test_commands_are_due_at_a_given_rate_and_latency_counts_from_then() -> None
     assert (model.verdict.linearizability, model.verdict.durability) == ("held", "held")
 
 
+@pytest.mark.heavy
 def test_a_store_answers_the_offered_load_up_to_its_capacity() -> None:
     # each server handles two messages of each write, so the capacity is 1 / (2 * 0.2) = 2.5 commands per round
     load = {"clients": 4, "commands": 100, "keys": 20, "service": 0.2, "rng": 1}

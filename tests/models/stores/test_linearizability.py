@@ -295,6 +295,7 @@ def test_is_local(history: list[Operation]) -> None:  # Herlihy and Wing, theore
     assert (linearizable(history, initial=0).status is HELD) == has_order(history)
 
 
+@pytest.mark.heavy
 @given(st.lists(operations(), min_size=1, max_size=6, unique=True))
 @settings(deadline=None, max_examples=200)
 def test_a_window_cannot_be_explained_and_nothing_of_it_can_be_left_out(history: list[Operation]) -> None:

@@ -29,6 +29,7 @@ def is_near(sample: list[float], expected: float) -> bool:
     return bool(abs(np.mean(sample) - expected) < 3.3 * np.std(sample) / np.sqrt(len(sample)))
 
 
+@pytest.mark.heavy_except("all-pay")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "institution", ["first-price", "dutch", "second-price", "english", "all-pay", "uniform-price"]

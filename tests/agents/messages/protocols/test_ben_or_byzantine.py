@@ -33,6 +33,7 @@ def test_thresholds() -> None:
         assert not BenOrByzantine().thresholds(5 * f, f)[0] <= 3 * f
 
 
+@pytest.mark.heavy_except("constant-None-11-2", "constant-silent-11-2", "uniform(high=9)-equivocating-11-2")
 @pytest.mark.parametrize(("n", "f"), [(6, 1), (11, 2)])
 @pytest.mark.parametrize("conduct", ["equivocating", "silent", None])
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=9)"])

@@ -324,6 +324,7 @@ def test_two_traitors_are_too_many_for_six_and_not_for_seven() -> None:
     assert broken(7, "oral-messages", "last", retreat) == set()
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_two_traitors_need_reports_of_reports() -> None:
     lies = [Lying(seed=seed) for seed in range(60)]

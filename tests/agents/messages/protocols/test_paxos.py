@@ -145,6 +145,7 @@ _ODD = st.one_of(
 )
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 @given(
     st.lists(

@@ -71,6 +71,7 @@ def unheld(points: np.ndarray, place: np.ndarray) -> float:
     return float(np.linalg.norm(pull) - np.sum(distances == 0))
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=200)
 @given(lattice(2) | lattice(3), st.sampled_from([1.0, 0.1, 1e300, 1e-290]))
 def test_no_place_is_better_whatever_coincides(points: np.ndarray, scale: float) -> None:

@@ -22,6 +22,7 @@ def run(**settings: Any) -> Registers:
     return Registers(**{**given, **settings}).run()
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=40)
 @given(seed=st.integers(0, 10**6), repair=st.booleans(), conduct=st.sampled_from(LIES), f=st.integers(1, 2))
 def test_it_is_atomic_and_without_repair_regular_whatever_liars_say(

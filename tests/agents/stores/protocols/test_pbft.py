@@ -209,6 +209,12 @@ def test_two_bad_primaries_in_a_row() -> None:
     assert {state.view for state in simulation.states[2:7]} == {2}
 
 
+@pytest.mark.heavy_except(
+    "uniform(low=0, high=1)-earliest-colluding",
+    "uniform(low=0, high=1)-earliest-forging",
+    "uniform(low=0, high=2)-random-colluding",
+    "uniform(low=0, high=2)-random-forging",
+)
 @pytest.mark.parametrize("name", CONDUCTS)
 @pytest.mark.parametrize(
     ("channel", "scheduler"),

@@ -87,6 +87,7 @@ def test_nobody_at_all_is_asked_again(transcript: Any) -> None:
     """)
 
 
+@pytest.mark.heavy
 @settings(deadline=None, max_examples=40)
 @given(seed=st.integers(0, 10**6), repair=st.booleans(), n=st.integers(2, 5), at=st.floats(0, 12))
 def test_it_is_regular_and_with_repair_atomic_in_rounds(seed: int, repair: bool, n: int, at: float) -> None:

@@ -81,6 +81,7 @@ def test_a_cut_run_has_no_value_at_an_observed_step() -> None:
     )
 
 
+@pytest.mark.heavy
 def test_a_wave_with_the_checksum_of_another_version_is_not_repeated(line: Any, tmp_path: Path) -> None:
     data = pd.DataFrame({"y": [0.0]})
     older = (

@@ -50,6 +50,7 @@ def test_places_whose_runs_lack_the_statistic_are_unlikely() -> None:
     assert present - absent > 10
 
 
+@pytest.mark.heavy
 def test_a_long_series_needs_no_matrix_for_each_place() -> None:
     rng = np.random.default_rng(1)
     places, runs = rng.random((8, 1)), rng.standard_normal((8, 5, 60)).cumsum(axis=2)

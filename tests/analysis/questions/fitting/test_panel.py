@@ -103,6 +103,7 @@ def test_other_tables_and_models() -> None:
         read_panel(pd.DataFrame({"party": ["a"], "step": [1], "opinion": [1]}), Vectors, {})
 
 
+@pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_groups_have_their_own_predictions_and_the_answer_names_the_rival() -> None:
     rows = [("A", "a", 0), ("A", "b", 4), ("B", "a", 2), ("B", "b", 8), ("B", "c", 5)]

@@ -28,6 +28,7 @@ def solve_trade(names, penalty):
     return accord.incentives(Trade, settings, menu=menu, budget=0, replicates=2, checks=2)
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("names", [("supplier", "mill", "shop"), ("customer", "mill", "supplier")])
 def test_a_party_can_be_named_like_a_role(names):
     found = solve_trade(names, 3).equilibria

@@ -29,6 +29,7 @@ def used(found):
     return [[*each] for each in shares(found)]
 
 
+@pytest.mark.heavy
 def test_three_bluffs_in_one_game():
     found = accord.incentives("negotiation", PIE, menu=bluffs(0.4, 0.6, 0.75), **EXACT)
     honest, small, _, large = (("party", name) for name in bluffs(0.4, 0.6, 0.75))
@@ -43,6 +44,7 @@ def test_three_bluffs_in_one_game():
     assert len(found.plot().axes) == 3
 
 
+@pytest.mark.heavy
 def test_nobody_bluffs_if_an_honest_party_may_concede_late():
     menu = {"party": [*bluffs(0.4, 0.75), "time-dependent(beta=0.05)"]}
     assert used(accord.incentives("negotiation", PIE, menu=menu, **EXACT)) == [[("party", menu["party"][-1])]]
@@ -60,6 +62,7 @@ def test_three_bidders_shade_a_first_price_by_a_third():
     assert "No best replies were searched" in str(found)
 
 
+@pytest.mark.heavy
 def test_a_best_reply_removes_the_false_equilibrium_of_the_first_price():
     """Two bidders who bid 30 expect 35 each. A bid of 66.7 would earn less, but one of 40 to 60 earns more."""
     factors, menu = TWO_BIDDERS | {"conduct.share": "0.4..0.6"}, {"buyer": bluffs(0.333, 0.7)[1:]}
@@ -154,6 +157,7 @@ def test_the_roles_of_a_society_have_their_own_shares():
     assert found.equilibria["share"].tolist() == pytest.approx([0, 0, 0.25, 0.25, 1, 1])
 
 
+@pytest.mark.heavy
 def test_a_conduct_that_cannot_act_gives_a_warning(caplog):
     with pytest.warns(SettingWarning, match="conduct=ring has no effect"):
         accord.incentives("market", TWO_BIDDERS, menu={"seller": ["honest", "ring"]}, **EXACT)

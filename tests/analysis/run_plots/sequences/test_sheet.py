@@ -58,6 +58,7 @@ def test_texts_of_a_figure_stay_on_it_and_hide_no_mark_and_no_text(split: Any) -
             assert not any(box.overlaps(other) for other in (*marks, *boxes[at + 1 :])), ax.texts[at]
 
 
+@pytest.mark.heavy
 def test_parties_have_the_names_of_the_browser() -> None:
     model = Servers(network="complete(n=3)", clients=2, commands=1, traced=True, rng=1)
     model.run()
@@ -73,6 +74,7 @@ def test_parties_have_the_names_of_the_browser() -> None:
     assert [each["value"].replace("\n", " ") for each in heading][-2:] == [labels[3], labels[4]]
 
 
+@pytest.mark.heavy
 def test_files_are_cut_only_where_they_are_very_long(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sequence_chart, "MOST_IN_FILE", 20)
     lines = [Line(float(time), "message", (1,), f"note({time})", 0) for time in range(22)]

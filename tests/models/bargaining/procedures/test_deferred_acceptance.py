@@ -30,6 +30,7 @@ def flat(low: int = 800, high: int = 1200, **settings: Any) -> Negotiation:
     return cleared(parties=PEOPLE, roles={"O": "seller", "*": "buyer"}, domain=domain, **settings)
 
 
+@pytest.mark.heavy_except("ends0")
 @pytest.mark.parametrize("ends", [(800, 1200), (0, 1200), (0, 5000), (1150, 1151)])
 @pytest.mark.slow
 def test_the_flat_goes_for_the_second_highest_rent_in_every_range(ends: tuple[int, int]) -> None:
@@ -74,6 +75,7 @@ def test_a_bluff_can_pay_for_a_receiver_but_not_for_a_proposer() -> None:
     assert changes["deferred-acceptance"] <= 1e-9 < 1 < changes[SECOND]
 
 
+@pytest.mark.heavy
 @pytest.mark.slow
 def test_the_temptation_is_positive_only_for_a_receiver() -> None:
     factors = {"parties": PEOPLE, "roles": {"O": "seller", "*": "buyer"}, "procedure": "deferred-acceptance"}

@@ -30,6 +30,7 @@ def test_the_theory_has_the_known_answers() -> None:
     assert (surplus(3, units=2), surplus(2, units=5, reserve=0.5)) == pytest.approx((3 / 4 + 2 / 4, 3 / 4))
 
 
+@pytest.mark.heavy_except("all-pay")
 @pytest.mark.slow
 @pytest.mark.parametrize("name", AUCTIONS)
 def test_two_uniform_values_bring_five_twelfths_and_seven_eighths(name: str) -> None:

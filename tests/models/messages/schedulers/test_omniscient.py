@@ -63,6 +63,7 @@ def test_rounds_are_balanced_one_by_one_and_what_is_carried_inside_counts(watch:
     assert [one + other for one, other in zip(second[::2], second[1::2], strict=True)] == [1, 1, 1, 1]
 
 
+@pytest.mark.heavy
 def test_coins_must_fall_alike_more_often() -> None:
     def rounds(scheduler: str) -> float:
         runs = [

@@ -41,6 +41,7 @@ def test_same_law_as_networkx(n: int, m: int) -> None:
     assert chi2_contingency(table).pvalue > 1e-6
 
 
+@pytest.mark.heavy
 def test_repeated_draws_are_drawn_again_as_in_networkx() -> None:
     # many repeats, and many later draws that refer to them: the hub's and the largest degree on average,
     # 500 draws of either, within 5 standard errors
