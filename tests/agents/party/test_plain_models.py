@@ -218,3 +218,14 @@ def test_a_class_of_traitors_can_fix_its_opinion() -> None:
     society = Society(network="path(n=2)", conduct={0: Zealot}, rng=1)
     society.agents.set("value", 30)
     assert society.hear(society.at[1], society.at[0], "value") == 99
+
+
+def test_a_traitor_that_inherits_a_property_opinion_causes_a_warning() -> None:
+    class Citizen(Negotiator):
+        opinion = property(lambda _: 0.5)
+
+    class Liar(Boaster, Citizen):
+        pass
+
+    with pytest.warns(UserWarning, match="derive Liar only from Traitor"):
+        Society(Citizen, network="path(n=3)", conduct={2: Liar}, rng=1)
