@@ -60,6 +60,7 @@ def test_the_named_runs_show_the_failures(quorums):
     assert (fork.agreement, stall.termination, veto.termination) == ("violated", "inconclusive", "violated")
 
 
+@pytest.mark.heavy_except("averaging-factors2-expected2", "price-ledger-factors3-expected3")
 @pytest.mark.parametrize(
     ("model", "factors", "expected"),
     [

@@ -44,7 +44,7 @@ def ask(called: Called) -> Callable[..., None]:
     return ask
 
 
-@pytest.mark.heavy_except("fit", "incentives")
+@pytest.mark.heavy_except("fit")
 @pytest.mark.parametrize("question", QUESTIONS)
 def test_a_question_is_verified_packed_and_compared(
     ask: Callable[..., None],

@@ -57,9 +57,7 @@ def restore_scenarios(folder):
     return resumed, [read_scenario(model, row | extra) for row in rows]
 
 
-@pytest.mark.heavy_except(
-    "averaging-others3", "averaging-others5", "market-others0", "settlement-others1", "treaty-others2"
-)
+@pytest.mark.heavy_except("averaging-others3", "market-others0", "settlement-others1", "treaty-others2")
 @pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 @pytest.mark.parametrize(("model", "others"), WAYS_TO_CHOOSE_A_SIZE)
 def test_a_folder_gives_back_the_typed_scenarios(tmp_path, monkeypatch, model, others):

@@ -9,7 +9,18 @@ from accord.experiments.studies import studies
 from accord.experiments.studies._run_counts import RUN_COUNTS
 from accord.experiments.study import Study
 
-LARGE_PLANS = ("byzantine-threshold", "dispatch", "settlement", "settlement-networks")
+LARGE_PLANS = (
+    "byzantine-threshold",
+    "consensus-time",
+    "deterrence",
+    "dispatch",
+    "market-liars",
+    "reputation",
+    "settlement",
+    "settlement-networks",
+    "sparse",
+    "tournament",
+)
 
 
 def test_each_study_has_one_page_and_one_place_in_the_index() -> None:

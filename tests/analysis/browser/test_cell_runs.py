@@ -36,6 +36,7 @@ SWEEPS: list[tuple[str, dict[str, Any]]] = [
 ]
 
 
+@pytest.mark.heavy_except("generals-factors1", "negotiation-factors4")
 @pytest.mark.parametrize(("name", "factors"), SWEEPS)
 def test_an_opened_run_is_the_run_of_the_sweep(name: str, factors: dict[str, Any], tmp_path: Path) -> None:
     sweep(name, factors, replicates=2, seed=5, out=tmp_path)

@@ -23,6 +23,7 @@ def test_each_row_shows_the_means_of_its_share(price_ledgers, flaws):
     assert flaws(page) == []
 
 
+@pytest.mark.heavy
 def test_only_the_false_prices_of_merkle_proofs_have_no_band():
     factors = {"network": "complete(n=7)", "mechanism": ["signed-quorum", "merkle"], "traitors": [0, 1]}
     page = ledger_entries.page(sweep("price-ledger", factors | {"pairs": 1}, replicates=10, seed=1))

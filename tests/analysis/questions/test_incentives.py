@@ -96,6 +96,7 @@ def test_only_the_seller_lies_in_a_second_price_auction(tmp_path):
     assert "The figure pools the roles" in (tmp_path / "report.md").read_text()
 
 
+@pytest.mark.heavy
 def test_the_answer_says_that_another_lie_beats_the_result():
     """Two large bluffs prevent the sale of the second unit, so a smaller one gains against them."""
     two_units = Given(Schedules(values=((100, 70),), costs=((0, 30),), low=0, high=100))

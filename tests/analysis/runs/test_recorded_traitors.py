@@ -36,6 +36,7 @@ def test_namesakes_of_honest_nodes_need_no_warning():
     assert list_traitors("price-ledger", placement="given(nodes=[dee])") == [3, 3]
 
 
+@pytest.mark.heavy_except("1-names0")
 @pytest.mark.parametrize("names", [NAMES, [2, 1, 2, 3, 2]])
 @pytest.mark.parametrize("traitors", [1, 2])
 def test_the_worst_placement_does_not_depend_on_names(names, traitors):

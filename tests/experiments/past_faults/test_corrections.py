@@ -67,6 +67,7 @@ def test_new_runs_are_not_added_after_a_correction(
     assert Result.open(tmp_path).runs.equals(runs)
 
 
+@pytest.mark.heavy
 def test_many_points_are_checked_by_their_levels(tmp_path: Path) -> None:
     factors = {"rule": ["linear", "voter"], "network": [HEAVY], "max_steps": range(1, 1001)}
     few = {**factors, "max_steps": [1]}

@@ -106,6 +106,7 @@ def test_an_affected_folder_opens_but_does_not_grow(name, caplog):
         sweep(*AFFECTED[name], replicates=2, seed=1, record=(), out=name)
 
 
+@pytest.mark.heavy_except("agreeing-snowball", "cut-drift", "late-conceders", "no-queue", "same-ends")
 @pytest.mark.parametrize("name", UNAFFECTED)
 def test_a_folder_with_similar_settings_grows(name, caplog):
     Result.open(name)

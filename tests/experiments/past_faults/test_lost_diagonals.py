@@ -47,6 +47,7 @@ def test_the_same_call_with_an_array_names_the_correction(replicates):
         run_sweep("array-trust", {"network": [MATRIX], "weights": "trust"}, replicates)
 
 
+@pytest.mark.heavy_except("array-metropolis")
 @pytest.mark.parametrize("name", UNAFFECTED)
 def test_a_folder_that_did_not_use_the_diagonal_repeats_and_grows(name, caplog):
     first = Result.open(name).runs

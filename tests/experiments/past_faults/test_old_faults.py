@@ -81,6 +81,7 @@ def test_a_corrected_folder_opens_but_does_not_grow(name, caplog):
         sweep_faults(name, 3, name)
 
 
+@pytest.mark.heavy_except("agents", "honest-sender")
 @pytest.mark.parametrize("name", KEPT)
 def test_other_folders_keep_their_rows_and_grow(name):
     old, new = Result.open(name).runs, sweep_faults(name).runs

@@ -68,6 +68,7 @@ def test_a_folder_in_which_worst_had_no_choice_grows(name, caplog):
     assert "correct" not in caplog.text
 
 
+@pytest.mark.heavy_except("market")
 @pytest.mark.parametrize("name", ["ring", "market", "town"])
 def test_a_folder_grows_without_a_caution_and_only_its_new_runs_have_changes(name):
     assert Result.open(name).runs["honest_change"].isna().all()

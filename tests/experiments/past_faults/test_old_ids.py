@@ -42,6 +42,7 @@ def test_a_folder_with_wrong_seats_opens_but_does_not_grow(name, caplog):
         sweep(*WRONG[name], replicates=3, seed=1, out=name)
 
 
+@pytest.mark.heavy_except("complete")
 @pytest.mark.parametrize("name", RIGHT)
 def test_a_folder_with_right_seats_grows(name, caplog):
     Result.open(name)

@@ -81,6 +81,7 @@ def test_an_affected_folder_opens_but_does_not_grow(name, caplog):
     assert CORRECTIONS[correction].meaning in str(refusal.value)
 
 
+@pytest.mark.heavy_except("aspirations", "delayed", "memory")
 @pytest.mark.usefixtures("released")
 @pytest.mark.parametrize("name", [name for name, (_, _, correction) in FOLDERS.items() if not correction])
 def test_another_folder_keeps_its_numbers_and_grows(name, caplog):

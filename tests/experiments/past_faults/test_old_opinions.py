@@ -73,6 +73,7 @@ def test_an_affected_folder_names_its_correction_and_gets_no_new_runs(folder, co
         run_sweep(folder, folder)
 
 
+@pytest.mark.heavy_except("agreed-maximum", "lying-gossip")
 @pytest.mark.parametrize(
     "folder", ["lying-gossip", "single-meetings", "early-crash", "agreed-maximum", "plain-mean"]
 )

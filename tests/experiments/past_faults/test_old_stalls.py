@@ -55,6 +55,7 @@ def test_a_folder_that_missed_a_stall_opens_but_does_not_grow(name, caplog):
         sweep_cut(name, 5, out=name)
 
 
+@pytest.mark.heavy_except("many-witnesses", "single-by-share")
 @pytest.mark.parametrize(
     "name",
     [

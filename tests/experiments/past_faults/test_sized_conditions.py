@@ -52,6 +52,7 @@ def test_a_folder_with_wrong_labels_opens_with_a_warning_and_is_not_continued(na
         run_sweep(name, *AFFECTED[name], 2)
 
 
+@pytest.mark.heavy_except("one-network", "sized-objects")
 @pytest.mark.parametrize("name", UNAFFECTED)
 def test_a_correct_folder_opens_and_grows(name, caplog):
     count = len(Result.open(name).runs)

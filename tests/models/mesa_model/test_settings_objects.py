@@ -64,6 +64,9 @@ def list_seen(model, factors, **options):
     return sweep(model, factors, max_steps=1, **options).runs["seen"].tolist()
 
 
+@pytest.mark.heavy_except(
+    "settings0-bank.rate-expected0", "settings2-a.b-expected2", "settings5-rate-expected5"
+)
 @pytest.mark.parametrize(
     ("settings", "path", "expected"),
     [
