@@ -38,10 +38,7 @@ class PlainFactor(TypedDict):
 
 def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
     """Return a table of a sweep with its factors, in plain types. A selection has the columns of its sweep."""
-    whole = result
-    while whole._whole is not None:
-        whole = whole._whole
-
+    whole = result._find_whole()
     frame = _join_factors(result, whole, table, carry=carry)
     result._report_failures_once()
     if table == "runs":

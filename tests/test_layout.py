@@ -262,3 +262,9 @@ def test_the_source_distribution_contains_what_the_readme_links_to() -> None:
 def test_the_hooks_use_the_tested_version_of_ruff() -> None:
     (pinned,) = re.findall(r"(?m)^ruff==\S+", (ROOT / "constraints.txt").read_text())
     assert f"[{pinned}]" in (ROOT / ".pre-commit-config.yaml").read_text()
+
+
+def test_only_a_result_follows_the_chain_of_its_selections() -> None:
+    """Other code calls `_find_whole`, because `_whole` can be a selection itself."""
+    readers = {file.name for file in sources() if re.search(r"\._whole\b", file.read_text())}
+    assert readers == {"result.py", "stored_frames.py"}

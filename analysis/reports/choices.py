@@ -74,5 +74,5 @@ def read_stored_choices(result: Result, *, brief: bool) -> list[str]:
 
 def _read_stored_form(result: Result, form: str) -> list[str]:
     lines = result.manifest.get("choices", {}).get(form, ())
-    scope = "" if result._whole is None else "In the whole sweep: "
+    scope = "" if result._find_whole() is result else "In the whole sweep: "
     return [scope + escape_control_characters(str(line)) for line in lines]

@@ -79,7 +79,7 @@ def _compose_caption(result: Result, outcome: str, view: _View, fixed_levels: st
         sentences.append("Each setting has only one run.")
     else:
         sentences.append(f"Means with 95 % intervals, from {describe_replicates(result)}.")
-    whole = result if result._whole is None else result._whole
+    whole = result._find_whole()
     if (missing := int(whole._layout.wanted.sum()) - len(whole.runs)) > 0:
         sentences.append(f"The sweep is unfinished, and lacks {missing:,} of its runs.")
     if view is _OVER_TIME:

@@ -106,7 +106,7 @@ def warn_of_changed_parts(result: Result) -> None:
     """Warn if the user's parts or graphs that the rows name no longer build what the runs had."""
     warn_of_replaced_graphs(result)
     if has_fingerprints(result.manifest):
-        whole = result if result._whole is None else result._whole
+        whole = result._find_whole()
         cache_on_part(whole, "comparison", lambda: _compare_builders(whole), has_user_code=True)
 
 

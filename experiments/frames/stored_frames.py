@@ -56,7 +56,8 @@ class StoredFrames(OpenFolder):
 
     def __init__(self, folder: Path | str) -> None:
         super().__init__(folder)
-        self._whole: Self | None = None  # the complete result, if this one has only the runs in `_kept`
+        # The result from which the runs in `_kept` were selected. It can be a selection itself: see `_find_whole`.
+        self._whole: Self | None = None
         self._kept = np.zeros(0, dtype=np.int64)
 
     def __setstate__(self, state: PickledState) -> None:
