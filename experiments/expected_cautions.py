@@ -5,7 +5,7 @@ A study declares their kinds, each with a reason, and its results folder records
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from ..core.cautions import Caution, CautionKind
 from ..core.errors import quote_value
@@ -20,7 +20,7 @@ __all__ = [
     "read_expected_cautions",
 ]
 
-EXPECTED_CAUTIONS_KEY = "study_expected_cautions"
+EXPECTED_CAUTIONS_KEY: Final = "study_expected_cautions"
 
 # The other kinds, such as failed runs or an idle setting, are faults that the author should repair.
 _KINDS_OF_DESIGN = (

@@ -14,6 +14,7 @@ from ...experiments.designs.factors import build_part
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
+from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.maintenance.stored_networks import StoredNetworks
 from ...experiments.result import Result
 from ...experiments.sharing.replaying import warn_of_changed_builders
@@ -124,7 +125,7 @@ def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, A
     return labels, contents
 
 
-def _may_hide_own_class(manifest: Mapping[str, Any], contents: Mapping[str, Any]) -> bool:
+def _may_hide_own_class(manifest: Manifest, contents: Mapping[str, Any]) -> bool:
     """Return whether a level that looks built-in can really be a user's class with the same name.
 
     This concerns only older folders, whose manifest does not list the user's classes.

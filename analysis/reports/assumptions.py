@@ -14,6 +14,7 @@ import pandas as pd
 from ...agents.opinions.resilient import ResilientRule
 from ...core.errors import InputError
 from ...core.typed_text import format_as_typed
+from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.user_code.file_paths import without_folders
 from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
@@ -79,7 +80,7 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
     return sentences
 
 
-def state_assumptions_for_paper(runs: pd.DataFrame, manifest: Mapping[str, Any]) -> list[str]:
+def state_assumptions_for_paper(runs: pd.DataFrame, manifest: Manifest) -> list[str]:
     """Return the sentence on the unvaried choices, without plain neutral values and code that repeats a phrase."""
     model = find_model_class(runs)
     if model is None or runs.empty:

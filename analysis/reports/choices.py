@@ -1,8 +1,6 @@
 """The line with the conduct and the assumptions of a sweep, and its copy for readers who lack the user's class."""
 
-from collections.abc import Mapping
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -11,6 +9,7 @@ import pyarrow as pa
 from ...core.errors import escape_control_characters
 from ...experiments.folders.layout import Layout
 from ...experiments.folders.manifest import read_manifest_and_layout
+from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.result import Result
 from ..runs.setting_columns import find_model_class
 from .assumptions import describe_assumptions, state_assumptions_for_paper
@@ -46,7 +45,7 @@ def find_paper_choices(result: Result) -> list[str]:
     return _read_stored_form(result, "paper" if is_stored else "brief")
 
 
-def _describe_paper_choices(runs: pd.DataFrame, manifest: Mapping[str, Any]) -> list[str]:
+def _describe_paper_choices(runs: pd.DataFrame, manifest: Manifest) -> list[str]:
     sentences = [*describe_conducts(runs, marks_defaults=False), *state_assumptions_for_paper(runs, manifest)]
     return [" ".join(sentences)] if sentences else []
 

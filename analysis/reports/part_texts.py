@@ -1,16 +1,17 @@
 """The texts of parts, such as networks and mechanisms, for readers who do not know accord's defaults."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from ...core.parameters import Parameters, get_public_name, list_changed_parameters
 from ...core.typed_text import format_parameter
+from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.folders.restored_levels import restore_factors
 
 __all__ = ["are_of_one_kind", "find_typed_networks", "format_shared_parameters"]
 
 
-def find_typed_networks(manifest: Mapping[str, Any]) -> dict[str, str]:
+def find_typed_networks(manifest: Manifest) -> dict[str, str]:
     """Return the networks whose labels omit a typed parameter, as in ``{"harary(n=12)": "harary(k=3, n=12)"}``."""
     labels = manifest["plan"]["factors"].get("network", ())
     levels = restore_factors(manifest).get("network", ())

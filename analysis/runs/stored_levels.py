@@ -17,6 +17,7 @@ from ...core.user_line import warn_at_user_line
 from ...experiments.designs.level_forms import level_to_label, list_possible_levels_of_cell
 from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import read_manifest_and_layout
+from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.folders.restored_levels import list_ambiguous_factors, restore_typed_level
 from .python_networks import prefer_own_networks
 
@@ -80,7 +81,7 @@ def build_from_cells(
 
 
 @lru_cache(maxsize=16)
-def _locate_doubtful_cells(folder: str, _modified: int) -> tuple[dict[str, Any], dict[str, dict[Any, int]]]:
+def _locate_doubtful_cells(folder: str, _modified: int) -> tuple[Manifest, dict[str, dict[Any, int]]]:
     """Return the manifest, and for each factor the places of the levels that their cells alone do not show.
 
     The time of the last change only renews the cache.

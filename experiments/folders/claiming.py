@@ -13,13 +13,14 @@ from .file_names import MANIFEST, shard_files
 from .identities import describe_identity_difference, difference, fixed
 from .locking import LOCK_FILES
 from .manifest import FORMAT, get_stored_files, read_manifest_and_layout, without_manifest
+from .manifest_keys import Manifest
 from .other_programs import is_left_over
 from .refusal import ANOTHER_FOLDER, CannotContinueError
 
 __all__ = ["check_files", "claim_folder", "with_recorded_meanings"]
 
 
-def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
+def claim_folder(folder: Path, plan: Plan) -> Manifest:
     """Return the manifest for a sweep in a folder. The folder must be empty or contain runs of the same sweep.
 
     The manifest gets the checksums of the present code, which `code_changes.check_user_code_unchanged`
@@ -58,7 +59,7 @@ def _check_folder_is_empty(folder: Path) -> None:
 
 def _continue_manifest(
     folder: Path, plan: Plan, identity: dict[str, Any], description: dict[str, Any], files: dict[str, str]
-) -> dict[str, Any]:
+) -> Manifest:
     """Return a folder's manifest with the present paths, code and dtypes. Refuse the folder if it has another sweep."""
     manifest, _ = read_manifest_and_layout(folder)
     recorded_plan = manifest["plan"]
@@ -83,14 +84,14 @@ def _continue_manifest(
     # "typed" and "ambiguous" describe the levels that cannot be rebuilt from their labels; see `describe_typed_levels`.
     # An earlier manifest can lack them. Only the user's own call can supply them, not a plan restored from a folder.
     if not plan.origin.is_restored:
-        recorded_plan.update(typed=description["typed"], ambiguous=description["ambiguous"])
+        recorded_plan.update({"typed": description["typed"], "ambiguous": description["ambiguous"]})
     manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
     _update_columns(recorded_plan["columns"], description["columns"])
     return manifest
 
 
 def _describe_first_change(
-    manifest: Mapping[str, Any], identity: Mapping[str, Any], description: Mapping[str, Any]
+    manifest: Manifest, identity: Mapping[str, Any], description: Mapping[str, Any]
 ) -> str:
     """Return how a sweep differs from the one in a manifest; empty if it does not.
 

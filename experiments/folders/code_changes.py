@@ -47,6 +47,7 @@ from ..user_code.provenance import get_command_and_platform
 from ..user_code.repeats import Amount, Repeat, repeat_stored_runs
 from .claiming import claim_folder
 from .manifest import get_original_defaults, read_manifest_and_layout
+from .manifest_keys import Manifest
 from .refusal import ANOTHER_FOLDER, CannotContinueError
 from .sessions import describe_changed_inputs
 
@@ -69,7 +70,7 @@ class _Comparison:
     """
 
     folder: Path
-    manifest: Mapping[str, Any]
+    manifest: Manifest
     identity: Mapping[str, Any]
     names: str
     is_comparable: bool
@@ -116,7 +117,7 @@ def check_user_code_unchanged(
     return comparison.repeat
 
 
-def record_confirmed_inputs(manifest: dict[str, Any], plan: Plan, repeat: Repeat) -> None:
+def record_confirmed_inputs(manifest: Manifest, plan: Plan, repeat: Repeat) -> None:
     """Give a manifest the present checksums of changed inputs, if all its runs have the same results with them."""
     if repeat.confirms_all:
         for name in repeat.changed_inputs:
@@ -428,7 +429,7 @@ def _name_user_classes(plan: Plan, own: Collection[str]) -> str:
     return shorten_text(" or ".join(sorted(outer & kinds or outer)))
 
 
-def list_edited_files(folder: Path, manifest: Mapping[str, Any], model: str) -> list[str]:
+def list_edited_files(folder: Path, manifest: Manifest, model: str) -> list[str]:
     """Return the files with the user's code that differ from those which a manifest names."""
     sources = {name: part["source"] for name, part in manifest.get("parts", {}).items()}
     addresses = {
@@ -448,7 +449,7 @@ def list_edited_files(folder: Path, manifest: Mapping[str, Any], model: str) -> 
     return files
 
 
-def _advise_restoring_code(folder: Path, manifest: Mapping[str, Any], is_comparable: bool) -> str:
+def _advise_restoring_code(folder: Path, manifest: Manifest, is_comparable: bool) -> str:
     """Return how to restore the code of a folder."""
     sources = [manifest.get("source"), *(part["source"] for part in manifest.get("parts", {}).values())]
     places = dict.fromkeys(str(locate_source_copies(folder, source)) for source in sources if source)

@@ -37,6 +37,7 @@ from ..user_code.stored_files import NO_FILES, StoredFiles
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .layout import Layout
 from .locking import Lock
+from .manifest_keys import Manifest
 from .other_programs import protect
 from .refusal import CannotContinueError
 from .restored_levels import list_ambiguous_factors
@@ -68,7 +69,7 @@ FORMAT = 1
 """The number of the format of manifests."""
 
 
-def write_manifest(folder: Path, manifest: Mapping[str, Any], draft: Path | None = None) -> None:
+def write_manifest(folder: Path, manifest: Manifest, draft: Path | None = None) -> None:
     """Replace the manifest. If this fails, the old manifest is unchanged.
 
     With a `draft`, the manifest is written to this folder, from which it is later moved.
@@ -83,7 +84,7 @@ def write_manifest(folder: Path, manifest: Mapping[str, Any], draft: Path | None
     protect(folder)  # keeps git from converting line ends
 
 
-def manifest_text(manifest: Mapping[str, Any]) -> str:
+def manifest_text(manifest: Manifest) -> str:
     """Return the text of a manifest, with its checksum."""
     # compute the checksum of the values as they will be read again, with texts in place of other objects
     plain = json.loads(json.dumps(manifest, default=str))
@@ -173,7 +174,7 @@ def without_manifest(folder: Path) -> InputError:
     return InputError(f"{folder} holds no results, because it has no {MANIFEST}; give the folder of a sweep")
 
 
-def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
+def read_manifest_and_layout(folder: Path) -> tuple[Manifest, Layout]:
     """Return a folder's manifest and the layout of its frames.
 
     Raises InputError if the folder does not contain the results of a sweep.
@@ -222,7 +223,7 @@ def _read_checked_manifest(folder: Path) -> Any:
     return manifest
 
 
-def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
+def _build_layout(folder: Path, manifest: Manifest) -> Layout:
     """Return the layout that a manifest describes. The caller reports the errors that an invalid one causes."""
     plan = manifest["plan"]
     columns = {
@@ -261,7 +262,7 @@ def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
     )
 
 
-def _do_rows_need_folder(folder: Path, manifest: Mapping[str, Any]) -> bool:
+def _do_rows_need_folder(folder: Path, manifest: Manifest) -> bool:
     """Return whether the cells of a run's row are not enough to rebuild it, so that the row must name its folder.
 
     This is so if the runs read files of the user, or if the text in a cell does not determine its level. For example,
@@ -275,12 +276,12 @@ def _do_rows_need_folder(folder: Path, manifest: Mapping[str, Any]) -> bool:
     )
 
 
-def has_means(manifest: Mapping[str, Any]) -> bool:
+def has_means(manifest: Manifest) -> bool:
     """Return whether all runs have the means of their agents' reporters. Those of earlier versions can lack them."""
     return "agent-means" in manifest.get("corrections", ())
 
 
-def get_stored_files(folder: Path, manifest: Mapping[str, Any]) -> StoredFiles:
+def get_stored_files(folder: Path, manifest: Manifest) -> StoredFiles:
     """Return the user's files that the runs in a folder read."""
     # folders of earlier versions have no key `files`, but their identity has the checksums
     return StoredFiles.of(folder.absolute(), manifest["identity"]["factors"], manifest.get("files"))
@@ -301,7 +302,7 @@ def files_in(folder: str) -> StoredFiles:
         return NO_FILES
 
 
-def get_original_defaults(manifest: Mapping[str, Any]) -> dict[str, Any]:
+def get_original_defaults(manifest: Manifest) -> dict[str, Any]:
     """Return the defaults of the parameters `max_steps`, `max_events` and `f` when the sweep began.
 
     Later versions of accord can have other defaults. All runs of a folder, and their replays, use the first ones. The

@@ -5,7 +5,6 @@ exists until the last of them is gone. A pickle contains the files, because it c
 """
 
 import weakref
-from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 from shutil import rmtree
@@ -21,6 +20,7 @@ from .file_names import MANIFEST
 from .kept_path import KeptPath
 from .layout import Growth, Layout
 from .manifest import NETWORKS, read_manifest_and_layout
+from .manifest_keys import Manifest
 from .sessions import has_same_first_session
 
 __all__ = ["OpenFolder", "PickledState"]
@@ -100,7 +100,7 @@ class OpenFolder:
                 self._written = written
         return folder
 
-    def _follow_growth(self, manifest: Mapping[str, Any], layout: Layout) -> None:
+    def _follow_growth(self, manifest: Manifest, layout: Layout) -> None:
         """Leave out the runs that were appended to the folder. Raise InputError if the others have new numbers."""
         before = self.manifest["identity"]
         now = manifest["identity"]

@@ -18,6 +18,7 @@ from ...models.networks.topologies import Topology, topologies
 from ..designs.level_forms import restore_level
 from ..designs.typed_levels import is_label_ambiguous
 from ..designs.typed_values import read_typed_form
+from .manifest_keys import Manifest
 
 __all__ = [
     "find_imported_class",
@@ -43,7 +44,7 @@ def find_imported_class(name: str) -> Any:
 
 
 def restore_typed_level(
-    manifest: Mapping[str, Any],
+    manifest: Manifest,
     factor: str,
     place: int,
     find_class: Callable[[str], Any] = find_imported_class,
@@ -57,7 +58,7 @@ def restore_typed_level(
     return restore_level(label, manifest["identity"]["factors"][factor][place])
 
 
-def restore_factors(manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
+def restore_factors(manifest: Manifest) -> dict[str, list[Any]]:
     """Return the levels of each factor as a call or a study would list them, with parts as texts.
 
     This imports no code, and a level that needs some remains its label.
@@ -73,7 +74,7 @@ def restore_factors(manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
     return factors
 
 
-def list_ambiguous_factors(manifest: Mapping[str, Any]) -> list[str]:
+def list_ambiguous_factors(manifest: Manifest) -> list[str]:
     """Return the factors whose labels alone can lead to other runs than the typed levels."""
     plan = manifest["plan"]
     if "typed" in plan:
@@ -90,7 +91,7 @@ def list_ambiguous_factors(manifest: Mapping[str, Any]) -> list[str]:
     return ["network"] if is_ambiguous else []
 
 
-def is_network_known(manifest: Mapping[str, Any], place: int) -> bool:
+def is_network_known(manifest: Manifest, place: int) -> bool:
     """Return whether a folder shows for certain how the network at a place was typed."""
     plan = manifest["plan"]
     if "typed" in plan:
@@ -99,7 +100,7 @@ def is_network_known(manifest: Mapping[str, Any], place: int) -> bool:
     return not plan["side_by_side"] and str(plan["factors"]["network"][place]) in _get_typed_words(manifest)
 
 
-def _find_typed_form(manifest: Mapping[str, Any], factor: str, place: int) -> Any:
+def _find_typed_form(manifest: Manifest, factor: str, place: int) -> Any:
     """Return the typed form of a level; None if its label is all that the folder has."""
     plan = manifest["plan"]
     labels = plan["factors"][factor]
@@ -112,7 +113,7 @@ def _find_typed_form(manifest: Mapping[str, Any], factor: str, place: int) -> An
     return None if network is None else format_as_typed(network)
 
 
-def _get_typed_words(manifest: Mapping[str, Any]) -> dict[str, str]:
+def _get_typed_words(manifest: Manifest) -> dict[str, str]:
     """Return the texts that the user typed for networks, by label. Networks with names have none."""
     wording = manifest.get("wording", {}).get("network", {})
     named = dict(wording.get("names", ()))

@@ -12,6 +12,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from .manifest_keys import Manifest, Session
+
 __all__ = [
     "count_finished",
     "describe_changed_inputs",
@@ -25,16 +27,16 @@ __all__ = [
 ]
 
 
-def list_sessions_with_their_runs(
-    manifest: Mapping[str, Any], runs: NDArray[np.int64]
-) -> list[dict[str, Any]]:
+def list_sessions_with_their_runs(manifest: Manifest, runs: NDArray[np.int64]) -> list[Session]:
     """Return a manifest's sessions, each with the runs that it computed and the code that computed them.
 
     `runs` has the numbers of the folder's finished runs, in the order in which they were written. In the result, the
     `runs` of a session are a list of ranges. Each range is a pair of its first and its last run number.
     """
     # sessions in old folders have neither `runs` nor `code`; their code is in the manifest's identity
-    sessions = [{"code": manifest["identity"]["code"], **session} for session in manifest["sessions"]]
+    sessions: list[Session] = [
+        {"code": manifest["identity"]["code"], **session} for session in manifest["sessions"]
+    ]
     is_unlisted = np.ones(len(runs), dtype=bool)
     for session in sessions:
         if "runs" in session:
@@ -65,7 +67,7 @@ def has_same_first_session(earlier: Mapping[str, Any], later: Mapping[str, Any])
     return "started" not in earlier_session or earlier_session["started"] == later_session.get("started")
 
 
-def count_finished(manifest: Mapping[str, Any]) -> int:
+def count_finished(manifest: Manifest) -> int:
     """Return the number of finished runs that a manifest lists. Later runs can exist after a kill, but no fewer."""
     ranges = (pair for session in manifest["sessions"] for pair in session.get("runs", ()))
     listed_total = sum(int(last) - int(first) + 1 for first, last in ranges)
@@ -79,7 +81,7 @@ def get_doubts(session: Mapping[str, Any]) -> dict[str, Any]:
     return {key: session[key] for key in ("repeat_differed", "changed_inputs") if session.get(key)}
 
 
-def describe_differing_repeat(manifest: Mapping[str, Any]) -> str:
+def describe_differing_repeat(manifest: Manifest) -> str:
     """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else an empty text."""
     # A session with an empty list added no runs. A killed session has no list at all, and may have added some.
     adding_sessions = [session for session in manifest["sessions"] if session.get("runs") != []]

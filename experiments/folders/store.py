@@ -56,6 +56,7 @@ from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
 from .locking import Lock
 from .manifest import get_original_defaults, get_stored_files, restore_manifest, write_manifest
+from .manifest_keys import Session
 from .sessions import get_doubts, list_sessions_with_their_runs, now
 from .shards import read_run_numbers_and_statuses, write_shards
 from .stored_cautions import serialise_plan_cautions
@@ -282,7 +283,9 @@ class Store:
         if study is not None:
             # earlier versions refuse a study with further keys
             self._manifest["study"] = {name: study[name] for name in study if name not in _BESIDE_STUDY}
-            self._manifest |= {f"study_{name}": study.get(name) for name in _BESIDE_STUDY}
+            self._manifest["study_answer"] = study.get("answer")
+            self._manifest["study_preview"] = study.get("preview")
+            self._manifest["study_expected_cautions"] = study.get("expected_cautions")
         if plan.origin.wording:
             self._manifest["wording"] = dict(plan.origin.wording)
         if plan.origin.asks_for_attacks:
@@ -312,7 +315,7 @@ class Store:
         """Count the runs of earlier sessions, and add this session to the manifest."""
         runs, statuses = read_run_numbers_and_statuses(self.folder, self._layout)
         self._count(runs, statuses)
-        self._session: dict[str, Any] = {
+        session: Any = {
             "started": now("microseconds"),
             "finished": None,
             "found": int(self.done.sum()),
@@ -323,6 +326,7 @@ class Store:
             "versions": read_package_versions(),
             "code": {**self._manifest["identity"]["code"], "accord": fingerprint_accord_code()},
         }
+        self._session: Session = session
         self._manifest["sessions"] = [*list_sessions_with_their_runs(self._manifest, runs), self._session]
 
     def _record_meanings(self) -> None:
@@ -439,7 +443,8 @@ class Store:
 
     def _pack_answers(self) -> None:
         self._manifest.pop("answers", None)
-        self._manifest |= packed(self.folder)
+        if entry := packed(self.folder):
+            self._manifest["answers"] = entry["answers"]
 
     def _count(self, runs: Any, statuses: Any) -> None:
         self.done[list(runs)] = True

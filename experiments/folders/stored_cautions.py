@@ -6,7 +6,7 @@ session, and those about one run are in its row. They therefore move with the ru
 
 import json
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +21,7 @@ from ..designs.plan_notes import list_scenario_notes
 from ..executors.packet import CAUTIONS_COLUMN
 from ..user_code.file_paths import without_folders
 from .layout import Layout
+from .manifest_keys import Manifest
 from .sessions import join_into_ranges
 from .shards import read_table
 
@@ -38,7 +39,7 @@ def serialise_plan_cautions(plan: Plan) -> list[dict[str, Any]]:
     return stored
 
 
-def read_plan_cautions(manifest: Mapping[str, Any], points: NDArray[np.int64] | None = None) -> list[Caution]:
+def read_plan_cautions(manifest: Manifest, points: NDArray[np.int64] | None = None) -> list[Caution]:
     """Return the cautions about the settings of a sweep, or only those that concern some of its points."""
     cautions = []
     for stored in manifest.get("cautions", ()):
@@ -48,7 +49,7 @@ def read_plan_cautions(manifest: Mapping[str, Any], points: NDArray[np.int64] | 
     return cautions
 
 
-def read_session_cautions(manifest: Mapping[str, Any], runs: NDArray[np.int64]) -> list[Caution]:
+def read_session_cautions(manifest: Manifest, runs: NDArray[np.int64]) -> list[Caution]:
     """Return the cautions of the calls that computed any of these runs."""
     cautions: list[Caution] = []
     for session in manifest["sessions"]:

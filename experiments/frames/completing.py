@@ -1,10 +1,10 @@
 """Completing the frame of runs with the values that follow from the stored columns."""
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from ..folders.layout import Layout
 from ..folders.manifest import has_means
+from ..folders.manifest_keys import Manifest
 from ..user_code.loading import find_known_model
 from .derived import add_derived_columns, list_derived_quantities
 from .outcomes import fill_idle_runs
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 __all__ = ["complete_runs_frame", "needs_legacy_witnesses_column"]
 
 
-def complete_runs_frame(runs: "pd.DataFrame", manifest: Mapping[str, Any], layout: Layout) -> "pd.DataFrame":
+def complete_runs_frame(runs: "pd.DataFrame", manifest: Manifest, layout: Layout) -> "pd.DataFrame":
     """Return the stored frame of runs as users see it."""
     runs = fill_idle_runs(runs, has_means=has_means(manifest))
     runs = fill_played_rivals(runs, layout.replicates)

@@ -1,9 +1,9 @@
 """The table of a result's levels, from which all outputs take the user's words."""
 
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ..folders.layout import Layout
+from ..folders.manifest_keys import Manifest
 
 __all__ = ["LevelRow", "LevelTable"]
 
@@ -26,7 +26,7 @@ class LevelTable:
     Objects without names and factors with only unnamed numbers have no rows. Outputs show their cells.
     """
 
-    def __init__(self, manifest: Mapping[str, Any], layout: Layout) -> None:
+    def __init__(self, manifest: Manifest, layout: Layout) -> None:
         self._rows: dict[str, list[LevelRow]] = {}
         self._differences: dict[str, dict[str, str]] = {}
         for factor, words in manifest.get("wording", {}).items():

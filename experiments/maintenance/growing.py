@@ -35,6 +35,7 @@ from ..folders.identities import (
 )
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files, read_manifest_and_layout, write_manifest
+from ..folders.manifest_keys import Identity, Manifest, PlanDescription, Session
 from ..folders.separators import find_path_objects, unify_label, unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shard_tables import Tables
@@ -81,14 +82,14 @@ def grow(folder: Path, plan: Plan) -> bool:
             plan.layout.total,
         )
 
-    sessions = [
+    sessions: list[Session] = [
         {**session, "runs": renumbered(session["runs"], new_numbers)}
         for session in list_sessions_with_their_runs(manifest, finished)
     ]
     description = _describe_larger_plan(plan, manifest["plan"])
     old_identity = manifest["identity"]
     code = with_current_code(old_identity, new_identity)
-    new_manifest = {
+    new_manifest: Manifest = {
         **manifest,
         "identity": {**new_identity, "code": code, "versions": old_identity["versions"]},
         "files": stored_files.original_text(file_checksums),  # with the user's paths, not those of the copies
@@ -113,13 +114,14 @@ def grow(folder: Path, plan: Plan) -> bool:
     return True
 
 
-def _build_identity(plan: Plan, stored_files: StoredFiles) -> Any:
+def _build_identity(plan: Plan, stored_files: StoredFiles) -> Identity:
     """Return the identity of a plan in the form that the folder's manifest would have after reading it from JSON."""
     plain_identity = json.loads(json.dumps(plan.identity()))
-    return stored_files.with_recorded_checksums(plain_identity)
+    identity: Identity = stored_files.with_recorded_checksums(plain_identity)
+    return identity
 
 
-def _describe_larger_plan(plan: Plan, old_description: Mapping[str, Any]) -> dict[str, Any]:
+def _describe_larger_plan(plan: Plan, old_description: PlanDescription) -> PlanDescription:
     """Return the entry "plan" of the new manifest."""
     description = json.loads(json.dumps(plan.description(), default=str))
     # other versions of accord can have other defaults, and all runs use those of the first session

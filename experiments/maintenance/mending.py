@@ -4,10 +4,9 @@ Before anything is rewritten, `mend` removes faulty shards and damaged entries o
 repeated. All other runs are kept.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from logging import getLogger
 from pathlib import Path
-from typing import Any
 
 from ...core.files_in_use import retry_while_in_use
 from ..folders.file_names import (
@@ -18,6 +17,7 @@ from ..folders.file_names import (
 )
 from ..folders.journal import entry
 from ..folders.layout import Layout
+from ..folders.manifest_keys import Manifest
 from ..folders.writing import write_file_atomically
 from .rewriting import write_checksums
 from .verifying import examine_journal, faults, report_stray_shard_files
@@ -28,7 +28,7 @@ __all__ = ["mend"]
 _LOG = getLogger(__name__)
 
 
-def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
+def mend(folder: Path, manifest: Manifest, layout: Layout) -> None:
     """Remove faulty shards and damaged entries of journals. Their runs then count as missing, and are repeated.
 
     The logger "accord" names them. The caller has the lock of the folder.

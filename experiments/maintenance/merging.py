@@ -4,7 +4,7 @@
 # lists the sessions, which are the calls that computed runs, and the corrections of accord that these runs include.
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from logging import getLogger
 from pathlib import Path
@@ -29,6 +29,7 @@ from ..folders.manifest import (
     recover_folder,
     write_manifest,
 )
+from ..folders.manifest_keys import Manifest, Session
 from ..folders.other_programs import is_left_over
 from ..folders.separators import unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
@@ -83,7 +84,7 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     recover_folder(folder)
     has_results = (folder / MANIFEST).exists() or bool(shard_files(folder))
     folders = [folder, *sources] if has_results else sources
-    manifests: dict[Path, dict[str, Any]] = {}
+    manifests: dict[Path, Manifest] = {}
     layouts: dict[Path, Layout] = {}
     for source in folders:
         manifests[source], layouts[source] = read_manifest_and_layout(source)
@@ -112,9 +113,11 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
         with rewritten(folder, replaced=()) as shards:
             finished, sessions, counts = _gather_runs(folder, manifests, layout, shards)
 
-            merged = {name: value for name, value in manifest.items() if name != "part"}
+            merged = manifest.copy()
+            merged.pop("part", None)
             # `packed` combines the recorded answers of language models, and returns the entry with their number
-            merged |= packed(folder, sources)
+            if entry := packed(folder, sources):
+                merged["answers"] = entry["answers"]
             # these are the user's classes that the sweep got as Python objects
             if classes := read_given_classes(manifest, first):
                 merged["classes"] = [given_class.to_json(folder) for given_class in classes]
@@ -128,15 +131,15 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
 
 
 def _gather_runs(
-    folder: Path, manifests: dict[Path, dict[str, Any]], layout: Layout, shards: NewShards
-) -> tuple[NDArray[np.bool_], list[dict[str, Any]], Counter[str]]:
+    folder: Path, manifests: dict[Path, Manifest], layout: Layout, shards: NewShards
+) -> tuple[NDArray[np.bool_], list[Session], Counter[str]]:
     """Add the runs of all folders in `manifests` to `folder`. If several have a run, the first of them supplies it.
 
     Return for each run of the sweep whether it is finished, the sessions that computed these runs, and their number
     by status.
     """
     finished = np.zeros(layout.total, dtype=np.bool_)
-    sessions: list[dict[str, Any]] = []
+    sessions: list[Session] = []
     counts: Counter[str] = Counter()
     first = next(iter(manifests))
     for source, manifest in manifests.items():
@@ -155,7 +158,7 @@ def _gather_runs(
     return finished, sessions, counts
 
 
-def _check_no_lost_answers(folder: Path, manifest: Any) -> None:
+def _check_no_lost_answers(folder: Path, manifest: Mapping[str, Any]) -> None:
     lost = find_lost_answers(folder, manifest)
     if lost:
         name, problem, _ = lost[0]
@@ -166,8 +169,8 @@ def _check_no_lost_answers(folder: Path, manifest: Any) -> None:
 
 
 def _list_sessions_with_new_runs(
-    manifest: Any, runs: NDArray[np.int64], finished: NDArray[np.bool_]
-) -> list[dict[str, Any]]:
+    manifest: Manifest, runs: NDArray[np.int64], finished: NDArray[np.bool_]
+) -> list[Session]:
     """Return the sessions of a folder with these `runs`. Each lists only those that are not `finished` yet."""
     # each run keeps its number, except that a finished one gets -1, which `renumbered` leaves out
     numbers = np.where(finished, -1, np.arange(len(finished)))
@@ -199,7 +202,7 @@ def _list_started_parts(folder: Path) -> list[Path]:
     return started
 
 
-def _check_same_sweep(first: Path, manifest: Any, source: Path, other_manifest: Any) -> None:
+def _check_same_sweep(first: Path, manifest: Manifest, source: Path, other_manifest: Manifest) -> None:
     """Raise InputError if two folders have runs of different sweeps."""
     # An identity has everything that determines the results. Line ends and separators in paths must not count.
     identities = [
@@ -218,7 +221,9 @@ def _check_same_sweep(first: Path, manifest: Any, source: Path, other_manifest: 
         )
 
 
-def _describe_derived_difference(identities: list[Any], manifest: Any, other_manifest: Any) -> str | None:
+def _describe_derived_difference(
+    identities: list[Any], manifest: Manifest, other_manifest: Manifest
+) -> str | None:
     """Return the difference if one folder derives a parameter, and the other states its former default.
 
     `describe_identity_difference` treats these as equal. But since the correction "trade-range", a derived value such
@@ -231,7 +236,9 @@ def _describe_derived_difference(identities: list[Any], manifest: Any, other_man
     return None if differs_otherwise else difference(levels, other_levels, "factors")
 
 
-def _describe_code_difference(identities: list[Any], manifest: Any, other_manifest: Any) -> str | None:
+def _describe_code_difference(
+    identities: list[Any], manifest: Manifest, other_manifest: Manifest
+) -> str | None:
     """Return how the user's code, or a value that it reads, differs between two folders; None if it is the same."""
     # If the checksums of the loaded code cannot be compared, those of its files decide. A script is an exception,
     # because the lines around its model may change.
@@ -245,7 +252,7 @@ def _describe_code_difference(identities: list[Any], manifest: Any, other_manife
     return None
 
 
-def _list_code_checksums(manifest: Any) -> list[Any]:
+def _list_code_checksums(manifest: Manifest) -> list[Any]:
     """Return the checksums of the files with the user's model, and with other classes, such as a rule."""
     return [manifest.get("source"), *(part["source"] for part in manifest.get("parts", {}).values())]
 

@@ -22,6 +22,7 @@ from ..designs.typed_levels import describe_typed_levels
 from ..folders.claiming import claim_folder
 from ..folders.layout import Layout
 from ..folders.manifest import read_manifest_and_layout
+from ..folders.manifest_keys import Manifest
 from ..folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ..folders.restored_levels import is_network_known, list_ambiguous_factors, restore_typed_level
 from ..folders.shards import read_run_numbers_and_statuses
@@ -65,9 +66,7 @@ def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] 
         warn_at_user_line(f"{folder}: {doubt}", SettingWarning)
 
 
-def warn_of_retyped_part(
-    folder: Path, manifest: Mapping[str, Any], part: Path, other: Mapping[str, Any]
-) -> None:
+def warn_of_retyped_part(folder: Path, manifest: Manifest, part: Path, other: Manifest) -> None:
     """Warn if two parts of a sweep got levels with the same labels in different forms."""
     if "typed" not in manifest["plan"] or "typed" not in other["plan"]:
         return
@@ -103,7 +102,7 @@ def _refuse_other_sizes(stored: StoredNetworks, plan: Plan, is_complete: bool) -
 
 def _refuse_retyped_networks(
     folder: Path,
-    manifest: Mapping[str, Any],
+    manifest: Manifest,
     layout: Layout,
     plan: Plan,
     places: NDArray[np.int64],
@@ -129,7 +128,7 @@ def _refuse_retyped_networks(
 
 def _warn_of_other_types(
     folder: Path,
-    manifest: Mapping[str, Any],
+    manifest: Manifest,
     layout: Layout,
     plan: Plan,
     places: NDArray[np.int64],

@@ -23,6 +23,7 @@ from ...models.scenario import Scenario
 from ...models.seeds import ListedSeed, Purpose, Seed
 from ...models.society.scenario import SocietyScenario
 from ..folders.layout import Layout
+from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import is_network_known
 from ..folders.sessions import list_sessions_with_their_runs
 from ..folders.shards import read_run_numbers_and_statuses, read_table
@@ -63,7 +64,7 @@ class StoredNetworks:
     """The sizes of the networks in a folder. `build_scenario` returns the present scenario of one of its points."""
 
     folder: Path
-    manifest: Mapping[str, Any]
+    manifest: Manifest
     layout: Layout
     build_scenario: Callable[[int], Scenario]
 

@@ -10,13 +10,12 @@ no lines, so accord can only check that it can read them.
 # The manifest is the JSON file that describes the sweep and its sessions. The layout numbers the runs of the sweep.
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import pairwise
 from logging import getLogger
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -40,6 +39,7 @@ from ..folders.file_names import (
 from ..folders.journal import examined
 from ..folders.layout import Layout
 from ..folders.manifest import NETWORKS, copy_is_damaged, get_stored_files, read_manifest_and_layout
+from ..folders.manifest_keys import Manifest
 from ..folders.other_programs import is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..folders.sessions import count_finished
@@ -243,12 +243,12 @@ def unchecked_files(folder: Path) -> list[str]:
     return sorted(names - recorded_checksums(folder).keys())
 
 
-def check_runs(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
+def check_runs(folder: Path, manifest: Manifest, layout: Layout) -> None:
     """Raise InputError if a shard, a journal or a recorded answer is damaged, missing or duplicated."""
     _refuse_faults(folder, [*faults(folder, manifest, layout), *_find_faulty_answers(folder, manifest)])
 
 
-def check_intact(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
+def check_intact(folder: Path, manifest: Manifest, layout: Layout) -> None:
     """Raise InputError if a shard or journal is faulty, or if a copy of a user's file is damaged."""
     check_runs(folder, manifest, layout)
     _refuse_faults(
@@ -273,7 +273,7 @@ def examine_journal(journal: Path) -> tuple[list[bytes], list[bytes]]:
     return payloads, damaged_pieces
 
 
-def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fault]:
+def faults(folder: Path, manifest: Manifest, layout: Layout) -> list[Fault]:
     """Return the faulty shards and journals of a folder."""
     checksums = recorded_checksums(folder)
     files_by_shard = shard_files(folder)
@@ -349,7 +349,7 @@ def _find_missing_frame_file(folder: Path, number: int, frames: Iterable[str], l
     return None
 
 
-def _find_vanished_runs(folder: Path, manifest: Mapping[str, Any], run_count: int) -> Iterator[Fault]:
+def _find_vanished_runs(folder: Path, manifest: Manifest, run_count: int) -> Iterator[Fault]:
     """Yield a fault if finished runs have disappeared without a trace. The folder now has `run_count` runs."""
     listed_count = count_finished(manifest)
     if listed_count > run_count:
@@ -387,13 +387,13 @@ def _describe_lost_runs(pieces: Iterable[bytes]) -> str:
     return "1 run" if known_count == 1 else f"{known_count} runs"
 
 
-def _find_faulty_answers(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
+def _find_faulty_answers(folder: Path, manifest: Manifest) -> Iterator[Fault]:
     """Yield a fault for each file that has lost recorded answers of a language model or a person."""
     for name, problem, count in find_lost_answers(folder, manifest):
         yield Fault(_NO_SHARD, name, problem, "1 answer" if count == 1 else f"{count} answers")
 
 
-def _find_faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]:
+def _find_faulty_copies(folder: Path, manifest: Manifest) -> Iterator[Fault]:
     """Yield the faulty copies of the manifest, and of the user's files, code and networks."""
     if copy_is_damaged(folder):
         yield Fault(_NO_SHARD, MANIFEST_COPY, "damaged")
@@ -436,7 +436,7 @@ def report_stray_shard_files(folder: Path) -> None:
         _report(f"{folder / name} is not a file of these results, and is ignored")
 
 
-def report_lost_runs(folder: Path, manifest: Mapping[str, Any], number: int) -> None:
+def report_lost_runs(folder: Path, manifest: Manifest, number: int) -> None:
     """Say which finished runs have disappeared. `number` is the number of runs in the folder."""
     files = shard_files(folder)
     for name in recorded_checksums(folder):

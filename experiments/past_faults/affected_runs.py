@@ -50,6 +50,7 @@ from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
 from ..designs.seats import SEATS
+from ..folders.manifest_keys import Manifest
 
 if TYPE_CHECKING:
     from ...models.bargaining.scenario import NegotiationScenario
@@ -120,7 +121,7 @@ _MAX_PARTIES_IN_UNISON = 9  # more parties hardly ever flip together, unless the
 _NEGLIGIBLE = 1e-9  # probability that a run is affected
 
 
-def has_ignored_entries(manifest: Mapping[str, Any]) -> bool:
+def has_ignored_entries(manifest: Manifest) -> bool:
     """Return whether a factor such as `params.bank.rate` added a key to the user's dict, and missed the inner entry."""
     if "nested-entries" in manifest.get("corrections", ()) or ":" not in manifest["plan"]["model"]:
         return False
@@ -135,7 +136,7 @@ def has_ignored_entries(manifest: Mapping[str, Any]) -> bool:
     return False
 
 
-def has_lost_control_seats(manifest: Mapping[str, Any]) -> bool:
+def has_lost_control_seats(manifest: Manifest) -> bool:
     """Return whether the control runs of a folder lack the traitors that a conduct by name, role or column chose."""
     factors = manifest["identity"]["factors"]
     control = manifest["plan"].get("control", ())

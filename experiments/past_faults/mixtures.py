@@ -8,7 +8,7 @@ of runs that were right. Such folders get new runs, with a warning.
 # corrections that its runs include. The attribute `model` of a correction is the name of one model, or a constant for a
 # group of models, such as `MESA` or `OWN_CODE`.
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from logging import getLogger
 from pathlib import Path
@@ -27,6 +27,7 @@ from ..designs.plan import Plan
 from ..folders.file_names import shard_numbers
 from ..folders.layout import Layout
 from ..folders.manifest import read_manifest_and_layout
+from ..folders.manifest_keys import Manifest
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
 from .affected_runs import has_ignored_entries
@@ -110,7 +111,7 @@ def check_same_corrections(
 
 
 def _check_corrections_of_user_code(
-    folder: Path, manifest: Mapping[str, Any], layout: Layout, plan: Plan, *, overwrite: bool
+    folder: Path, manifest: Manifest, layout: Layout, plan: Plan, *, overwrite: bool
 ) -> None:
     """Raise InputError if a correction in the handling of the user's code concerns a folder. Each has its own test."""
     if has_ignored_entries(manifest):
@@ -177,7 +178,7 @@ def _build_refusal(folder: Path, correction: Correction[Any]) -> CannotContinueE
     )
 
 
-def _list_missing_corrections(manifest: Mapping[str, Any], plan: Plan) -> list[Correction[Any]]:
+def _list_missing_corrections(manifest: Manifest, plan: Plan) -> list[Correction[Any]]:
     """Return the corrections of a plan's model and frames that the runs in a folder lack."""
     # collect the names and the groups under which a correction can list this model
     if issubclass(plan.model, MesaModel):

@@ -5,7 +5,7 @@ not say how it was typed.
 """
 
 import warnings
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -21,6 +21,7 @@ from ...models.catalogue import models
 from ...models.networks.topologies import Topology
 from ..designs.plan import Plan
 from ..folders.layout import Layout
+from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import is_network_known, list_ambiguous_factors
 from ..maintenance.stored_networks import Difference, StoredNetworks
 from .restored_scenarios import TRAITOR_PARTS, build_scenario_without, restore_design
@@ -30,7 +31,7 @@ __all__ = ["compare_stored_networks", "describe_unknown_network", "find_other_ne
 _MAX_POINTS_OF_LEVEL = 20
 
 
-def find_other_network(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Difference | None:
+def find_other_network(folder: Path, manifest: Manifest, layout: Layout) -> Difference | None:
     """Return a run whose network certainly differs from that of its restored levels, if there is one."""
     if layout.model not in models or "network" not in layout.design.levels:
         return None
@@ -40,7 +41,7 @@ def find_other_network(folder: Path, manifest: Mapping[str, Any], layout: Layout
     return compare_stored_networks(folder, manifest, layout)
 
 
-def compare_stored_networks(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Difference | None:
+def compare_stored_networks(folder: Path, manifest: Manifest, layout: Layout) -> Difference | None:
     """Return a run of a built-in model whose network certainly differs from that of its restored levels, if any."""
     with suppress(InputError), warnings.catch_warnings(action="ignore"):
         design = restore_design(folder, manifest, layout)
@@ -50,7 +51,7 @@ def compare_stored_networks(folder: Path, manifest: Mapping[str, Any], layout: L
     return None
 
 
-def may_mix_equal_sizes(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> bool:
+def may_mix_equal_sizes(folder: Path, manifest: Manifest, layout: Layout) -> bool:
     """Return whether a later session may have used another network of the same size, as a torus can be."""
     later_sessions = [session for session in manifest["sessions"][1:] if session.get("runs")]
     if all("keeps_typed" in session for session in later_sessions):
@@ -69,7 +70,7 @@ def may_mix_equal_sizes(folder: Path, manifest: Mapping[str, Any], layout: Layou
     return False
 
 
-def describe_unknown_network(manifest: Mapping[str, Any], plan: Plan, finished: NDArray[np.int64]) -> str:
+def describe_unknown_network(manifest: Manifest, plan: Plan, finished: NDArray[np.int64]) -> str:
     """Return a warning if the user may have typed a network that gives other runs than the restored plan; else none.
 
     The sizes of the `finished` runs must agree with the plan. They then rule out most other forms.

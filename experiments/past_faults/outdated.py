@@ -15,6 +15,7 @@ from ...models.catalogue import models
 from ...models.shares import SHARE
 from ..designs.plan import Plan
 from ..folders.layout import Layout
+from ..folders.manifest_keys import Manifest
 from .affected_runs import has_ignored_entries
 from .corrections import ANY, CORRECTIONS, FILES, MESA, Correction, has_lost_control_seats
 from .mixtures import collections_in, may_show_symptom, scenarios_of
@@ -28,14 +29,14 @@ _LOG = getLogger(__name__)
 _FINDINGS: dict[tuple[Path, str, bool], str] = {}
 
 
-def warn_of_missing_corrections(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
+def warn_of_missing_corrections(folder: Path, manifest: Manifest, layout: Layout) -> None:
     """Warn through the logger "accord" if the runs lack a correction. A process checks each folder only once."""
     is_new = _identify_folder(folder, manifest) not in _FINDINGS
     if is_new and (finding := describe_missing_corrections(folder, manifest, layout)):
         _LOG.warning(Caution(f"{folder} {finding}", CautionKind.OUTDATED_RUNS))
 
 
-def describe_missing_corrections(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> str:
+def describe_missing_corrections(folder: Path, manifest: Manifest, layout: Layout) -> str:
     """Return which corrections the runs lack, as the predicate of a sentence about their folder; empty if none."""
     missing = {name: fix for name, fix in CORRECTIONS.items() if name not in manifest.get("corrections", ())}
     if not missing:
@@ -47,12 +48,12 @@ def describe_missing_corrections(folder: Path, manifest: Mapping[str, Any], layo
     return _FINDINGS[key]
 
 
-def _identify_folder(folder: Path, manifest: Mapping[str, Any]) -> tuple[Path, str, bool]:
+def _identify_folder(folder: Path, manifest: Manifest) -> tuple[Path, str, bool]:
     return folder.resolve(), repr(manifest["identity"]), "typed" in manifest["plan"]
 
 
 def _examine_folder(
-    folder: Path, manifest: Mapping[str, Any], layout: Layout, missing: Mapping[str, Correction[Any]]
+    folder: Path, manifest: Manifest, layout: Layout, missing: Mapping[str, Correction[Any]]
 ) -> str:
     frames = ("", *manifest["identity"]["record"])
     kinds = [layout.model]
@@ -105,7 +106,7 @@ def _examine_folder(
 
 
 def _list_possible_corrections(
-    folder: Path, manifest: Mapping[str, Any], layout: Layout, corrections: Mapping[str, Correction[Any]]
+    folder: Path, manifest: Manifest, layout: Layout, corrections: Mapping[str, Correction[Any]]
 ) -> list[str]:
     """Return the corrections that cannot be ruled out, for a folder whose scenarios need missing code or files."""
     factors = manifest["identity"]["factors"]
@@ -136,13 +137,13 @@ def _has_file(content: Any) -> bool:
     return isinstance(content, list) and any(map(_has_file, content))
 
 
-def _scenarios(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Any]:
+def _scenarios(folder: Path, manifest: Manifest, layout: Layout) -> list[Any]:
     """Return the scenarios of the runs. Raise InputError if they need code that is not imported, or lost files."""
     design = restore_design(folder, manifest, layout)
     return list(scenarios_of(Plan.of(models[layout.model], design, 1, 0, ())))
 
 
-def _build_scenarios_without_conduct(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Any]:
+def _build_scenarios_without_conduct(folder: Path, manifest: Manifest, layout: Layout) -> list[Any]:
     """Return the scenarios of the runs, but with the default conduct, placement and initial opinions."""
     design = restore_design(folder, manifest, layout)
     omitted = (*TRAITOR_PARTS, "initial")

@@ -1,15 +1,15 @@
 """Restored scenarios: those of a folder with a built-in model, as far as they need no code of the user."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 from ...models.catalogue import models
 from ...models.scenario import Scenario
 from ..designs.design import Design
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
+from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import restore_typed_level
 
 __all__ = ["TRAITOR_PARTS", "build_scenario_without", "restore_design"]
@@ -18,7 +18,7 @@ TRAITOR_PARTS = ("conduct", "placement")
 """These parameters do not affect the network, and often need code of the user."""
 
 
-def restore_design(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Design:
+def restore_design(folder: Path, manifest: Manifest, layout: Layout) -> Design:
     """Return the design with its typed levels, which name copies in the place of changed files."""
     files = get_stored_files(folder, manifest)
     levels = {}

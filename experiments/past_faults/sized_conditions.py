@@ -21,6 +21,7 @@ from ...core.errors import InputError
 from ...models.catalogue import models
 from ...models.networks.topologies import topologies
 from ..folders.layout import Layout
+from ..folders.manifest_keys import Manifest
 from ..folders.sessions import list_sessions_with_their_runs
 from ..folders.shards import read_run_numbers_and_statuses
 from .old_networks import compare_stored_networks
@@ -28,7 +29,7 @@ from .old_networks import compare_stored_networks
 __all__ = ["has_mislabelled_runs"]
 
 
-def has_mislabelled_runs(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> bool:
+def has_mislabelled_runs(folder: Path, manifest: Manifest, layout: Layout) -> bool:
     """Return whether some runs of a folder certainly have the labels of other points."""
     included = manifest.get("corrections", ())
     if (
@@ -44,7 +45,7 @@ def has_mislabelled_runs(folder: Path, manifest: Mapping[str, Any], layout: Layo
     return "typed-networks" in included and compare_stored_networks(folder, manifest, layout) is not None
 
 
-def _has_shifted_runs(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> bool:
+def _has_shifted_runs(folder: Path, manifest: Manifest, layout: Layout) -> bool:
     """Return whether the first session has computed a point whose number differs between the two evaluations."""
     wording = manifest.get("wording", {}).get("network")
     if wording is None:

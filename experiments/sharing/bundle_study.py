@@ -7,6 +7,7 @@ from typing import Any
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form
 from ..expected_cautions import EXPECTED_CAUTIONS_KEY
+from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import restore_factors
 from ..user_code.class_labels import rename_label
 from ..user_code.file_paths import HERE, renamed
@@ -15,7 +16,7 @@ from ..user_code.given_classes import list_unlisted_code, read_given_classes
 __all__ = ["format_study"]
 
 
-def format_study(manifest: Mapping[str, Any]) -> str:
+def format_study(manifest: Manifest) -> str:
     """Return the TOML file of a study that repeats a sweep. It is empty if such a file cannot describe the sweep.
 
     If the sweep needs the authors' code, the line with the model is a comment. accord therefore imports this code only
@@ -34,7 +35,7 @@ def format_study(manifest: Mapping[str, Any]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _fits_study_file(manifest: Mapping[str, Any]) -> bool:
+def _fits_study_file(manifest: Manifest) -> bool:
     plan = manifest["plan"]
     if plan["side_by_side"] or "listed_seeds" in plan:
         return False  # a study cannot pair levels, and has one seed
@@ -58,7 +59,7 @@ def _fits_toml(value: Any) -> bool:
     return type(value) in (bool, int, float, str)
 
 
-def _format_header(manifest: Mapping[str, Any]) -> list[str]:
+def _format_header(manifest: Manifest) -> list[str]:
     """Return the lines above the table of factors."""
     plan = manifest["plan"]
     about = manifest.get("study") or {}
@@ -72,14 +73,14 @@ def _format_header(manifest: Mapping[str, Any]) -> list[str]:
         model_line = f"# {model_line}"
     lines.append(model_line)
 
-    fields = {name: plan[name] for name in ("replicates", "seed", "record")}
+    fields: dict[str, Any] = {name: plan[name] for name in ("replicates", "seed", "record")}
     fields |= {name: about[name] for name in ("measures", "figures") if about.get(name)}
     fields |= {"where": plan["where"] or None, "answer": manifest.get("study_answer")}
     fields["expected_cautions"] = manifest.get(EXPECTED_CAUTIONS_KEY) or None
     return lines + _format_pairs(fields)
 
 
-def _insert_addresses(manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
+def _insert_addresses(manifest: Manifest) -> dict[str, list[Any]]:
     """Return the levels of each factor, with the addresses of the user's classes in the place of their names."""
     addresses = {name: origin["address"] for name, origin in manifest.get("parts", {}).items()}
     factors = renamed(restore_factors(manifest), addresses)

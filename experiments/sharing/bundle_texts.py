@@ -19,6 +19,7 @@ from typing import Any
 import numpy as np
 
 from ...core.shell import format_shell_command
+from ..folders.manifest_keys import Manifest
 from ..result import Result
 from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
 from ..user_code.model_source import locate_source_copies
@@ -153,7 +154,7 @@ accord compare . ../extended
 """
 
 
-def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str]) -> str:
+def readme(result: Result, manifest: Manifest, packages: Iterable[str]) -> str:
     """Return the README of an archive.
 
     `manifest` is the one in the archive. `packages` are those that the authors' code needs.
@@ -189,12 +190,12 @@ def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
     return sorted(omitted)
 
 
-def _list_classes_with_obstacle(manifest: Mapping[str, Any]) -> list[GivenClass]:
+def _list_classes_with_obstacle(manifest: Manifest) -> list[GivenClass]:
     """Return the given classes that accord does not import by itself."""
     return [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
 
 
-def _can_repeat_with_commands(result: Result, manifest: Mapping[str, Any]) -> bool:
+def _can_repeat_with_commands(result: Result, manifest: Manifest) -> bool:
     """Return whether `accord replay` and `accord resume` can repeat the runs with only the files of the archive."""
     if list_unlisted_code(manifest):
         return False
@@ -221,7 +222,7 @@ def _is_in_guarded_script(given_class: GivenClass, result: Result) -> bool:
     return re.search(f"{definition}.*{main_guard}", script, re.MULTILINE | re.DOTALL) is not None
 
 
-def _explain_obstacles(manifest: Mapping[str, Any], sweep: Path, *, has_commands: bool) -> str:
+def _explain_obstacles(manifest: Manifest, sweep: Path, *, has_commands: bool) -> str:
     """Return the section on the classes from scripts and notebooks; empty if there are none.
 
     `has_commands` says whether the README has commands that repeat the runs.
@@ -247,7 +248,7 @@ def _explain_obstacles(manifest: Mapping[str, Any], sweep: Path, *, has_commands
 
 
 def question_readme(
-    folder: Path, sweeps: Mapping[str, Result], manifest: Mapping[str, Any], packages: Iterable[str]
+    folder: Path, sweeps: Mapping[str, Result], manifest: Manifest, packages: Iterable[str]
 ) -> str:
     """Return the README of the archive of an attack, a fit or a threshold.
 
@@ -271,7 +272,7 @@ def question_readme(
 
 
 def _format_common_sections(
-    sweeps: Mapping[str, Result], manifest: Mapping[str, Any], packages: Iterable[str], **words: str
+    sweeps: Mapping[str, Result], manifest: Manifest, packages: Iterable[str], **words: str
 ) -> str:
     """Return the sections that all READMEs have. `words` fill the gaps of the first section."""
     sweep_path, first = next(iter(sweeps.items()))
@@ -335,7 +336,7 @@ def _choose_run(result: Result) -> int:
     return int(runs[authors_factor_counts.argmax()])
 
 
-def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, has_commands: bool) -> str:
+def _explain_naming(result: Result, manifest: Manifest, sweep: str, *, has_commands: bool) -> str:
     """Return the section that says how to let accord import the authors' code; empty if this is not needed.
 
     `sweep` is the sweep's folder in the archive. `has_commands` says whether commands can repeat the runs.
@@ -376,7 +377,7 @@ def _is_named_by_address(model: str, classes: Iterable[GivenClass]) -> bool:
     return not is_built_in and not is_given_class
 
 
-def _explain_model_in_module(model: str, manifest: Mapping[str, Any], sweep: str, run: int) -> str:
+def _explain_model_in_module(model: str, manifest: Manifest, sweep: str, run: int) -> str:
     """Return the paragraph on how to replay a run if the model's address is "module:Class" or "__main__:Class"."""
     code_folder = locate_source_copies(Path(sweep), manifest.get("source", {})).as_posix()
     if model.startswith("__main__:"):

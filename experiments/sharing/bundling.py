@@ -34,6 +34,7 @@ from ...models.files.safe_names import file_name, with_same_suffix
 from ..folders.file_names import CHECKSUMS, journal_file, shard_file, shard_files
 from ..folders.links import refuse_symbolic_links
 from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
+from ..folders.manifest_keys import Manifest, Session
 from ..folders.old_report import old_report
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
@@ -407,7 +408,7 @@ class _Content:
             entries.append({**vars(given_class), "address": address})
         return entries
 
-    def new_manifest(self) -> dict[str, Any]:
+    def new_manifest(self) -> Manifest:
         """Return the manifest with the new paths."""
         old = self._manifest
         # `HERE` marks a path as relative to the folder of the manifest
@@ -415,11 +416,11 @@ class _Content:
         plan = old["plan"]
         identity = old["identity"]
         # earlier versions recorded commands with absolute paths
-        sessions = [
+        sessions: list[Session] = [
             {**session, "command": self._remove_folders(session["command"])} for session in old["sessions"]
         ]
 
-        new = {
+        new: Manifest = {
             **old,
             "identity": {**identity, "factors": renamed(identity["factors"], new_paths)},
             "files": renamed(get_stored_files(self._folder, old).checksums, new_paths),

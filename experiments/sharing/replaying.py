@@ -15,6 +15,7 @@ from ...models.mesa_model.values import is_same
 from ...models.society.class_gains import CLASSES_COLUMN
 from ..executors.block import one_line, status_of
 from ..executors.packet import Outcome, Packet, RunStatus, is_hidden_column, unpack
+from ..folders.manifest_keys import Manifest
 from ..frames.unanswered import status_by_ending
 from ..maintenance.meanings import PARTIES
 from ..user_code.built_parts import Builder, list_changed_builders
@@ -137,7 +138,7 @@ def _report_comparison(
         )
 
 
-def warn_of_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Builder]) -> bool:
+def warn_of_changed_builders(manifest: Manifest, builders: Iterable[Builder]) -> bool:
     """Warn if parts of the user now build something else than for the runs in a folder. Return whether they do."""
     # A builder is a user's part of a scenario that builds something for the runs, such as a network.
     labels = list_changed_builders(manifest, builders)

@@ -1,14 +1,13 @@
 """The design in a results folder: restore its model and its levels, so that further runs can be computed."""
 
-from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 from ...models.agreement import AgreementModel
 from ..designs.design import Design
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
+from ..folders.manifest_keys import Manifest
 from ..user_code.class_loading import ClassLoader
 from ..user_code.own_parts import import_trusted_parts
 
@@ -16,7 +15,7 @@ __all__ = ["restore_model_and_design"]
 
 
 def restore_model_and_design(
-    folder: Path, manifest: Mapping[str, Any], layout: Layout, model: object = None
+    folder: Path, manifest: Manifest, layout: Layout, model: object = None
 ) -> tuple[type[AgreementModel], Design]:
     """Return the given model or that of the folder, and the design with the user's classes in place of their labels.
 

@@ -18,6 +18,7 @@ from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.layout import Layout
 from ..folders.manifest import get_original_defaults, get_stored_files
+from ..folders.manifest_keys import Manifest
 from ..maintenance.stored_networks import StoredNetworks
 from ..user_code.built_parts import find_builders, has_fingerprints
 from ..user_code.class_loading import ClassLoader
@@ -32,7 +33,7 @@ from .replaying import warn_of_changed_builders
 __all__ = ["StoredRun", "read_point_levels"]
 
 
-def read_point_levels(manifest: Mapping[str, Any], layout: Layout, point: int) -> dict[str, Any]:
+def read_point_levels(manifest: Manifest, layout: Layout, point: int) -> dict[str, Any]:
     """Return the levels of a point of the design as plain JSON values, with all parameters of objects."""
     recorded = manifest["identity"]["factors"]
     places = layout.design.find_level_indices([point])
@@ -44,7 +45,7 @@ class StoredRun:
     """The run with a `number` in a folder."""
 
     folder: Path
-    manifest: Mapping[str, Any]
+    manifest: Manifest
     layout: Layout
     number: int
 

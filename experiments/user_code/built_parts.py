@@ -6,11 +6,11 @@ which later calls compare what they build. As for a function, some examples stan
 """
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Any
+from typing import Any, Final
 
 import numpy as np
 
@@ -26,6 +26,7 @@ from ...models.networks.topologies._function import FromFunction
 from ...models.opinions.setup import build_fixed_network_and_weights
 from ...models.scenario import Scenario
 from ...models.seeds import seed_global_numbers
+from ..folders.manifest_keys import Manifest
 from .value_checksums import compute_value_checksum
 
 __all__ = [
@@ -37,7 +38,7 @@ __all__ = [
     "list_changed_builders",
 ]
 
-FINGERPRINTS = "fingerprints"
+FINGERPRINTS: Final = "fingerprints"
 """The key of a session in the manifest. Its value has a list of fingerprints for the key of each builder."""
 MAX_BUILDERS = 200
 """The largest number of builders in a session. In a sample, each point can have its own."""
@@ -114,12 +115,12 @@ def find_builders(scenario: Scenario) -> Iterator[Builder]:
             yield Builder(part)
 
 
-def has_fingerprints(manifest: Mapping[str, Any]) -> bool:
+def has_fingerprints(manifest: Manifest) -> bool:
     """Return whether a folder has fingerprints. Those of versions up to 0.10.0 have none."""
     return any(FINGERPRINTS in session for session in manifest["sessions"])
 
 
-def list_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Builder]) -> list[str]:
+def list_changed_builders(manifest: Manifest, builders: Iterable[Builder]) -> list[str]:
     """Return the labels of the parts that now build something else than for some runs in a folder."""
     # a session that was killed has not listed its runs
     sessions = [session for session in manifest["sessions"] if session.get("runs") != []]

@@ -64,7 +64,7 @@ def register_code(folder: Path, code: CodeFiles) -> None:
 class ClassLoader:
     """Loads the classes that a manifest or a run file in a folder lists."""
 
-    def __init__(self, manifest: Mapping[str, Any], folder: Path) -> None:
+    def __init__(self, manifest: Any, folder: Path) -> None:
         self.classes = read_given_classes(manifest, folder)
         self._manifest = manifest
         self._folder = folder

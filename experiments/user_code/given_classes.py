@@ -18,6 +18,7 @@ from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.level_forms import PLAIN, level_to_label
 from ..designs.typed_values import has_recipe, name_value_class
+from ..folders.manifest_keys import Manifest
 from .level_contents import code_in
 from .loading import get_model_address, make_address_absolute, relative
 from .model_source import ModelSource
@@ -98,7 +99,7 @@ def read_given_classes(manifest: Mapping[str, Any], folder: Path | None = None) 
     return [replace(given, address=make_address_absolute(given.address, folder)) for given in classes]
 
 
-def list_unlisted_code(manifest: Mapping[str, Any]) -> list[str]:
+def list_unlisted_code(manifest: Manifest) -> list[str]:
     """Return the names of the user's definitions if a manifest has no address at all, as in earlier versions."""
     if manifest.keys() & {"classes", "parts", "source"}:
         return []
@@ -106,7 +107,7 @@ def list_unlisted_code(manifest: Mapping[str, Any]) -> list[str]:
     return sorted({name.partition(".")[0] for name in names})
 
 
-def describe_unlisted_code(manifest: Mapping[str, Any]) -> str:
+def describe_unlisted_code(manifest: Manifest) -> str:
     """Return the advice for a folder that does not say where its classes are; empty for other folders."""
     names = ", ".join(list_unlisted_code(manifest))
     if not names:

@@ -1,13 +1,13 @@
 """The fingerprints of a plan's builders, taken without traces in the user's values. See `built_parts.py`."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from math import inf
-from typing import Any
 
 from ...core.errors import InputError
 from ..designs.plan import Plan
 from ..executors.interrupting import interrupted_after
+from ..folders.manifest_keys import Manifest
 from .built_parts import list_changed_builders
 
 __all__ = ["describe_changed_builds", "take_fingerprints"]
@@ -27,7 +27,7 @@ def take_fingerprints(plan: Plan, time_limit: float | None) -> dict[str, list[st
     return fingerprints
 
 
-def describe_changed_builds(manifest: Mapping[str, Any], plan: Plan, time_limit: float | None) -> list[str]:
+def describe_changed_builds(manifest: Manifest, plan: Plan, time_limit: float | None) -> list[str]:
     """Return a phrase such as "what lattice builds" for the first builder that has changed; none if none has."""
     labels = []
     with _undo_draws(plan), _stop_at_limit(time_limit):

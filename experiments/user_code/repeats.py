@@ -6,12 +6,12 @@ repeated at all if the store has seen them write a file that the code names, bec
 If runs change a value that accord cannot restore, they are repeated only if the caller insists.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from time import perf_counter
-from typing import Any, Literal
+from typing import Literal
 
 import numpy as np
 from numpy.typing import NDArray
@@ -27,6 +27,7 @@ from ..executors.packet import CAUTIONS_COLUMN, Packet
 from ..executors.rounds import rounds
 from ..folders.layout import Layout
 from ..folders.manifest import has_means, read_manifest_and_layout
+from ..folders.manifest_keys import Manifest
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_run_numbers_and_statuses, read_table
 from .origins import FILE, INCOMPLETE, VALUE, list_names_without_full_checksum
@@ -85,7 +86,7 @@ class Repeat:
         return [] if self.confirms_all else self.changed_inputs
 
 
-def find_unrestorable_values(manifest: Mapping[str, Any], plan: Plan) -> set[str]:
+def find_unrestorable_values(manifest: Manifest, plan: Plan) -> set[str]:
     """Return the names of the user's values in which a repeat of a folder's runs could leave a trace."""
     values = plan.read_values()
     if "unrestorable" in manifest:
@@ -251,7 +252,7 @@ def _choose_places(
     return sorted({queue[0], *in_time})
 
 
-def _list_ignored_columns(manifest: Mapping[str, Any], layout: Layout, *, follows_edit: bool) -> set[str]:
+def _list_ignored_columns(manifest: Manifest, layout: Layout, *, follows_edit: bool) -> set[str]:
     """Return the columns in which a repeat may differ from its stored run."""
     ignored = {"seconds", "traceback", *STATE_COLUMNS.values(), *layout.design.levels}
     if "mesa-seeds" not in manifest.get("corrections", ()):  # the column had another meaning
@@ -269,7 +270,7 @@ def _compare(
     stored: Tables,
     layout: Layout,
     repeats: Iterator[list[Packet]],
-    manifest: Mapping[str, Any],
+    manifest: Manifest,
     tries: int,
     *,
     follows_edit: bool,
