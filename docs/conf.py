@@ -15,7 +15,13 @@ from sphinx.util.logging import getLogger
 
 ROOT = Path(__file__).resolve().parents[1]
 # the pages that are the index of a folder
-FOLDERS = {"results": "studies", "catalogue": "catalogue", "columns": "columns", "api": "api"}
+FOLDERS = {
+    "results": "studies",
+    "catalogue": "catalogue",
+    "columns": "columns",
+    "api": "api",
+    "upgrading": "upgrading",
+}
 
 project = "accord"
 release = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]

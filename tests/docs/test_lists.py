@@ -17,7 +17,7 @@ from typer.main import get_command
 
 ROOT = Path(accord.__file__).resolve().parent
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", ROOT / "CHANGELOG.md", *ROOT.glob("docs/*.md")]
-PAGES += ROOT.glob("docs/studies/*.md")
+PAGES += [*ROOT.glob("docs/studies/*.md"), *ROOT.glob("docs/upgrading/*.md")]
 PAGES += [ROOT / layer / "README.md" for layer in ("agents", "models", "experiments", "analysis")]
 MODELS = load_catalogue("model")
 EXTRAS = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
@@ -26,7 +26,8 @@ NAME = r"`([\w-]+)"
 
 
 def text(page: str) -> str:
-    return (ROOT / "docs" / page).read_text()
+    """Return the text of a page, or of all pages that match a pattern."""
+    return "\n".join(file.read_text() for file in sorted((ROOT / "docs").glob(page)))
 
 
 def rows(page: str, header: str) -> list[list[str]]:
@@ -57,7 +58,7 @@ TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
     ("biased-averaging.md", "`controller`", kind("controller")),
     ("cautions.md", "Kind", lambda: map(str, CautionKind)),
     ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
-    ("upgrading.md", "Correction", lambda: CORRECTIONS),
+    ("upgrading/*.md", "Correction", lambda: CORRECTIONS),
     ("../agents/README.md", "Folder", folders("agents")),
     ("../models/README.md", "Folder", lambda: folders("models")() - {*SHARED, "catalogue", "mesa_bridge"}),
     ("../experiments/README.md", "Folder", folders("experiments")),

@@ -99,3 +99,9 @@ def test_a_guide_begins_with_its_example():
     }
     assert len(starts) > 20
     assert [name for name, start in starts.items() if start.count("\n## ") > 1 or "\n|" in start] == []
+
+
+def test_the_page_on_upgrades_is_short_and_leads_to_each_release():
+    index = (ROOT / "docs/upgrading.md").read_text()
+    assert len(index.split()) <= 1000
+    assert [page.name for page in ROOT.glob("docs/upgrading/*.md") if f"/{page.name})" not in index] == []

@@ -136,7 +136,7 @@ def test_a_folder_without_a_trace_of_its_tuples_continues_with_lists():
 
 @pytest.mark.parametrize("folder", ["ring", "hubs", "failing", "mixed-ring", "mixed-hubs", "mixed-object"])
 def test_the_line_in_the_manual_recognises_a_mixed_folder(folder):
-    page = (Path(__file__).parents[3] / "docs" / "upgrading.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[3] / "docs/upgrading/from-0-10.md").read_text(encoding="utf-8")
     (line,) = re.findall(r"`(runs\.groupby\(.*\"edges\".*?)`", page)
     runs = Result.open(folder).runs
     assert eval(line, {"runs": runs}) == folder.startswith("mixed")

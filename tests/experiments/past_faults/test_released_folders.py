@@ -296,7 +296,7 @@ def test_a_folder_from_before_copies_of_files_lacks_none(tmp_path: Path) -> None
 
 def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lacks(tmp_path: Path) -> None:
     included = Result.open(released("714d4108", tmp_path) / "zip").manifest["corrections"]
-    page = (Path(__file__).parents[3] / "docs" / "upgrading.md").read_text()
+    page = "\n".join(file.read_text() for file in Path(__file__).parents[3].glob("docs/upgrading/*.md"))
     versions = dict(re.findall(r"^\| `([\w-]+)` \| (.*?) \|", page, re.MULTILINE))
     # price-ledger and the relay of servers are new in 0.4.0; see test_old_ledgers.py and test_old_relays.py
     newer = {"ledger-verdicts", "ledger-patience", "worst-witnesses", "ledger-trajectories", "split-votes"}
