@@ -17,6 +17,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0 # the tests of pickles run earlier releases
       - uses: actions/setup-python@v7
         with:
           python-version: "3.15"

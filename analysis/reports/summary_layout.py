@@ -7,7 +7,7 @@ means little without an interval, and the changes of the roles beside a gain of 
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 import pandas as pd
 
@@ -42,7 +42,7 @@ class SummaryLayout:
     details: Sequence[str] = ()
     unprinted: Sequence[str] = ()
     definition: str = ""
-    remarks: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    remarks: Mapping[str, Sequence[str]] | None = None
 
     def build_blocks(self, rows: pd.DataFrame, width: float) -> tuple[list[Block], list[str]]:
         """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""
@@ -87,7 +87,8 @@ class SummaryLayout:
 
     def list_remarks(self, columns: Iterable[str]) -> list[str]:
         """Return the remarks on some columns, each once."""
-        return list(dict.fromkeys(remark for name in columns for remark in self.remarks.get(name, ())))
+        remarks = self.remarks or {}
+        return list(dict.fromkeys(remark for name in columns for remark in remarks.get(name, ())))
 
     def _drop_details(self, cells: Block) -> Block:
         return {name: texts for name, texts in cells.items() if name not in self.details}
