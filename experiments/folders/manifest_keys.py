@@ -1,13 +1,14 @@
-"""The keys of a manifest, and what their absence means.
+"""The keys of a manifest, and the releases that lack them.
 
-A key without `NotRequired` is in the folders of every release. Never fill in an absent key when a manifest is read: its
+A key without `NotRequired` is in the folders of every release. The comment "since" names the first release that could
+write a key; docs/upgrading.md explains the letters of 0.1.0. Never fill in an absent key when a manifest is read: its
 absence can mean "unknown", and the next session would write the guess to the folder.
 """
 
 from collections.abc import Sequence
 from typing import Any, NotRequired, TypedDict
 
-__all__ = ["Identity", "Manifest", "PlanDescription", "Session"]
+__all__ = ["Doubts", "Identity", "Manifest", "PlanDescription", "Session"]
 
 
 class _Design(TypedDict):
@@ -20,10 +21,12 @@ class _Design(TypedDict):
     replicates: int
     seed: int
     record: list[str]
-    control: NotRequired[list[str]]  # the factors whose last level makes the control runs
-    block: NotRequired[int]  # the number of consecutive points that share a seed; absent for 1
-    seeds: NotRequired[str]  # "own" if each point has its own seed
-    listed_seeds: NotRequired[list[int]]  # the seed of each replicate, if the user listed them
+
+    # Only some sweeps have these.
+    control: NotRequired[list[str]]  # since 0.1.0-B; the factors whose last level makes the control runs
+    seeds: NotRequired[str]  # since 0.1.0-C; "own" if each point has its own seed
+    block: NotRequired[int]  # since 0.4.0; the number of consecutive points that share a seed; absent for 1
+    listed_seeds: NotRequired[list[int]]  # since 0.6.0; the seed of each replicate, if the user listed them
 
 
 class Identity(_Design):
@@ -40,19 +43,24 @@ class PlanDescription(_Design):
     columns: dict[str, dict[str, list[Any]]]  # the dtype, unit and meaning of each column, by frame
     scenario: dict[str, Any]  # the JSON schema, with the defaults of the first session
 
-    # Folders of 0.1.0 can lack these.
-    model_name: NotRequired[str]
-    has: NotRequired[list[str] | None]  # None until a run has shown the features
-    theory: NotRequired[list[str]]
-    headlines: NotRequired[list[str]]
-    networks: NotRequired[list[Any]]
-
+    has: NotRequired[list[str] | None]  # since 0.1.0-B; None until a run has shown the features
+    theory: NotRequired[list[str]]  # since 0.1.0-B
+    networks: NotRequired[list[Any]]  # since 0.1.0-B
+    model_name: NotRequired[str]  # since 0.1.0-C
+    headlines: NotRequired[list[str]]  # since 0.2.0
     counts_final_links: NotRequired[bool]  # since 0.7.0
     typed: NotRequired[dict[str, list[Any]]]  # since 0.11.0; if absent, the typed levels are unknown
     ambiguous: NotRequired[list[str]]  # since 0.11.0
 
 
-class Session(TypedDict):
+class Doubts(TypedDict):
+    """The keys of a session that say why the runs before it may be out of date."""
+
+    repeat_differed: NotRequired[bool]  # since 0.5.0
+    changed_inputs: NotRequired[list[str]]  # since 0.8.0
+
+
+class Session(Doubts):
     """A call that wrote to the folder."""
 
     started: str
@@ -63,15 +71,13 @@ class Session(TypedDict):
     git: dict[str, Any] | None
     versions: dict[str, str]
 
-    # Folders of 0.1.0 can lack these, and a session that was killed has no `runs`.
-    code: NotRequired[dict[str, Any]]
-    runs: NotRequired[list[list[int]]]  # ranges, each with its first and its last number
-
+    code: NotRequired[dict[str, Any]]  # since 0.1.0-B
+    runs: NotRequired[list[list[int]]]  # since 0.1.0-B; ranges of run numbers, which a killed session lacks
     keeps_typed: NotRequired[bool]  # since 0.11.0
-    cautions: NotRequired[list[Any]]
-    fingerprints: NotRequired[dict[str, Any]]  # of what the user's parts built
-    repeat_differed: NotRequired[bool]
-    changed_inputs: NotRequired[list[str]]
+
+    # Only some sessions have these.
+    cautions: NotRequired[list[Any]]  # since 0.7.0
+    fingerprints: NotRequired[dict[str, Any]]  # since 0.11.0; checksums of what the user's parts built
 
 
 class Manifest(TypedDict):
@@ -83,29 +89,27 @@ class Manifest(TypedDict):
     sessions: list[Session]
     counts: dict[str, int]
 
-    # Folders of 0.1.0 can lack these.
-    files: NotRequired[dict[str, str]]
-    corrections: NotRequired[list[str]]
-
+    files: NotRequired[dict[str, str]]  # since 0.1.0-B
+    corrections: NotRequired[list[str]]  # since 0.1.0-C
     cautions: NotRequired[list[Any]]  # since 0.7.0; if absent, they are derived from the runs
 
     # The user's code and words. Older folders can have such code without naming it.
-    source: NotRequired[dict[str, str]]
-    parts: NotRequired[dict[str, Any]]
-    classes: NotRequired[list[dict[str, Any]]]
-    carried: NotRequired[list[str]]
-    unrestorable: NotRequired[list[str]]
-    choices: NotRequired[dict[str, list[str]]]
-    wording: NotRequired[dict[str, Any]]
+    source: NotRequired[dict[str, str]]  # since 0.1.0-B
+    parts: NotRequired[dict[str, Any]]  # since 0.1.0-B
+    carried: NotRequired[list[str]]  # since 0.4.0
+    wording: NotRequired[dict[str, Any]]  # since 0.5.0
+    classes: NotRequired[list[dict[str, Any]]]  # since 0.6.0
+    unrestorable: NotRequired[list[str]]  # since 0.7.0
+    choices: NotRequired[dict[str, list[str]]]  # since 0.8.0
 
     # Only some sweeps have these.
-    answers: NotRequired[int]
-    asks_for_attacks: NotRequired[bool]
-    later_attacks: NotRequired[list[str]]
-    part: NotRequired[str]
-    until: NotRequired[dict[str, Any]]  # the fields of a `Precision`
-    needed: NotRequired[Sequence[int]]  # with `until`: the replicates of each point
-    study: NotRequired[dict[str, Any]]
-    study_answer: NotRequired[Any]
-    study_preview: NotRequired[bool | None]
-    study_expected_cautions: NotRequired[dict[str, str] | None]
+    study: NotRequired[dict[str, Any]]  # since 0.1.0-A
+    part: NotRequired[str]  # since 0.1.0-B
+    until: NotRequired[dict[str, Any]]  # since 0.1.0-B; the fields of a `Precision`
+    needed: NotRequired[Sequence[int]]  # since 0.1.0-B; with `until`, the replicates of each point
+    answers: NotRequired[int]  # since 0.1.0-C
+    study_answer: NotRequired[Any]  # since 0.3.0
+    study_preview: NotRequired[bool | None]  # since 0.3.0
+    asks_for_attacks: NotRequired[bool]  # since 0.9.0
+    later_attacks: NotRequired[list[str]]  # since 0.10.0
+    study_expected_cautions: NotRequired[dict[str, str] | None]  # since 0.10.0

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from .manifest_keys import Manifest, Session
+from .manifest_keys import Doubts, Manifest, Session
 
 __all__ = [
     "count_finished",
@@ -76,9 +76,14 @@ def count_finished(manifest: Manifest) -> int:
     return max(listed_total, counted_total)
 
 
-def get_doubts(session: Mapping[str, Any]) -> dict[str, Any]:
+def get_doubts(session: Doubts) -> Doubts:
     """Return the entries of a session that say why the runs before it may be out of date."""
-    return {key: session[key] for key in ("repeat_differed", "changed_inputs") if session.get(key)}
+    doubts: Doubts = {}
+    if session.get("repeat_differed"):
+        doubts["repeat_differed"] = True
+    if inputs := session.get("changed_inputs"):
+        doubts["changed_inputs"] = inputs
+    return doubts
 
 
 def describe_differing_repeat(manifest: Manifest) -> str:

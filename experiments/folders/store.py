@@ -56,7 +56,7 @@ from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
 from .locking import Lock
 from .manifest import get_original_defaults, get_stored_files, restore_manifest, write_manifest
-from .manifest_keys import Session
+from .manifest_keys import Doubts, Session
 from .sessions import get_doubts, list_sessions_with_their_runs, now
 from .shards import read_run_numbers_and_statuses, write_shards
 from .stored_cautions import serialise_plan_cautions
@@ -111,7 +111,7 @@ class Store:
         self._features: tuple[int, frozenset[str]] | None = None  # with the run that has shown them
         self.cautions: list[Caution] = []
         self.counts: dict[str, int] = {}
-        self._doubts: dict[str, Any] = {}  # why the stored runs may be out of date
+        self._doubts: Doubts = {}  # why the stored runs may be out of date
 
         with self._writing():
             folder.mkdir(parents=True, exist_ok=True)
@@ -255,8 +255,7 @@ class Store:
         self._lasting = repeat.lasting
         self._is_noted |= repeat.is_withheld or bool(repeat.has_run and repeat.lasting)
         changes = repeat.doubtful_inputs or repeat.changed_builds
-        findings = {"repeat_differed": bool(repeat.difference), "changed_inputs": changes}
-        self._doubts = get_doubts(findings)
+        self._doubts = get_doubts({"repeat_differed": bool(repeat.difference), "changed_inputs": changes})
         return repeat
 
     def _note_unchecked_code(self, plan: Plan) -> None:
@@ -315,18 +314,19 @@ class Store:
         """Count the runs of earlier sessions, and add this session to the manifest."""
         runs, statuses = read_run_numbers_and_statuses(self.folder, self._layout)
         self._count(runs, statuses)
-        session: Any = {
+        caller = get_command_and_platform()
+        session: Session = {
             "started": now("microseconds"),
             "finished": None,
             "found": int(self.done.sum()),
             "keeps_typed": True,  # the versions up to 0.10.0 resumed a sweep from its labels
-            **self._doubts,
-            **get_command_and_platform(),
+            "command": caller["command"],
+            "platform": caller["platform"],
             "git": git(),
             "versions": read_package_versions(),
             "code": {**self._manifest["identity"]["code"], "accord": fingerprint_accord_code()},
         }
-        self._session: Session = session
+        self._session: Session = {**session, **self._doubts}
         self._manifest["sessions"] = [*list_sessions_with_their_runs(self._manifest, runs), self._session]
 
     def _record_meanings(self) -> None:

@@ -4,19 +4,19 @@ The manifest has the number of answers at the end of the last session. It shows 
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
-from typing import Any
 
 from ...agents.language.answer_files import ANSWERS, PACKED, PROMPT_SET, AnswerFiles, content_of
 from ...agents.language.prompts import SETS
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
+from ..folders.manifest_keys import Manifest
 
 __all__ = ["check_same_answers", "find_lost_answers", "packed"]
 
 
-def find_lost_answers(folder: Path, manifest: Mapping[str, Any]) -> list[tuple[str, str, int]]:
+def find_lost_answers(folder: Path, manifest: Manifest | None) -> list[tuple[str, str, int]]:
     """Return each file that has lost answers, the problem ("damaged" or "missing"), and the number of answers."""
     damaged_counts: Counter[str] = Counter()
     intact_keys = set()
@@ -30,7 +30,7 @@ def find_lost_answers(folder: Path, manifest: Mapping[str, Any]) -> list[tuple[s
         return [(f"{ANSWERS}/{name}", "damaged", count) for name, count in damaged_counts.items()]
 
     # Whole records may have disappeared. Their loss is ascribed to the file into which a session packs all answers.
-    expected_count = manifest.get("answers")
+    expected_count = None if manifest is None else manifest.get("answers")
     if isinstance(expected_count, int) and expected_count > len(intact_keys):
         packed_name = f"{ANSWERS}/{PACKED}"
         problem = "damaged" if (folder / packed_name).exists() else "missing"

@@ -4,7 +4,7 @@
 # lists the sessions, which are the calls that computed runs, and the corrections of accord that these runs include.
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import replace
 from logging import getLogger
 from pathlib import Path
@@ -99,7 +99,7 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
         refuse_symbolic_links(source)  # their files are copied
         check_intact(source, manifests[source], layouts[source])
 
-    _check_no_lost_answers(folder, manifest if has_results else {})
+    _check_no_lost_answers(folder, manifest if has_results else None)
     check_same_answers([folder, *sources])
 
     level_names = get_stored_files(first, manifest).name_levels_without_absolute_paths(layout.design)
@@ -158,7 +158,7 @@ def _gather_runs(
     return finished, sessions, counts
 
 
-def _check_no_lost_answers(folder: Path, manifest: Mapping[str, Any]) -> None:
+def _check_no_lost_answers(folder: Path, manifest: Manifest | None) -> None:
     lost = find_lost_answers(folder, manifest)
     if lost:
         name, problem, _ = lost[0]
