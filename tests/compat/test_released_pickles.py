@@ -15,13 +15,18 @@ import pytest
 
 pytestmark = pytest.mark.heavy
 
-RELEASES = {"0.10.0": "5daf2f5c", "0.11.0": "37c1c738", "0.12.0": "a446c866", "0.13.0": "ef78739a"}
+RELEASES = {
+    "0.10.0": "5daf2f5c",
+    "0.11.0": "37c1c738",
+    "0.12.0": "a446c866",
+    "0.13.0": "ef78739a",
+}
 WRITER = """
 import pickle, sys
 import accord, cloudpickle
 from accord.models.catalogue import models
 
-stored = {"models": {}}
+stored = {"file": accord.__file__, "version": accord.__version__, "models": {}}
 for name, kind in models.items():
     model = kind(max_steps=6, rng=2)
     model.step()
@@ -40,18 +45,26 @@ pickle.dump(stored, sys.stdout.buffer)
 @pytest.fixture(scope="module", params=RELEASES)
 def stored(request, tmp_path_factory):
     folder = tmp_path_factory.mktemp("release")
-    archive, commit = folder / "release.zip", RELEASES[request.param]
+    archive = folder / "release.zip"
+    commit = RELEASES[request.param]
     command = ["git", "archive", "-0", "--prefix=accord/", "-o", archive, commit, ":!docs", ":!tests"]
-    root = Path(__file__).parents[2]
-    if not shutil.which("git") or subprocess.run(command, cwd=root, check=False).returncode:
-        pytest.skip("needs the history of the repository")
+    if (
+        not shutil.which("git")
+        or subprocess.run(command, cwd=Path(__file__).parents[2], check=False).returncode
+    ):
+        pytest.fail(f"this test needs the commit {commit}; use a clone with the whole history")
     shutil.unpack_archive(archive, folder)
+
     environment = os.environ | {"PYTHONPATH": str(folder)}
     write = [sys.executable, "-W", "ignore", "-c", WRITER]
-    return pickle.loads(subprocess.check_output(write, cwd=folder, env=environment))
+    stored = pickle.loads(subprocess.check_output(write, cwd=folder, env=environment))
+    assert Path(stored["file"]).is_relative_to(folder)
+    assert stored["version"] == request.param
+    return stored
 
 
 def test_each_model_continues_to_its_outcome(stored):
+    assert {"price-ledger", "negotiation", "market", "averaging", "generals", "servers"} < {*stored["models"]}
     for name, (content, expected) in stored["models"].items():
         outcome = pickle.loads(content).run().outcome()
         np.testing.assert_equal({column: outcome[column] for column in expected}, expected, err_msg=name)
@@ -62,8 +75,13 @@ def test_a_result_and_its_selection_can_be_analysed(stored):
         result = pickle.loads(stored[name])
         assert result.to_pandas()["efficiency"].tolist() == efficiency
         assert "efficiency" in str(result.summary())
+        assert "Efficiency" in result.latex()
         assert len(result.to_pandas("nodes")) > 0
 
 
 def test_a_summary_can_be_printed(stored):
-    assert "efficiency" in str(pickle.loads(stored["summary"]))
+    summary = pickle.loads(stored["summary"])
+    mean = np.mean(stored["efficiency"][2:])
+    assert summary.to_pandas()["efficiency"].iloc[1] == pytest.approx(mean)
+    for text in (str(summary), summary._repr_html_(), str(summary.tail(1))):
+        assert "efficiency" in text
