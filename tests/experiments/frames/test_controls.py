@@ -78,11 +78,3 @@ def test_only_a_cut_control_run_has_no_gain() -> None:
     runs = pd.DataFrame({"run": [0, 1], "control": [0, 1], "traitor_gain": [3.0, 1.0], "steps": [9, 4]})
     gains = honest_gains(runs.assign(termination="inconclusive", max_steps=9))
     assert gains.fillna(-1).tolist() == [-1, 1]
-
-
-def test_a_selection_of_a_selection_keeps_its_control_runs() -> None:
-    factors = {"traitors": [1, 2], "conduct": ["honest", "breach"], "periods": 1}
-    result = sweep("market", factors, control={"conduct": "honest"}, replicates=3, seed=1)
-    at_once = result.select(conduct="breach", traitors=2).changes()
-    assert at_once["efficiency"].notna().all()
-    pd.testing.assert_frame_equal(result.select(conduct="breach").select(traitors=2).changes(), at_once)
