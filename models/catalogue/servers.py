@@ -195,6 +195,7 @@ class Servers(StoreModel[ServersScenario]):
         return list(dict.fromkeys([*super().faulty_writes(), *sorted(entered)]))
 
     def judge(self) -> list[Judgement]:
+        logs = self._read_logs()
         account = Account(
             answers=self.answers(),
             history=self.history,
@@ -204,17 +205,18 @@ class Servers(StoreModel[ServersScenario]):
             ledgers={node: self.ledger(node) for node in self.truthful_servers},
             faulty=self.traitors.tolist(),
             name_client=self._name_client,
-            logged=self._find_logged_commands(),
+            logged=None if logs is None else {command for log in logs for command in log},
+            ahead=self._list_logs_ahead(logs),
         )
         return judge(account)
 
-    def _find_logged_commands(self) -> set[Command | None] | None:
-        """Return the commands that are now in the log of a judged server; None if the logs are unknown."""
+    def _read_logs(self) -> list[list[Command | None]] | None:
+        """Return the present logs of the judged servers; None if the logs are unknown."""
         protocol = self.scenario.protocol
         if not isinstance(protocol, Raft):
             return None
 
-        logged: set[Command | None] = set()
+        logs = []
         for node in self.truthful_servers:
             state = self.simulation.states[node]
             if is_down_without_disk(self.simulation.machines[node], state):
@@ -222,8 +224,14 @@ class Servers(StoreModel[ServersScenario]):
             log = protocol.read_log(honest_state(state))
             if log is None:
                 return None
-            logged.update(log)
-        return logged
+            logs.append(log)
+        return logs
+
+    def _list_logs_ahead(self, logs: list[list[Command | None]] | None) -> list[list[Command | None]]:
+        """Return the logs that can show the last commits of a server that is not judged."""
+        if len(self.truthful_servers) == self.network.n:
+            return []
+        return logs or []
 
     def _name_client(self, node: int) -> str:
         """Return the name of a client. An invented command can name any node."""

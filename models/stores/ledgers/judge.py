@@ -84,6 +84,8 @@ class Account:
         A function that returns the name of the client at a node.
     logged
         The commands that are now in the log of a judged server; None if the logs are unknown.
+    ahead
+        Truthful logs or ledgers that can have the last answered commands before `ledgers` does.
     """
 
     answers: stores.Account
@@ -95,6 +97,7 @@ class Account:
     faulty: Container[int] = ()
     name_client: Callable[[int], str] = "node {}".format
     logged: Collection[Command | None] | None = None
+    ahead: Collection[Sequence[Command | None]] = ()
 
     @property
     def idle(self) -> bool:
@@ -197,6 +200,8 @@ def _judge_durability(account: Account) -> Judgement:
     else:  # `ledgers` keeps the first entry of each place, even if it was lost and replaced
         committed = {command for node in account.ledgers for _, _, command in account.entered[node]}
         entries = committed.intersection(account.logged)
+    # a run can end before the judged servers learn of the last commits
+    entries.update(_find_undisputed_entries(account.ahead))
     lost = [command for command in answered if command not in entries]
     if not lost:
         return Judgement(Status.HELD, vacuous=not answered)
@@ -209,3 +214,12 @@ def _judge_durability(account: Account) -> Judgement:
         witnesses=clients,
         reason=f"no ledger has these answered commands: {commands}",
     )
+
+
+def _find_undisputed_entries(logs: Collection[Sequence[Command | None]]) -> Iterator[Command | None]:
+    """Yield the entries before the first place at which two logs differ. One of these logs must lose the rest."""
+    for place in range(max(map(len, logs), default=0)):
+        entries = {log[place] for log in logs if place < len(log)}
+        if len(entries) > 1:
+            return
+        yield from entries

@@ -34,6 +34,26 @@ def test_a_disk_is_lost_in_the_crash_and_not_in_the_restart(loses, durability, j
     assert model.verdict.durability == durability
 
 
+@pytest.mark.parametrize("seed", [5, 9, 11])
+def test_the_last_answers_of_a_lying_leader_are_durable_if_its_followers_have_logged_them(seed):
+    model = Servers(traitors=2, conduct="replaying", rng=seed).run()
+    committed = {command for node in model.honest_servers for command in model.ledger(node)}
+    assert set(model.returned) - committed
+    assert model.verdict.violated == ()
+
+
+@pytest.mark.parametrize("seed", [3, 6, 18])
+def test_a_logged_command_is_lost_if_another_honest_server_has_another_one_in_its_place(seed):
+    settings = {"network": "complete(n=3)", "channel": "exponential(mean=1)", "commands": 1}
+    assert (
+        Servers(traitors=1, conduct="colluding", rng=seed, **settings).run().verdict.durability == "violated"
+    )
+
+
+def test_an_invented_answer_to_a_command_in_no_honest_log_violates_durability():
+    assert Servers(traitors=2, conduct="random", rng=8).run().verdict.durability == "violated"
+
+
 def test_a_server_that_crashes_at_the_start_has_an_empty_log():
     assert Servers(traitors=2, conduct="crash(at=0)", rng=1).run().verdict.durability == "held"
 
