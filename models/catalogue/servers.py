@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.messages.outage import is_down_without_disk
+from ...agents.messages.protocols import Faults
 from ...agents.stores.command import Command
 from ...agents.stores.protocols.raft import Raft
 from ..declarations import Alternative
@@ -228,9 +229,11 @@ class Servers(StoreModel[ServersScenario]):
         return logs
 
     def _list_logs_ahead(self, logs: list[list[Command | None]] | None) -> list[list[Command | None]]:
-        """Return the logs that can show the last commits of a server that is not judged."""
+        """Return the logs or ledgers that can show the last commits of a server that is not judged."""
         if len(self.truthful_servers) == self.network.n:
             return []
+        if self.scenario.conduct.faults is Faults.CRASH:  # a crashed server keeps its ledger
+            return [list(self.ledger(node)) for node in range(self.network.n)]
         return logs or []
 
     def _name_client(self, node: int) -> str:

@@ -174,9 +174,10 @@ class StoreModel(MessageModel[_Scenario_co]):
     def truthful_servers(self) -> Sequence[int]:
         """The servers whose entries are judged.
 
-        These are the honest servers, or all servers if safety also applies to faulty servers.
+        These are the honest servers, or all servers if safety also applies to faulty ones, or if these act honestly.
         """
-        return range(self.network.n) if is_safety_required_of_traitors(self.scenario) else self.honest_servers
+        are_all_judged = is_safety_required_of_traitors(self.scenario) or not self.scenario.conduct.lies
+        return range(self.network.n) if are_all_judged else self.honest_servers
 
     @property
     def returned(self) -> dict[Command, Response]:

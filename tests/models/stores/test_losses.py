@@ -54,6 +54,29 @@ def test_an_invented_answer_to_a_command_in_no_honest_log_violates_durability():
     assert Servers(traitors=2, conduct="random", rng=8).run().verdict.durability == "violated"
 
 
+@pytest.mark.parametrize("protocol", ["pbft", "hotstuff"])
+@pytest.mark.parametrize("conduct", ["honest", "crash(at=500)"])
+def test_answers_are_durable_in_the_ledgers_of_traitors_that_neither_lie_nor_lose_data(protocol, conduct):
+    settings = {"network": "complete(n=4)", "traitors": 3, "channel": "exponential(mean=1)", "commands": 2}
+    models = [Servers(protocol=protocol, conduct=conduct, rng=seed, **settings).run() for seed in range(20)]
+    assert any(set(model.returned) - set(model.ledger(*model.honest_servers)) for model in models)
+    assert not any(model.verdict.violated for model in models)
+
+
+def test_a_command_is_lost_if_only_a_crashed_server_has_it_and_the_others_have_another():
+    settings = {"network": "complete(n=4)", "protocol": "pbft(prepare=1, commit=1)", "commands": 3, "rng": 1}
+    settings |= {"channel": "partition(groups=[[0, 4]], until=200)", "placement": "first", "f": 0}
+    assert Servers(traitors=1, conduct="crash(at=150)", **settings).run().verdict.durability == "violated"
+
+
+def test_honest_traitors_hide_no_violation():
+    settings = {"network": "complete(n=4)", "protocol": "pbft(prepare=1, commit=1)", "commands": 3, "rng": 1}
+    settings |= {"channel": "partition(groups=[[0, 4]], until=200)", "placement": "first", "f": 0}
+    plain, control = (Servers(traitors=count, conduct="honest", **settings).run() for count in (0, 1))
+    assert "agreement" in plain.verdict.violated
+    assert control.verdict.violated == plain.verdict.violated
+
+
 def test_a_server_that_crashes_at_the_start_has_an_empty_log():
     assert Servers(traitors=2, conduct="crash(at=0)", rng=1).run().verdict.durability == "held"
 
