@@ -3,7 +3,7 @@
 **Lie.** None. There are no traitors at the start. Each party that becomes leader turns into a traitor, until the number
 of traitors reaches the model's parameter `traitors`. A traitor crashes `at` rounds after its term or view begins. With
 ``at=0``, it crashes in the same step in which it becomes leader. If `recover` is set, it restarts `recover` rounds
-later, and crashes again whenever it becomes leader again. `loses` has the same meaning as in the conduct `crash`.
+later, and crashes again if it leads another term or view. `loses` has the same meaning as in the conduct `crash`.
 **Effect.** Each crash causes an election or a view change, and interrupts the commands in progress. With ``at=0`` the
 leader crashes before any party hears from it. Only the protocols of ledgers have such leaders. With other protocols,
 use the conduct `crash`. The times of the crashes are unknown in advance, so the proven bounds assume that all traitors
@@ -62,8 +62,11 @@ class _Hunted(Falling):
         self.at = conduct.at
 
     def rewrite(self, memory: Life, effects: Sequence[Effect]) -> Step:
-        if not any(isinstance(effect, Lead) for effect in effects):
+        # after a loss of data, a party can announce a reign that has long ended
+        reigns = {effect.reign for effect in effects if isinstance(effect, Lead)}.difference(memory.reigns)
+        if not reigns:
             return super().rewrite(memory, effects)
+        memory = memory._replace(reigns=(*memory.reigns, *reigns))
         life, later = (memory, (self.plan_fault("crash", self.at),)) if self.at else self.struck(memory)
         life, left = super().rewrite(life, effects)
         return life, (*left, *later)

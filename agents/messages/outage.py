@@ -70,6 +70,8 @@ class Life(NamedTuple):
         Timers that expired while the party was down.
     held
         The effects of the step in which the party crashes, as long as some of its coin flips have no result.
+    reigns
+        The terms or views for which `hunting` has attacked the party.
     """
 
     phase: Phase = Phase.UP
@@ -77,6 +79,7 @@ class Life(NamedTuple):
     kept: Any = None
     missed: tuple[Hashable, ...] = ()
     held: tuple[Effect, ...] = ()
+    reigns: tuple[int, ...] = ()
 
 
 class _Again(NamedTuple):

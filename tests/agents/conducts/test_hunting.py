@@ -71,12 +71,14 @@ def test_a_party_that_leads_again_crashes_again() -> None:
     model.run()
     (hunted,) = model.traitors
     assert model.simulation.states[hunted].memory.number >= 1
-    again = Servers(
-        network="complete(n=4)", protocol="pbft", traitors=1, conduct="hunting(recover=1, loses=disk)", **BUSY
-    )
-    for _ in range(10):
-        again.step()
-    assert again.simulation.states[0].memory.number > 3
+
+
+@pytest.mark.parametrize(("protocol", "loses"), [("pbft", "memory"), ("pbft", "disk"), ("hotstuff", "disk")])
+def test_a_party_that_forgets_the_end_of_its_reign_does_not_crash_again(protocol: str, loses: str) -> None:
+    conduct = f"hunting(recover=15, loses={loses})"
+    model = Servers(network="complete(n=4)", protocol=protocol, traitors=1, conduct=conduct, **BUSY)
+    reigns = [node for _, node, _ in model.run().simulation.led].count(0)
+    assert 1 <= model.simulation.states[0].memory.number <= reigns
 
 
 def test_it_keeps_to_its_budget() -> None:
