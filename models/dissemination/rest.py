@@ -14,7 +14,9 @@ from collections.abc import Collection
 from math import inf, isnan
 
 from ...agents.conducts import Conduct
+from ...agents.conducts.colluding import Colluding
 from ...agents.conducts.drift import Drift
+from ...agents.conducts.plausible import Plausible
 from ...agents.conducts.random import Random
 from ...agents.conducts.replaying import Replaying
 from ...agents.mechanisms import Mechanism
@@ -28,7 +30,7 @@ from ..messages.channels import Row
 from .arrays.post import ArrayPost
 from .convergence import ROUNDING, estimate_duration_of_movements, has_converged, is_creeping
 from .history import Ending, History
-from .lies import Quotes
+from .lies import Quotes, list_price_changing_conducts
 from .post import Post
 from .task import NEVER, Task, Values, round_up_to_rounds
 
@@ -39,6 +41,7 @@ class Rest:
     """The rule that ends one run. `lies` has those of all traitors."""
 
     _recent_entries: tuple[Values, ...] = ()  # after each of the last three rounds
+    _do_lies_follow_opinions = False
 
     def __init__(
         self, task: Task, history: History, post: Post | ArrayPost, lies: Collection[Quotes]
@@ -53,6 +56,7 @@ class Rest:
         parts: list[Mechanism | Conduct] = [task.mechanism, *singles]
         self._is_predictable = all(map(has_no_plan_for_later_rounds, parts))
         self._has_own_code = any(map(has_own_code, parts))
+        self._do_lies_follow_opinions = self._converges and _follow_opinions(task.conducts.values())
 
         # unlike a decision, a median or an entry of the user's `Mechanism` can change, for example after a late lie
         is_own_mechanism = has_own_code(task.mechanism) and not isinstance(task.mechanism, Agents)
@@ -105,6 +109,8 @@ class Rest:
         if movement > noticeable:
             self._changed_at = history.clock
             self._delivered_at = self._post.busy_until
+            if self._do_lies_follow_opinions:
+                self._delivered_at = max(self._delivered_at, self._post.changed_lies_until)
             self._ledgers_then = history.audit
 
         if history.clock <= max(task.first_honest_round, self._last_crash + 1):
@@ -169,7 +175,7 @@ class Rest:
             return None
 
         if self._is_predictable:
-            if self._have_lies_changed():
+            if self._have_lies_changed() and not self._do_lies_follow_opinions:
                 return self._find_ending_under_changing_lies()
             if post.channel is None:
                 return Ending.AT_REST if post.busy_until <= history.clock + 1 else None
@@ -212,6 +218,13 @@ def _find_channel_recovery_time(task: Task) -> float:
     borders = [stage for stage in channel.stages if isinstance(stage, Border)]
     ends = [border.until for border in borders]
     return max((end for end in (channel.stable_from(), *ends) if end < inf), default=0.0)
+
+
+def _follow_opinions(conducts: Collection[Conduct]) -> bool:
+    """Return whether some lies change, but only by quoting honest opinions, so that they come to rest with these."""
+    singles = [single for conduct in conducts for single in list_price_changing_conducts(conduct)]
+    kinds = {type(single) for single in singles if not single._has_constant_quotes()}
+    return bool(kinds) and kinds <= {Colluding, Plausible}
 
 
 def has_no_plan_for_later_rounds(part: Mechanism | Conduct) -> bool:

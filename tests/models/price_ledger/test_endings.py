@@ -73,6 +73,30 @@ def test_a_changing_lie_keeps_a_run_going_with_too_many_traitors_or_false_entrie
     assert (model.clock, model.verdict.validity) == (250, "inconclusive")
 
 
+@pytest.mark.parametrize("mechanism", ["averaging", "trimmed-averaging"])
+@pytest.mark.parametrize("conduct", ["plausible", "colluding", "plausible + forging"])
+def test_lies_that_follow_the_opinions_come_to_rest_with_them(mechanism, conduct):
+    model = PriceLedger(mechanism=mechanism, traitors=1, conduct=conduct, rng=0).run()
+    assert model.clock < 60  # the last digits of the lies change for more than 100 rounds
+    assert model.verdict.validity == "held"
+
+
+def test_a_lie_that_exaggerates_the_opinions_keeps_a_run_going():
+    settings = {"network": "path(n=6)", "witnesses": [0, 1], "placement": "given(nodes=[3])", "max_steps": 60}
+    conduct = "plausible + misreport(factor=1.00003)"
+    assert (
+        PriceLedger(mechanism="averaging", traitors=1, conduct=conduct, pairs=1, rng=0, **settings)
+        .run()
+        .clock
+        == 60
+    )
+
+
+def test_a_cycle_in_the_last_digits_of_a_lie_does_not_hide_a_violation():
+    model = PriceLedger(mechanism="trimmed-averaging", traitors=4, conduct="colluding", pairs=1, rng=1).run()
+    assert model.verdict.validity == "violated"
+
+
 class Sleeper(Traitor):
     def quote(self, listener):
         return self.opinion if self.model.steps <= 60 else 1.5 * self.opinion
