@@ -5,10 +5,10 @@ from another node. The cut follows arcs, and can contain witnesses. Each replica
 the search has found. Too few traitors take a random part of it, and further traitors take random nodes. The sender
 stays honest, unless it lies in a smaller cut and the traitors are too few to cut anybody off from it. In a sweep,
 ``placement="weak-spots"`` includes this placement.
-**Quorums.** Two mechanisms of `price-ledger` can stall without such a cut. If silent traitors would not stall a run at
-the nodes above, they look for others. Under `signed-quorum`, they hide at least half of the witnesses from one server,
-with a smaller cut and, if needed, some witnesses on its side. Under `quorum`, they take nodes without whose votes
-somebody never gets `size` votes. If the run stalls even without traitors, they stay where they are.
+**Quorums.** Three mechanisms of `price-ledger` can stall without such a cut. If silent traitors would not stall a run
+at the nodes above, they look for others. Under `signed-quorum` and `signed-median`, they hide enough witnesses from one
+server, with a smaller cut and, if needed, some witnesses on its side. Under `quorum`, they take nodes without whose
+votes somebody never gets `size` votes. If the run stalls even without traitors, they stay where they are.
 **Limit.** If the network is complete and has no witnesses, or if somebody is cut off anyway, the nodes are random.
 Under `quorum`, they try all sets of nodes, but only if there are at most 300 nodes, and the number of nodes times the
 number of sets is at most a million. This allows two traitors among 126 nodes, three among 50, and four among 31.

@@ -1,7 +1,7 @@
 """Stalls: nodes at which silent traitors stop a quorum, although they are too few to cut anybody off.
 
-The placement `cut` knows only the network and the witnesses. Under `quorum` and `signed-quorum`, a run moves its
-traitors to such nodes, unless their silence stalls it where they are, or it stalls even without them.
+The placement `cut` knows only the network and the witnesses. Under `quorum`, `signed-quorum` and `signed-median`, a
+run moves its traitors to such nodes, unless their silence stalls it where they are, or it stalls even without them.
 """
 
 from collections.abc import Iterator, Sequence
@@ -16,6 +16,7 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 from ...agents.mechanisms.quorum import Quorum
+from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.signed_quorum import SignedQuorum
 from ..networks.network import Network
 from ..networks.routes import is_complete
@@ -42,7 +43,7 @@ def looks_for_stalls(scenario: PriceLedgerScenario) -> bool:
     if type(placement) is not Cut:
         return False
     # a subclass may follow another rule
-    return type(scenario.mechanism) in (Quorum, SignedQuorum) and scenario.traitors > 0
+    return type(scenario.mechanism) in (Quorum, SignedQuorum, SignedMedian) and scenario.traitors > 0
 
 
 def can_try_all_sets(nodes: int, traitors: int) -> bool:
@@ -65,8 +66,10 @@ def aim_at_stall(
     search = _Search(network, witnesses, spared, traitors.tolist(), rng)
     if isinstance(scenario.mechanism, Quorum):
         spot = search.find_blocking_nodes(scenario.mechanism.size)
+    elif isinstance(scenario.mechanism, SignedMedian):
+        spot = search.find_hiding_cut(scenario.mechanism.count_needed_votes(len(witnesses)))
     else:
-        spot = search.find_hiding_cut()
+        spot = search.find_hiding_cut(len(witnesses) // 2 + 1)
     if spot is None:
         return traitors
 
@@ -128,17 +131,17 @@ class _Search:
             has_voted |= begins_to_vote
             is_waiting &= ~begins_to_vote
 
-    def find_hiding_cut(self) -> WeakSpot | None:
-        """Return nodes that hide at least half of the witnesses from somebody; None to keep the drawn ones."""
+    def find_hiding_cut(self, size: int) -> WeakSpot | None:
+        """Return nodes that leave somebody with fewer than `size` witnesses; None to keep the drawn ones."""
         smallest_cut = find_smallest_cuts(self.network)[0]
         if len(smallest_cut.nodes) > len(self.drawn):
             return None
-        if self._lacks_majority(silent=()) or self._lacks_majority(silent=self.drawn):
+        if self._lacks_votes(size, silent=()) or self._lacks_votes(size, silent=self.drawn):
             return None
 
         for cut in self._generate_cuts():
             victim, heard = self._find_least_informed(silent=cut)
-            surplus = max(len(heard) - len(self.witnesses) // 2, 0)
+            surplus = max(len(heard) - size + 1, 0)
             nodes = [*cut, *self.rng.permutation(heard)[:surplus].tolist()]
             if len(nodes) <= len(self.drawn) and set(nodes).isdisjoint(self.spared):
                 return WeakSpot(nodes, [victim])
@@ -152,9 +155,9 @@ class _Search:
             for cut in find_cuts_from_node(self.network, origin, victims, most=len(self.drawn)):
                 yield cut.nodes
 
-    def _lacks_majority(self, silent: Sequence[int]) -> bool:
+    def _lacks_votes(self, size: int, silent: Sequence[int]) -> bool:
         _, heard = self._find_least_informed(silent)
-        return 2 * len(heard) <= len(self.witnesses)
+        return len(heard) < size
 
     def _find_least_informed(self, silent: Sequence[int]) -> tuple[int, NDArray[np.intp]]:
         """Return the honest learner that the fewest witnesses reach through honest servers, and these witnesses."""

@@ -39,6 +39,12 @@ def test_two_traitors_hide_half_of_the_witnesses(placement, traitors):
     assert all(stalls("signed-quorum", traitors=traitors, rng=seed, **settings) for seed in range(3))
 
 
+@pytest.mark.parametrize(("size", "can_stall"), [("", True), ("(size=5)", True), ("(size=2)", False)])
+def test_two_traitors_hide_the_votes_that_a_median_needs(size, can_stall):
+    settings = {"network": SITES, "witnesses": [2, 3, 4, 5, 9, 10, 11, 12], "traitors": 2}
+    assert all(stalls(f"signed-median{size}", rng=seed, **settings) == can_stall for seed in range(3))
+
+
 def test_a_witness_with_one_link_does_not_mask_the_larger_cut():
     graph = join_cliques(7, 7, 1, links=[(0, 7), (1, 8), (6, 14)])
     settings = {"network": graph, "witnesses": [2, 3, 4, 9, 10, 11, 14], "traitors": 2}
