@@ -6,9 +6,11 @@ from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ..limits import CONNECTIONS, Sizes
 from ..messages.channels.constant import Constant
+from ..messages.channels.partition import Partition
 from ..messages.guarantees import effective_traitors, most_tolerated
 from ..messages.idle_conducts import idle_clients
 from ..messages.scenario import MessageScenario, declare_relay_field
@@ -138,6 +140,26 @@ class StoreScenario(MessageScenario):
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct of servers or clients that cannot act."""
         return [*super().idle_settings(), *idle_clients(self)]
+
+    def cautions(self) -> list[str]:
+        """Add a sentence if a partition divides all servers into groups, and thus leaves the clients on their own."""
+        sentences = super().cautions()
+        for part in self.channel.joined:
+            if not isinstance(part, Partition) or len(part.groups) < 2:
+                continue
+            if part.every is None and part.until <= self.warmup:  # it ends before the clients begin
+                continue
+            servers = int(count_nodes_and_edges(self.network)[0])
+            if set(part.find_ids(part.list_nodes())) == set(range(servers)):
+                sentences.append(
+                    Caution(
+                        f"channel={part} also cuts off all clients, because they are in none of its groups; add "
+                        f"their ids, which begin at {servers}, or leave out the group that they should reach",
+                        CautionKind.DECISIVE_SETTING,
+                        subject="channel",
+                    )
+                )
+        return sentences
 
     def count_planned_steps(self) -> dict[str, float]:
         """Return the time of the commands, if each needs only one message to the servers and one back."""
