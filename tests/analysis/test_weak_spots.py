@@ -178,6 +178,14 @@ def test_the_word_is_refused_where_one_placement_is_needed():
         sweep(traitors=1, where="placement == 'weak-spots'")
 
 
+def test_the_advice_keeps_the_placement_around_the_word():
+    levels = [f"spare-witnesses(of={place})" for place in ("random", "cut", "around", "witnesses")]
+    with pytest.raises(accord.InputError) as refusal:
+        sweep(traitors=1, placement="spare-witnesses(of=weak-spots)")
+    assert f"placement={levels}" in str(refusal.value)
+    assert set(sweep("price-ledger", 1, traitors=1, placement=levels).runs["traitor_witnesses"]) == {0}
+
+
 def test_no_caution_advises_a_weaker_placement():
     factors = {
         "protocol": "dolev-strong",
