@@ -142,3 +142,10 @@ def test_a_joined_conduct_keeps_its_timers_and_its_memory(other):
         return Servers(network="complete(n=4)", conduct=conduct, **settings).run().simulation.sent[3]
 
     assert count_sent(f"{other} + stale(at=3.5)") == count_sent(f"stale(at=3) + {other}")
+
+
+@pytest.mark.parametrize("network", ["complete(n=4)", "wheel(n=5)"])
+def test_it_does_not_flood_pbft_after_a_checkpoint_and_a_view_change(network: str) -> None:
+    settings: dict[str, Any] = {"protocol": "pbft(checkpoint=2)", "traitors": 1, "placement": "last"}
+    settings |= {"channel": "leader-partition(at=30, until=90)", "max_events": 20_000, "rng": 1}
+    assert Servers(network=network, conduct="stale", **settings).run().outcome()["ended"] == "answered"
