@@ -1,4 +1,4 @@
-"""The cautions about defaults that prevent possible deals: the deadline, and the tactic in monotonic concession."""
+"""The cautions about defaults that prevent possible deals: the deadline, and tactics that do not suit the procedure."""
 
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
@@ -19,10 +19,24 @@ _RESULTS = (*HARMED_RESULTS, *SPLIT_RESULTS, "deals", "welfare")
 
 # These tactics ignore the clock, so more rounds mean more concessions. `tit-for-tat` only follows the others.
 _STEPWISE_TACTICS = {"micro", "zeuthen"}
+# These tactics begin with their best outcome. An empty name stands for the default.
+_HAGGLING_TACTICS = {"", "time-dependent", "micro", "tit-for-tat"}
+# With these conducts, a traitor's offers still come from its tactic.
+_HAGGLING_CONDUCTS = {"", "honest", "misreport", "bluff", "breach"}
+
+_SEALED_FIX = 'tactic="chatterjee-samuelson" and rivals="chatterjee-samuelson"'
+_SEALED_OPENINGS = Caution(
+    "sealed offers led to no deal, because a tactic that haggles, like the default, begins with its best outcome and "
+    f"gets no second round; use {_SEALED_FIX}",
+    CautionKind.DECISIVE_SETTING,
+    subject="tactic",
+    results=_RESULTS,
+    caption=f"tactics that haggle make no deal with sealed offers; use {_SEALED_FIX}",
+)
 
 
 def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
-    """Return a caution for each default that costs some setting without traitors many of its possible deals."""
+    """Return a caution for each default that costs some setting many of its possible deals."""
     if not _NEEDED_COLUMNS.issubset(runs.columns):
         return []
 
@@ -41,16 +55,21 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
         stuck = _find_deadlocked_settings(runs, factors, Ending.STUCK)
         if any(_read_entry_name(setting, "procedure") == "monotonic-concession" for setting in stuck):
             cautions.append(_describe_stuck_tactics())
+
+    if "procedure" in chosen and "tactics" not in chosen:
+        stuck = _find_deadlocked_settings(runs, factors, Ending.STUCK, counts_traitors=True)
+        if any(map(_has_sealed_opening_offers, stuck)):
+            cautions.append(_SEALED_OPENINGS)
     return cautions
 
 
 def _find_deadlocked_settings(
-    runs: "pd.DataFrame", factors: list[str], ending: Ending
+    runs: "pd.DataFrame", factors: list[str], ending: Ending, *, counts_traitors: bool = False
 ) -> Iterator["pd.DataFrame"]:
     """Yield the runs of each setting in which many sessions had this ending, although a deal was possible."""
     has_ending = runs["ended"].astype(str).str.contains(ending.value)
-    has_traitors = runs["traitor_nodes"].astype("string").fillna("").ne("")
-    missed = (runs["zone"] - runs["deals"] / runs["tables"]).where(has_ending & ~has_traitors, 0.0)
+    is_counted = runs["traitor_nodes"].astype("string").fillna("").eq("") | counts_traitors
+    missed = (runs["zone"] - runs["deals"] / runs["tables"]).where(has_ending & is_counted, 0.0)
     if not missed.any():
         return
 
@@ -71,6 +90,22 @@ def _concede_stepwise(setting: "pd.DataFrame") -> bool:
     names = {_read_entry_name(setting, "tactic"), _read_entry_name(setting, "rivals")}
     has_offers = _read_entry_name(setting, "procedure") != "single-text"
     return has_offers and bool(names & _STEPWISE_TACTICS) and names <= {*_STEPWISE_TACTICS, "tit-for-tat"}
+
+
+def _has_sealed_opening_offers(setting: "pd.DataFrame") -> bool:
+    """Return whether sealed offers led to no deal at all, and some party submitted its best outcome."""
+    if _read_entry_name(setting, "procedure") != "sealed-offers" or setting["deals"].any():
+        return False
+    if _read_entry_name(setting, "tactic") == "attribute":  # it also replaces `rivals`
+        return False
+    has_traitors = setting["traitor_nodes"].astype("string").fillna("").ne("").any()
+    if has_traitors and _read_entry_name(setting, "conduct") not in _HAGGLING_CONDUCTS:
+        return False
+    for seat in ("tactic", "rivals"):
+        concedes_at_once = f"{seat}.k" in setting.columns or "k=" in str(setting.iloc[0].get(seat))
+        if _read_entry_name(setting, seat) in _HAGGLING_TACTICS and not concedes_at_once:
+            return True
+    return False
 
 
 def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:

@@ -370,7 +370,8 @@ class NegotiationScenario(DealingScenario):
         if type(self.procedure) is SealedOffers and len(seating.whole.space.shape) > 1:
             sentences.append(
                 f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
-                "there are several issues; use domain=trade, or procedure=alternating-offers"
+                "there are several issues; use domain=trade with tactic=chatterjee-samuelson and "
+                "rivals=chatterjee-samuelson, or procedure=alternating-offers"
             )
         if type(self.procedure) is SingleText:
             sentences += [

@@ -33,6 +33,7 @@ MICRO = {"tactic": "micro", "rivals": "micro"}
         ({"domain": "pie", **MICRO}, 0.5),
         ({"domain": "pie(steps=300)", **RATIONAL, "tactic": "zeuthen", "rivals": "zeuthen"}, 0.5),
         ({"domain": "pie", "procedure": "monotonic-concession"}, 0.5),
+        ({"domain": "pie", "procedure": "sealed-offers"}, 0.5),
     ],
 )
 @pytest.mark.slow
@@ -110,3 +111,30 @@ def test_the_headlines_show_the_cost_of_delay_and_the_only_issue(factors: dict, 
     names = Negotiation.headlines_of(accord.sweep("negotiation", factors, seed=1).runs)
     assert names[0] == first
     assert {"issue_share", "realised_efficiency", "deal_share"} <= set(names)
+
+
+SEALED = {"domain": "trade(value=80, cost=30)", "procedure": "sealed-offers"}
+BIDDERS = {"tactic": "chatterjee-samuelson", "rivals": "chatterjee-samuelson"}
+
+
+@pytest.mark.parametrize(
+    "factors", [{}, {"tactic": "chatterjee-samuelson"}, MICRO, {"traitors": 1, "conduct": "bluff"}]
+)
+def test_a_haggler_in_sealed_offers_gets_a_caution(factors: dict) -> None:
+    with pytest.warns(SettingWarning, match="sealed offers led to no deal"):
+        assert not accord.sweep("negotiation", SEALED | factors, seed=1).runs["deals"].any()
+
+
+@pytest.mark.parametrize(
+    "factors",
+    [
+        BIDDERS | {"domain": "trade(value=55, cost=50)"},  # the equilibrium loses this deal
+        {"domain": "trade(value=30, cost=80)"},
+        {"tactic.k": 0.1, "rivals": "time-dependent(k=0.1)"},
+        {"traitors": 2, "conduct": "stubborn(value=40)"},  # the conduct makes both offers
+    ],
+)
+def test_other_failures_of_sealed_offers_get_no_caution(factors: dict) -> None:
+    result = accord.sweep("negotiation", SEALED | factors, seed=1)
+    assert not result.runs["deals"].any()
+    assert not result.cautions

@@ -41,7 +41,8 @@ def test_the_weight_is_that_of_the_buyer_if_the_seller_comes_first() -> None:
 @pytest.mark.parametrize(("text", "bid"), [(PLAY, 39), (f"{PLAY}(k=0.5)", 55)])
 def test_the_tactic_of_a_scenario_is_the_given_one(text: str, bid: int) -> None:
     tactic = Negotiation.Scenario(**TRADE, tactic=text).tactic
-    result = accord.sweep("negotiation", {**TRADE, "procedure": "sealed-offers(k=0.9)", "tactic": tactic})
+    factors = {**TRADE, "procedure": "sealed-offers(k=0.9)", "tactic": tactic, "rivals": PLAY}
+    result = accord.sweep("negotiation", factors)
     assert result.runs["tactic"].tolist() == [text]
     for known in (result, type(result).open(result.folder)):
         assert known.replay(0).tables[0].offers[0].outcome == bid  # 70 / 1.9 + 2.4, or 70 / 1.5 + 8.3
