@@ -11,6 +11,8 @@ told therefore never lies, such as the server of a disk, or a party other than t
 `corrupting` changes the messages of such a party.
 **In a market.** The opinions are limit prices, as for `plausible`. An order in a call auction has no listener, so the
 traitor's own limit price decides which end of the honest range it quotes.
+**In a negotiation.** The traitors neither cooperate nor see the honest parties' demands. Each asks for its reservation
+value, or for its best outcome if the latest offer is nearer to this outcome in utility. A cartel is `ring`.
 **Effect.** No quote is an outlier, so no rule can detect a lie by its size. The traitors confirm each other's lies. The
 honest parties do not agree if the traitors have more influence than the links between the two camps.
 **Names.** Coordinated attack, rushing adversary with full information, camp splitting.

@@ -1,6 +1,8 @@
 """Change the quoted value slowly, so that no single step looks like a lie.
 
 **Lie.** In step k the traitor quotes its own initial opinion plus ``rate * k + swing * sin(k)``.
+**In a negotiation.** The quote is a utility that starts at the traitor's best outcome. With a positive `rate` and no
+`swing`, the traitor therefore never concedes, like `stubborn`.
 **Effect.** With linear averaging, the honest opinions follow the traitor's quotes forever. They never settle on a
 value, and sooner or later they leave the range of the initial honest opinions. With ``rate=1, swing=100`` the traitor
 behaves like the malicious node in the simulations of [1]_.

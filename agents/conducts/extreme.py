@@ -2,6 +2,8 @@
 
 **Lie.** In every step the traitor quotes the same value to all parties. The value is above or below the range of the
 initial honest opinions (the hull). Its distance from the hull is `reach` times the width of the hull.
+**In a market or a negotiation.** The traitor quotes an end of the whole price range, or it asks for its best outcome or
+its reservation value. No quote can lie further out, so `reach` has no effect.
 **Limits.** If all honest opinions are equal, the hull is taken to have the width 1.
 **Effect.** With linear averaging, the honest opinions leave the hull at once. Rules that drop the most extreme opinions
 ignore the value, so this is the easiest lie for them to tolerate.

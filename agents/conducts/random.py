@@ -3,6 +3,8 @@
 **Lie.** The values are drawn uniformly from the range of the initial honest opinions. With `reach`, this range is
 extended at both ends by `reach` times its width. In a message protocol, the traitor replaces each message by a random
 one from the protocol's alphabet, the list of possible messages. It draws a new message for each recipient.
+**In a market or a negotiation.** The range is the whole price range, or the utilities from the traitor's reservation
+value to its best outcome. No quote can lie outside it, so `reach` only makes its ends more frequent.
 **Limits.** If all honest values are equal, their range is taken to have the width 1, also in a `Society`, so the quotes
 lie outside the true range. A traitor can answer another with many messages at once, such as PBFT's log. To prevent a
 flood, it sends at most 700 such messages. But ``delaying + random`` and ``corrupting(p=0.5) + random`` send one message

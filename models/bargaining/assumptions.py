@@ -57,6 +57,13 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
             return f"{setting} (whose offers ignore discounting, unlike those of `equilibrium`)"
         return setting
 
+    def explain_conduct(self, conduct: str) -> str:
+        """Say what the conducts do whose names suggest that they follow the honest parties."""
+        name, _, _ = conduct.partition("(")
+        if name in ("plausible", "colluding"):
+            return f"`{name}` ignores the honest demands, and asks for the best outcome or the reservation value."
+        return ""
+
 
 def describe_earlier_node(scenario: NegotiationScenario) -> str:
     """Return the role of the earlier node of each link; empty if roles, names or lots decide the seats."""

@@ -12,6 +12,9 @@ from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.bargaining.tactics.stubborn import Stubborn
 from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
+from ...agents.conducts.drift import Drift
+from ...agents.conducts.equivocating import Equivocating
+from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
@@ -405,6 +408,23 @@ class NegotiationScenario(DealingScenario):
         if type(self.procedure) is SealedOffers and type(conduct) is Crash and not conduct.is_down(1):
             return f"procedure={self.procedure} ends after one round, before the crash; use conduct='crash(at=0)'"
         return super().hinders(conduct)
+
+    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
+        """Return the parameters that only move a demand beyond the best outcome, or below the reservation value."""
+        if any(tactic.speaks for tactic in collect_tactics(self).values()):  # such a party can offer a loss
+            return {}
+        reason = "a demand stays between the traitor's reservation value and its best outcome"
+        if isinstance(conduct, Extreme) or (isinstance(conduct, Equivocating) and self._has_few_sessions()):
+            return {"reach": f"{reason}; use conduct=stubborn(value=UTILITY)"}
+        if isinstance(conduct, Drift) and conduct.rate > 0 and not conduct.swing:
+            return {"rate": f"{reason}, at which a drift starts; use a negative rate"}
+        return {}
+
+    def _has_few_sessions(self) -> bool:
+        """Return whether no party has over three sessions. `equivocating` then asks for the ends and the middle."""
+        if self.network.is_random:
+            return False
+        return bool(np.bincount(np.ravel(Seating(self).seats).astype(np.intp)).max(initial=0) <= 3)
 
     def largest_ring(self) -> float:
         """Return the greatest number of the traitors' seats, because they claim a value in each session."""

@@ -25,7 +25,7 @@ from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
 from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.errors import InputError
-from ...core.parameters import has_own_code, is_of_accord
+from ...core.parameters import has_own_code, is_of_accord, list_changed_parameters
 from ..agreement import AgreementModel
 from ..declarations import Feature
 from ..networks.built import check_enough_honest_parties
@@ -144,6 +144,13 @@ class DealingScenario(PartyScenario):
                             caption=f"conduct={single} has no effect here{advice}",
                         )
                     )
+        if self.traitors and not has_own_code(self.conduct):
+            sentences += [
+                Caution.idle(f"conduct.{name}", f"conduct={single}: {name} has no effect, because {reason}")
+                for single in self.conduct.singles
+                for name, reason in self.find_idle_parameters(single).items()
+                if name in list_changed_parameters(single)
+            ]
         if self.traitors and not self.conduct.lies and has_own_code(self.conduct):
             sentences.append(
                 Caution.idle(
@@ -161,6 +168,10 @@ class DealingScenario(PartyScenario):
                 f"have no more than {members:g}; use more traitors, or conduct=bluff"
             )
         return ""
+
+    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
+        """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
+        return {}
 
     def largest_ring(self) -> float:
         """Return the greatest number of values, or of costs, that the traitors can claim; infinite if it is unknown."""

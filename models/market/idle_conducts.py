@@ -10,6 +10,8 @@ import numpy as np
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.breach import Breach
+from ...agents.conducts.equivocating import Equivocating
+from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.ring import Ring
 from ...agents.conducts.slander import Slander
@@ -32,7 +34,7 @@ from .supply_demand import Schedules, Units
 if TYPE_CHECKING:
     from .scenario import MarketScenario
 
-__all__ = ["can_deals_break", "hinders", "idle_defences", "largest_ring"]
+__all__ = ["can_deals_break", "find_idle_parameters", "hinders", "idle_defences", "largest_ring"]
 
 
 def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
@@ -63,6 +65,17 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
     ):
         return "no price reaches `above`; lower it"
     return ""
+
+
+def find_idle_parameters(scenario: MarketScenario, conduct: Conduct) -> dict[str, str]:
+    """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
+    if isinstance(conduct, Extreme):
+        return {
+            "reach": "the traitor already quotes an end of the price range; use conduct=stubborn(value=PRICE)"
+        }
+    if isinstance(conduct, Equivocating) and type(scenario.institution).trade is CallAuction.trade:
+        return {"reach": "an order in a call auction already has the lowest permitted price; omit reach"}
+    return {}
 
 
 def can_deals_break(scenario: MarketScenario) -> bool:

@@ -34,7 +34,7 @@ from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
 from .acting import wrong_side
 from .belief_traders import generate_belief_cautions
-from .idle_conducts import hinders, idle_defences, largest_ring
+from .idle_conducts import find_idle_parameters, hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
 from .institutions.call_auction import CallAuction
@@ -453,6 +453,10 @@ class MarketScenario(DealingScenario, FittedScenario):
         if type(conduct) is Crash and not conduct.is_down(self.held_periods):
             return f"the market closes after period {self.held_periods}, before the crash; use conduct='crash(at=0)'"
         return hinders(self, conduct) or super().hinders(conduct)
+
+    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
+        """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
+        return find_idle_parameters(self, conduct)
 
     def largest_ring(self) -> float:
         """Return the greatest number of units that the traitors on one side can have."""

@@ -107,6 +107,7 @@ def test_a_summary_states_only_sizes_that_differ(factors: dict, line: str) -> No
     [
         ("market", "colluding", "a cartel is `conduct=ring`", 1),
         ("market", "colluding + breach", "a cartel is `conduct=ring`", 1),
+        ("negotiation", "plausible(side=low)", "`plausible` ignores the honest demands", 1),
         ("averaging", "colluding", "cartel", 0),
         ("generals", ["crash", "crash(at=0)"], "never interrupts a broadcast", 1),
         ("servers", "crash(at=0, reach=0)", "never interrupts a broadcast", 1),
