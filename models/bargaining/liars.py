@@ -17,6 +17,7 @@ from pydantic import Field
 
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
+from ...agents.bargaining.tactics.fair import Fair
 from ...agents.bargaining.view import Act, Answer, SessionResult, View
 from ...agents.conducts import Conduct
 from ...agents.conducts import View as Quoting
@@ -191,7 +192,11 @@ class Lying(Tactic):
         if self._is_honest(view):
             return self.honest.respond(view, offer)
         if self.speaks or self.honest.only_responds:
-            act, _ = self.say(view, offer)
+            honest_act, text = self.honest.say(view, offer)
+            act, _ = self.changed(view, offer, honest_act, text)
+            is_fair = type(self.honest).respond is Fair.respond
+            if is_fair and act != honest_act and not isinstance(act, Answer):
+                return self.answer(view, offer, act)  # it refuses nothing as good as what it asks for
             return act
         if not view.profile.acceptable.size:  # there is no bid, but the offer can still be good enough
             act, _ = self.changed(view, offer, super().respond(view, offer))

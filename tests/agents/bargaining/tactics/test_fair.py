@@ -56,3 +56,13 @@ def test_the_unit_of_utility_does_not_matter() -> None:
 def test_it_needs_the_utilities_of_the_other_party() -> None:
     with pytest.raises(InputError, match="rivals=fair needs the other party's utilities; use information="):
         Negotiation(rivals="fair")
+
+
+@pytest.mark.parametrize(
+    ("conduct", "gain"), [("extreme(side=low)", 6), ("stubborn(value=6)", 6), ("stubborn(value=7)", 7)]
+)
+def test_a_traitor_does_not_reject_an_offer_and_then_ask_for_less(conduct: str, gain: int) -> None:
+    opening = {"domain": "trade(value=80, cost=30)", "tactic": "time-dependent(beta=1, k=0.45)"}  # it bids 36
+    liar = {"rivals": "fair", "information": "utilities", "traitors": 1, "placement": "seller"}
+    model = Negotiation(**opening, **liar, conduct=conduct, deadline=20, rng=1).run()
+    assert (model.gains()[1], model.deals[0].round) == (gain, gain - 6)
