@@ -975,5 +975,13 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         fits_levels=partial(stored_parts.may_mention_strategy, word="zip"),
         ignores_conduct=True,
     ),
+    "outbid-sessions": Correction(
+        "negotiation",
+        "in deferred acceptance, a full party's sessions without a possible deal count as outbid",
+        wrong_economics.defers_with_capacity,
+        symptom=wrong_economics.has_left_beside_deals,
+        fits_levels=lambda factors: "capacity" in factors and "deferred-acceptance" in repr(factors),
+        ignores_conduct=True,
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

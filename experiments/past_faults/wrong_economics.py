@@ -12,6 +12,7 @@ from ...agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
 from ...agents.market.traders.zip import Zip
 from ...agents.reputation.rules.accusers import Accusers
 from ...core.by_party import AttributeNumbers
+from ...models.bargaining.assumptions import can_capacity_bind
 from ...models.bargaining.checks import collect_tactics
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
@@ -25,14 +26,18 @@ from ...models.networks.routes import is_complete
 from .affected_runs import list_tactics_named
 
 if TYPE_CHECKING:
+    import pandas as pd
+
     from ...models.bargaining.scenario import NegotiationScenario
     from ...models.market.scenario import MarketScenario
 
 __all__ = [
     "bluffs_under_discounting",
     "chooses_ring_member",
+    "defers_with_capacity",
     "gossips_on_incomplete_network",
     "has_belief_traders",
+    "has_left_beside_deals",
     "has_zip_in_call_auction",
     "imitates_several_rivals",
     "learns_beside_public_bans",
@@ -93,6 +98,19 @@ def chooses_ring_member(scenario: "NegotiationScenario") -> bool:
 def _can_differ(limit: object) -> bool:
     """Return whether a value or a cost is random, or an attribute with several numbers."""
     return limit is None or (isinstance(limit, AttributeNumbers) and len(set(limit.by_node)) > 1)
+
+
+def defers_with_capacity(scenario: "NegotiationScenario") -> bool:
+    """Return whether deferred acceptance can fill a party that has further sessions."""
+    return isinstance(scenario.procedure, DeferredAcceptance) and can_capacity_bind(scenario)
+
+
+def has_left_beside_deals(runs: "pd.DataFrame") -> bool:
+    """Return whether a run with deals has a session that ended as `left`, for another reason than a silent traitor."""
+    is_suspect = runs["ended"].astype(str).str.contains(" left|left ")
+    if "conduct" in runs.columns:
+        is_suspect &= runs["conduct"].astype(str).ne("silent") | runs["zone"].lt(1)
+    return bool(is_suspect.any())
 
 
 def imitates_several_rivals(scenario: "NegotiationScenario") -> bool:

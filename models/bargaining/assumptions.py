@@ -21,7 +21,7 @@ from .procedures.single_text import SingleText
 from .scenario import NegotiationScenario
 from .seating import Seating
 
-__all__ = ["NegotiationAssumptions", "describe_earlier_node"]
+__all__ = ["NegotiationAssumptions", "can_capacity_bind", "describe_earlier_node"]
 
 
 class NegotiationAssumptions(Assumptions[NegotiationScenario]):
@@ -68,7 +68,7 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
 def describe_earlier_node(scenario: NegotiationScenario) -> str:
     """Return the role of the earlier node of each link; empty if roles, names or lots decide the seats."""
     can_names_be_roles = 0 < count_nodes_and_edges(scenario.network)[0] <= len(scenario.domain.role_names)
-    if scenario.roles is not None or can_names_be_roles or _draws_seats(scenario):
+    if scenario.roles is not None or can_names_be_roles or can_capacity_bind(scenario):
         return ""
     if isinstance(scenario.domain, Trade):
         return "the earlier node buys"
@@ -77,7 +77,7 @@ def describe_earlier_node(scenario: NegotiationScenario) -> str:
     return "the earlier node is the first party"
 
 
-def _draws_seats(scenario: NegotiationScenario) -> bool:
+def can_capacity_bind(scenario: NegotiationScenario) -> bool:
     """Return whether a capacity binds, so that lots decide the seats. One draw stands for a random network."""
     if scenario.capacity is None:
         return False

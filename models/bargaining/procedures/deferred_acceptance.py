@@ -9,6 +9,7 @@ partners. Stable deals need not have the greatest total gain. A receiver can gai
 **Names.** Gale-Shapley algorithm, salary adjustment process, matching with contracts.
 """
 
+from collections import Counter
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, ClassVar, Literal
 
@@ -93,17 +94,20 @@ class DeferredAcceptance(Stepwise):
     ) -> None:
         """Close each session with its stable deal, or without a deal."""
         outcomes, gains = [], []  # by link, with the shapes (k,) and (seats, k) for k efficient outcomes
-        for table in tables:
+        silent_links = set()
+        for link, table in enumerate(tables):
             link_outcomes, link_gains = find_efficient_outcomes(*table.profiles)
             for seat, tactic in enumerate(table.tactics):
                 if isinstance(tactic, Lying) and is_always_silent(tactic.conduct):
                     table.answered(seat, "leave")
+                    silent_links.add(link)
                     link_gains = link_gains[:, :0]  # no outcome is possible with a silent party
             outcomes.append(link_outcomes)
             gains.append(link_gains)
 
         proposer = 0 if self.proposers == "first" else 1
         deals = find_stable_deals([table.nodes for table in tables], gains, capacities, lots, proposer)
+        signed = Counter(node for link in deals for node in tables[link].nodes)
 
         for link, table in enumerate(tables):
             if link in deals:
@@ -112,4 +116,7 @@ class DeferredAcceptance(Stepwise):
                 table.answered(1 - proposer, "accept", outcome)
                 table.closed(Ending.AGREED, 0, outcome)
             else:
-                table.closed(Ending.OUTBID if gains[link].size else Ending.LEFT, 0)
+                # as in haggling, a full party ends all its other sessions, even those without a possible deal
+                has_full_party = any(signed[node] >= capacities[node] for node in table.nodes)
+                is_outbid = gains[link].size or (has_full_party and link not in silent_links)
+                table.closed(Ending.OUTBID if is_outbid else Ending.LEFT, 0)

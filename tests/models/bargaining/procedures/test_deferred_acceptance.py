@@ -197,3 +197,17 @@ def test_it_calls_the_hooks_of_a_conduct_and_none_of_a_tactic() -> None:
     with pytest.warns(NoEffectWarning, match="tactic has no effect"):
         model = cleared(**JOBS, tactic=Answering(), conduct=Breaking(), traitors=1)
     assert {hook for _, hook in model.scenario.list_called_hooks()} == {"check_dealing", "claim", "honours"}
+
+
+def test_the_same_deals_have_the_same_means_as_with_haggling() -> None:
+    people = pd.DataFrame({"name": [*"ABCD"], "role": ["buyer", "seller"] * 2, "limit": [70, 20, 10, 80]})
+    domain = "trade(value=attribute(name=limit), cost=attribute(name=limit))"
+    market = {
+        "parties": people,
+        "roles": "attribute(name=role)",
+        "network": "complete(n=4)",
+        "domain": domain,
+    }
+    for procedure in ("deferred-acceptance", "alternating-offers"):
+        outcome = cleared(**market, procedure=procedure).outcome()
+        assert [outcome[name] for name in ("deals", "tables", "outbid", "welfare")] == [1, 2, 2, 25]
