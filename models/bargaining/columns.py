@@ -37,8 +37,18 @@ __all__ = [
     "step_columns",
 ]
 
+_NASH_GAIN = "the gain in the Nash solutions if no party lies, whatever the procedure, tactics and discount"
+
 OUTCOMES: dict[str, Column] = {
     **DealingModel.shared_outcomes,
+    "honest_due": Column(
+        "float64", "value", f"benchmark of `honest_gain`: {_NASH_GAIN}; missing if a capacity binds"
+    ),
+    "traitor_due": Column(
+        "float64",
+        "value",
+        f"benchmark of `traitor_gain`: {_NASH_GAIN}; missing without traitors, or if a capacity binds",
+    ),
     "tables": Column("int64", "sessions", "number of bargaining sessions, without those that were outbid"),
     "outbid": Column(
         "int64",

@@ -31,5 +31,6 @@ def _deals_on_links(model: DealingModel) -> bool:
 def gains(model: DealingModel) -> Plot:
     """Bars show what each party has gained so far, compared with no deal."""
     name = axis_label("Gain", model.shared_party_outcomes["gain"].unit)
-    theory: Any = [("diamond", "Theory, if nobody lies", GREY, model.dues())]
+    benchmark = "Nash solution" if is_model(model, "negotiation") else "Theory"
+    theory: Any = [("diamond", f"{benchmark}, if nobody lies", GREY, model.dues())]
     return rows("What each party has gained", name, model, model.gains(), sides(model), theory)

@@ -197,3 +197,10 @@ def test_demands_and_dues_are_means_and_sums_over_the_sessions_of_a_party(model:
             due += max(surpluses(table), key=prod)[seat] if surpluses(table) else 0
         assert (model.demands[node], model.opinions[node]) == pytest.approx((mean(demands), mean(opinions)))
         assert model.dues()[node] == pytest.approx(nan if model.scenario.capacity else due, nan_ok=True)
+
+
+def test_the_due_is_described_as_the_nash_solution() -> None:
+    pair = {"domain": "trade(value=80, cost=30)", "roles": {0: "buyer", 1: "seller"}}
+    model = Negotiation(**pair, procedure="deferred-acceptance").run()
+    assert (model.gains().tolist(), model.dues().tolist()) == ([50, 0], [25, 25])
+    assert all("Nash" in OUTCOMES[name].meaning for name in ("honest_due", "traitor_due"))
