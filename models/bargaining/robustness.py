@@ -9,6 +9,7 @@ from ..placements.random import Random
 from .assumptions import describe_earlier_node
 from .domains.pie import Pie
 from .domains.trade import Trade
+from .procedures.alternating_offers import AlternatingOffers
 from .scenario import NegotiationScenario
 
 if TYPE_CHECKING:
@@ -33,6 +34,18 @@ def _has_random_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> 
     return isinstance(scenario.domain, Trade) and scenario.domain.is_random
 
 
+def _has_chosen_last_mover(scenario: NegotiationScenario, runs: "pd.DataFrame") -> bool:
+    """Return whether the user's deadline decides who offers last, in another game than an ultimatum."""
+    if "deadline" not in runs.columns or not isinstance(scenario.procedure, AlternatingOffers):
+        return False
+    return scenario.deadline is not None and 1 < scenario.deadline < scenario.max_steps
+
+
+def _add_round(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> int:
+    assert scenario.deadline is not None
+    return scenario.deadline + 1
+
+
 def _can_numbers_seat_traitors(scenario: NegotiationScenario) -> bool:
     """Return whether the numbers of the nodes can give the traitors one side of most links."""
     if not scenario.traitors or isinstance(scenario.placement, Random):
@@ -50,4 +63,7 @@ ALTERNATIVES: tuple[Alternative[NegotiationScenario], ...] = (
     Alternative("conduct", "breach"),
     TRAITORS_AT_HUBS,
     declare_shuffling(_can_numbers_seat_traitors),
+    Alternative(
+        "deadline", compute=_add_round, rule="deadline+1", applies=_has_chosen_last_mover, replaces_typed=True
+    ),
 )

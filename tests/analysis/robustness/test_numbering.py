@@ -57,7 +57,7 @@ def test_a_swept_network_is_shuffled_as_in_a_second_sweep():
     factors = {**TRADE, "network.n": 6}
     result = sweep("negotiation", factors, network=["ring", "star"], replicates=20, seed=1)
     table = result.robustness("realised_efficiency")
-    assert table["alternative"].tolist() == ["network=shuffled(of=network)"]
+    assert table["alternative"].tolist() == ["network=shuffled(of=network)", "deadline=21"]
     assert "Other lies" not in str(table)
 
     shuffled = sweep("negotiation", factors, network="shuffled(of=star)", replicates=20, seed=1)

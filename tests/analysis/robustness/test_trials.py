@@ -153,8 +153,16 @@ def test_theorems_hold() -> None:
             "shouts=1100 trader=shaded conduct=breach placement=buyer",
         ),
         ("market", {"institution": "dutch", "valuation": "private-values"}, "tick=0.001 trader=equilibrium"),
-        ("negotiation", {"domain": "trade(value=80, cost=30, steps=100)", "deadline": 9}, "domain.high=110"),
-        ("negotiation", {"domain": "trade(value=80, cost=20)", "deadline": 9}, "domain.steps=1000"),
+        (
+            "negotiation",
+            {"domain": "trade(value=80, cost=30, steps=100)", "deadline": 9},
+            "domain.high=110 deadline=10",
+        ),
+        (
+            "negotiation",
+            {"domain": "trade(value=80, cost=20)", "deadline": 9},
+            "domain.steps=1000 deadline=10",
+        ),
         (
             "negotiation",
             {"domain": "trade", "domain.steps": 7, "max_steps": 200},
@@ -519,3 +527,11 @@ def test_own_values_apply_to_the_parts_that_have_the_parameter() -> None:
     names = ["network", "network.n", "rule.f", "rule.g", "initial.low"]
     assert list(filter(setting.is_typed, names)) == names[:3]
     assert list(filter(setting.is_in_label, names[2:])) == ["rule.f"]
+
+
+@pytest.mark.parametrize(("deadline", "rows"), [(20, [["deadline=21", "reverses"]]), ([10, 11], []), (1, [])])
+def test_the_parity_of_a_single_deadline_is_tested(deadline: Any, rows: list[list[str]]) -> None:
+    bluffer = {"traitors": 1, "conduct": "bluff", "placement": ["buyer", "seller"]}
+    result = sweep("negotiation", bluffer, domain="trade(value=75, cost=25)", deadline=deadline)
+    table = result.robustness("traitor_gain", replicates=5)
+    assert table[["alternative", "verdict"]].to_numpy().tolist()[1:] == rows
