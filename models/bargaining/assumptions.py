@@ -58,7 +58,9 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
         return setting
 
     def explain_conduct(self, conduct: str) -> str:
-        """Say what the conducts do whose names suggest that they follow the honest parties."""
+        """Say how much a ring withholds by default, and that two conducts do not follow the honest parties."""
+        if conduct == "ring":
+            return "A plain `ring` bargains in only one session (`active=1`)."
         name, _, _ = conduct.partition("(")
         if name in ("plausible", "colluding"):
             return f"`{name}` ignores the honest demands, and asks for the best outcome or the reservation value."

@@ -51,7 +51,9 @@ class MarketAssumptions(Assumptions[MarketScenario]):
         return f"`reputation={spelled(scenarios[0].reputation, also={'accusers': _BAN_PARAMETERS})}`"
 
     def explain_conduct(self, conduct: str) -> str:
-        """Say that colluding traders are not a cartel."""
+        """Say that colluding traders are not a cartel, and how much a cartel withholds by default."""
+        if conduct == "ring":
+            return "A plain `ring` trades only its best unit on each side (`active=1`)."
         if conduct == "colluding":
             return "Colluders quote extremes even at a loss; a cartel is `conduct=ring`."
         return ""

@@ -535,3 +535,13 @@ def test_the_parity_of_a_single_deadline_is_tested(deadline: Any, rows: list[lis
     result = sweep("negotiation", bluffer, domain="trade(value=75, cost=25)", deadline=deadline)
     table = result.robustness("traitor_gain", replicates=5)
     assert table[["alternative", "verdict"]].to_numpy().tolist()[1:] == rows
+
+
+def test_the_units_of_a_ring_are_tested() -> None:
+    market = {"institution": "call-auction", "trader": "truthful", "periods": 1, "tick": 0.01}
+    ring = {"traitors": [0, 8], "conduct": "ring", "placement": "buyer"}
+    result = sweep("market", market | ring, replicates=20, seed=1)
+    assert "active=1" in str(result.summary("traitor_change"))
+    table = result.robustness("traitor_change")
+    assert table["alternative"].tolist() == ["conduct.active=2", "conduct.active=4"]
+    assert table["verdict"].iloc[-1] == "reverses"
