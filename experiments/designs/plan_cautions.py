@@ -26,7 +26,10 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
     if not any(map(is_about_network_sizes, cautions)):
         cautions += plan.points.cautions.of_default_sizes()
 
-    cautions += plan.points.cautions.of_sweep(plan.design.levels)
+    collected = plan.points.cautions
+    cautions += [
+        collected.name_levels(caution, plan.design) for caution in collected.of_sweep(plan.design.levels)
+    ]
     new_keys = describe_doubtful_keys(plan.model.Scenario, plan.design.levels)
     lost = describe_lost_levels(plan.model.Scenario, plan.design)
     cautions += [caution for caution in (*new_keys, *lost) if caution not in unreached]

@@ -11,8 +11,10 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sized
 
+import numpy as np
+
 from ...core.cautions import Caution, CautionKind
-from ...core.errors import InputError, quote_value
+from ...core.errors import InputError, quote_value, shorten_text
 from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...core.standard_attacks import LATER_ATTACKS
 from ...models.declarations import TRAITOR_COUNTS
@@ -32,6 +34,8 @@ __all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_size
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")  # such as 3, -0.5 or 1e-06
 # The first group matches a text in single quotes, and the second group a text in double quotes.
 _QUOTED_TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
+_NO_EFFECT = re.compile("has no effect( here)?")
+_MAX_NAMED_LEVELS = 4
 
 
 class SettingCautions:
@@ -59,6 +63,7 @@ class SettingCautions:
         self._always_excused: set[str] = set()
 
         self._max_traitors: dict[str, int] = {}
+        self._points_with_traitors: list[int] = []
         self._unmarked_column = ""
 
         self._default_sizes: dict[str, int] = {}
@@ -75,6 +80,8 @@ class SettingCautions:
         self._add_cautions(self._idle_cautions, idle_cautions, point)
         self._add_cautions(self._decisive_cautions, scenario.cautions(), point)
         self._note_standard_attack(scenario, point)
+        if scenario.count_traitors_by_parameter().get("traitors"):
+            self._points_with_traitors.append(point)
         self._point_count += 1
 
         self._note_rule_states(scenario)
@@ -156,6 +163,20 @@ class SettingCautions:
     def get_points(self, caution: Caution) -> list[int]:
         """Return the points that a caution concerns; empty if it is about the sweep as a whole."""
         return self._points_by_caution.get(caution, [])
+
+    def name_levels(self, caution: Caution, design: Design) -> Caution:
+        """Add the levels at which a conduct is idle to its caution, unless it is idle wherever there are traitors."""
+        points = self.get_points(caution)
+        if not points or caution.kind != CautionKind.IDLE_SETTING or caution.subject != "conduct":
+            return caution
+        where = _describe_points(points, self._points_with_traitors, design)
+        if not where:
+            return caution
+
+        named = caution.reword(_NO_EFFECT.sub(lambda _: f"has no effect {where}", caution, count=1))
+        named.caption = _NO_EFFECT.sub(lambda _: f"has no effect {where}", caution.caption, count=1)
+        self._points_by_caution[named] = points
+        return named
 
     def accept_default_sizes(self) -> None:
         """Treat the sizes of all networks so far as chosen by the user."""
@@ -247,6 +268,32 @@ class SettingCautions:
         is_byzantine_sweep = self._required_attacks.issubset(self._used_attacks)
         points = self._points_by_caution[caution]
         return is_byzantine_sweep and self._points_with_standard_attack.issuperset(points)
+
+
+def _describe_points(points: list[int], among: list[int], design: Design) -> str:
+    """Return words such as "with traitors=1 or 2" for some points among others; empty if only the conduct differs."""
+    distinct = design.merge_equal_levels()
+    all_places = distinct.find_level_indices(among)
+    is_described = np.ones(len(among), dtype=np.bool_)
+    clauses = []
+    used_places = {
+        factor: np.unique(places) for factor, places in distinct.find_level_indices(points).items()
+    }
+    # in a sample, a range has its own level at each point, so it would seem to explain any set of points
+    for factor in sorted(used_places, key=lambda factor: len(np.unique(all_places[factor]))):
+        used = used_places[factor]
+        if len(used) > _MAX_NAMED_LEVELS:
+            continue
+        has_level = np.isin(all_places[factor], used)
+        is_in_caution = factor == "conduct" or (factor.startswith("conduct.") and len(used) == 1)
+        if not (has_level[is_described].all() or is_in_caution):
+            labels = [shorten_text(distinct.levels[factor][place]) for place in used]
+            clauses.append(f"{factor}={' or '.join(labels)}")
+        is_described &= has_level
+
+    if is_described.sum() > len(set(points)):  # only some combinations of these levels
+        return f"in {len(set(points)):,} of {len(among):,} settings with traitors"
+    return f"with {' and '.join(clauses)}" if clauses else ""
 
 
 def is_about_network_sizes(caution: Caution) -> bool:

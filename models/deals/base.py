@@ -38,7 +38,6 @@ from ..placements.named import Named as NamedPlacement
 from ..records import PARTY_POSITION, TRAITOR_NODES, Column, Record
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
-from .default_conduct import HARMED_RESULTS
 from .party_gains import GAINS_COLUMN, Parties, describe_parties, encode_gains
 from .same_parties import Choice, choose_nodes_by_loss
 
@@ -140,7 +139,6 @@ class DealingScenario(PartyScenario):
                             f"conduct={single} has no effect, because {reason}",
                             CautionKind.IDLE_SETTING,
                             subject="conduct",
-                            results=HARMED_RESULTS,
                             caption=f"conduct={single} has no effect here{advice}",
                         )
                     )

@@ -9,6 +9,7 @@ import networkx as nx
 import pytest
 from accord.agents import NoEffectWarning
 from accord.analysis.reports.report import write_report
+from accord.analysis.runs.cautions import list_caption_cautions
 from accord.experiments import Study, resume, sweep
 from accord.models import Negotiation
 
@@ -152,3 +153,40 @@ def test_such_a_folder_resumes_and_replays_and_its_report_has_the_warning(tmp_pa
         result, Study(name="liar", question="", model="negotiation", factors=LIAR), tmp_path
     )
     assert f"\n**Caution:** {sentence}." in report.read_text().split("\n## ")[1]
+
+
+AUCTIONS = {
+    "valuation": "private-values(buyers=4)",
+    "trader": "equilibrium",
+    "periods": 1,
+    "placement": "buyer",
+}
+FORMATS = ["first-price", "second-price", "dutch"]
+
+
+@pytest.mark.parametrize(
+    ("factors", "levels"),
+    [
+        ({"institution": FORMATS, "traitors": [0, 3]}, " with institution=first-price or dutch"),
+        ({"institution": "second-price", "traitors": [0, 1, 2]}, " with traitors=1"),
+        ({"institution": "dutch", "traitors": [0, 2, 3]}, ""),
+        ({"institution": "dutch", "traitors": 2, "conduct": ["ring", "bluff"]}, ""),
+    ],
+)
+def test_an_idle_conduct_is_named_with_its_levels_in_all_captions(
+    factors: dict[str, Any], levels: str
+) -> None:
+    with pytest.warns(NoEffectWarning, match=f"^conduct=ring has no effect{levels}, because"):
+        result = sweep("market", AUCTIONS | {"conduct": "ring"} | factors)
+    for name in ("revenue", "price", "traitor_gain", "efficiency"):
+        (caption,) = list_caption_cautions(result, [name])
+        assert caption == f"Caution: conduct=ring has no effect{levels or ' here'}."
+    if factors["institution"] == FORMATS:
+        assert not result.select(institution="second-price").cautions
+
+
+@pytest.mark.parametrize("points", [4, 16])
+def test_a_sampled_range_does_not_explain_an_idle_conduct(points: int) -> None:
+    factors = {"tick": "0.001..0.01", "institution": FORMATS[:2], "traitors": 3, "conduct": "ring"}
+    with pytest.warns(NoEffectWarning, match="has no effect with institution=first-price, because"):
+        sweep("market", AUCTIONS | factors, design="sobol", points=points, seed=1)
