@@ -203,7 +203,7 @@ def _describe_numbers(result: Result, table: pd.DataFrame) -> str:
     if "versus" in table.attrs:
         return describe_versus(table)
     if against := table.attrs.get("against"):
-        baseline = ", ".join(f"`{factor}` = {number(level)}" for factor, level in against.items())
+        baseline = ", ".join(f"`{factor}` = {number(level) or 'none'}" for factor, level in against.items())
         return f"Paired differences to the runs with {baseline}."
     if describe_single_replicate(result):  # empty if there are several replicates
         return "Each setting has only one run."

@@ -223,7 +223,7 @@ def describe_versus(table: pd.DataFrame) -> str:
 
 
 def _format_levels(levels: Mapping[str, Any]) -> str:
-    return ", ".join(f"{factor} = {number(level)}" for factor, level in levels.items())
+    return ", ".join(f"{factor} = {number(level) or 'none'}" for factor, level in levels.items())
 
 
 def _list_unmatched_factors(pairs: Pairs, named: Mapping[str, Any]) -> list[str]:
