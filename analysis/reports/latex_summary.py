@@ -24,7 +24,7 @@ from ..runs.setting_columns import find_model_class
 from ..statistics.cells import drop_empty_columns
 from ..statistics.ending_notes import RANGE_NOTE
 from ..statistics.excerpts import select_excerpt
-from ..statistics.misleading_means import describe_misleading_means
+from ..statistics.misleading_means import describe_misleading_means, list_mean_cautions
 from ..statistics.of_result import (
     describe_versus,
     has_built_in_covered_column,
@@ -73,7 +73,14 @@ def format_latex_summary(
 
     shown_names = names or find_headlines(result, against).names  # by default, the model's main results
     return format_latex_table(
-        result, table, shown_names, title=caption or "", label=label, across=across, wide=wide
+        result,
+        table,
+        shown_names,
+        title=caption or "",
+        label=label,
+        across=across,
+        wide=wide,
+        against=against,
     )
 
 
@@ -93,6 +100,7 @@ def format_latex_table(
     label: str | None = None,
     across: str | None = None,
     wide: bool = False,
+    against: Mapping[str, Any] | None = None,
 ) -> str:
     """Return a `table` that summarises the columns `names` as LaTeX. A `title` replaces the default caption.
 
@@ -140,7 +148,8 @@ def format_latex_table(
         describe_missing_runs(result),
         *state_circumstances(result),
     ]
-    content = content._replace(notes=notes, cautions=remove_advice(list_paper_cautions(result, names)))
+    cautions = [*list_paper_cautions(result, names), *list_mean_cautions(result, names, against)]
+    content = content._replace(notes=notes, cautions=remove_advice(cautions))
     default_label = "tab:differences" if table.attrs.get("against") else "tab:means"
     return typeset_floats(content, label or default_label, wide=wide)
 

@@ -22,7 +22,7 @@ from ..runs.traitor_effects import (
 )
 from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
-from ..statistics.misleading_means import describe_misleading_means
+from ..statistics.misleading_means import describe_misleading_means, list_mean_cautions
 from ..statistics.of_result import summarise_result
 from ..statistics.population_notes import describe_populations
 from .first_screen import describe_symbols
@@ -55,6 +55,7 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         *describe_populations(result, names),
         describe_missing_runs(result),
         headlines.note,
+        *list_mean_cautions(result, names),
     ]
     return texts, " ".join(filter(None, notes))
 

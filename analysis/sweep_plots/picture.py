@@ -18,6 +18,7 @@ from ..runs.frames import number_groups
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
 from ..statistics.by_factor import has_sampled_design
+from ..statistics.misleading_means import list_mean_cautions
 from ..statistics.of_result import list_column_names
 from ..statistics.pairs import list_varied_factors
 from ..styles.fitting import add_cautions, check_place, fit_axes, wrap_titles
@@ -25,6 +26,7 @@ from ..styles.style import style
 from . import marks
 from .content import list_step_columns, name_setting, plan_picture
 from .drawing import draw_picture
+from .estimates import STEP
 from .roles import Choice, assign_roles, choose_factors
 from .worst_attacks import find_worst_end
 
@@ -93,6 +95,8 @@ def draw(
     notes = (picture.note, write_threshold_note(result, result.runs))
     picture = picture._replace(note=" ".join(filter(None, notes)))
     cautions = list_caption_cautions(result, picture.estimates) if shows_cautions else []
+    if shows_cautions and picture.roles.x != STEP:
+        cautions += list_mean_cautions(result, picture.estimates, against)
     with style():
         drawn = draw_picture(picture, cautions, ax=ax, width=width, options=options)
     if ax is not None:
