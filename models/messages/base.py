@@ -50,7 +50,7 @@ from .guarantees import (
     untimely,
 )
 from .judge import Account
-from .outcome_cautions import list_attack_cautions, list_tolerance_cautions
+from .outcome_cautions import list_attack_cautions, list_quorum_cautions, list_tolerance_cautions
 from .scenario import USUAL_EVENTS, MessageScenario, find_limit_factor
 from .schedulers.earliest import Earliest
 from .setup import MessageSetup
@@ -306,10 +306,11 @@ class MessageModel(AgreementModel[_Scenario_co]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Return a caution if `f` varies, but no run has traitors, and one if the traitors may be too weak."""
+        """Return the cautions about an `f` that varies without traitors, weak traitors, and lost quorums."""
         return [
             *list_tolerance_cautions(runs, cls.Scenario),
             *list_attack_cautions(runs, cls.Scenario, cls.properties),
+            *list_quorum_cautions(runs),
         ]
 
     @property

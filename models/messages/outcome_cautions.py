@@ -1,4 +1,4 @@
-"""Cautions about sweeps whose traitors are missing or too weak, or whose lying sender decides the score."""
+"""Cautions about sweeps whose traitors are missing or too weak, or whose scores measure something unexpected."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
@@ -17,7 +17,7 @@ from .run_settings import number_settings, read_parameter
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["list_attack_cautions", "list_sender_cautions", "list_tolerance_cautions"]
+__all__ = ["list_attack_cautions", "list_quorum_cautions", "list_sender_cautions", "list_tolerance_cautions"]
 
 
 def list_attack_cautions(
@@ -144,3 +144,19 @@ def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]
         caption="f varies, but no run has traitors",
     )
     return [caution]
+
+
+def list_quorum_cautions(runs: "pd.DataFrame") -> list[Caution]:
+    """Return a caution if stores seem to serve their clients, although they have lost their quorum for good."""
+    if not {"quorum_lost", "served_share"} <= set(runs.columns):
+        return []
+    count = int((runs["quorum_lost"].eq(True) & runs["served_share"].gt(0)).sum())
+    text = (
+        f"{count:,} of {len(runs):,} runs served some commands but lost a quorum for good, so served_share and "
+        "throughput can be work from before the loss; to see which clusters survive, use quorum_lost"
+    )
+    return (
+        [Caution(text, CautionKind.UNFAIR_COMPARISON, results=("served_share", "throughput"))]
+        if count
+        else []
+    )
