@@ -13,6 +13,7 @@ from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.outcomes import is_ok, is_property, is_unfinished, marks
 from ...experiments.frames.populations import list_gains
 from ...experiments.result import Result
+from ...models.messages.outcome_cautions import list_election_cautions
 from ...models.placements.random import Random
 from ...models.records import has_traitors
 from ...models.shares import SHARE
@@ -57,6 +58,8 @@ def list_mean_cautions(
 ) -> list[Caution]:
     """Return the lines about the means of the results `names`. They appear only where these means are shown."""
     cautions = _list_selection_cautions(add_reporter_means(result, names), names, against)
+    if model := find_model_class(result.runs):
+        cautions += list_election_cautions(result.runs, model.Scenario, names)
     shown = [one for one in cautions if one.kind not in read_expected_cautions(result)]
     texts = [escape_control_characters(one if has_fix else one.rpartition("; ")[0]) for one in shown]
     return [one.reword(format_caution(text)) for one, text in zip(shown, texts, strict=True)]

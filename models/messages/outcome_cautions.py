@@ -1,6 +1,6 @@
 """Cautions about sweeps whose traitors are missing or too weak, or whose scores measure something unexpected."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING
 
 from ...agents.conducts import conducts
@@ -17,7 +17,13 @@ from .run_settings import number_settings, read_parameter
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["list_attack_cautions", "list_quorum_cautions", "list_sender_cautions", "list_tolerance_cautions"]
+__all__ = [
+    "list_attack_cautions",
+    "list_election_cautions",
+    "list_quorum_cautions",
+    "list_sender_cautions",
+    "list_tolerance_cautions",
+]
 
 
 def list_attack_cautions(
@@ -160,3 +166,22 @@ def list_quorum_cautions(runs: "pd.DataFrame") -> list[Caution]:
         if count
         else []
     )
+
+
+def list_election_cautions(
+    runs: "pd.DataFrame", scenario_class: type[Scenario], names: Collection[str]
+) -> list[Caution]:
+    """Return a caution if Raft's first election is in a tail among the results `names`, or distorts a comparison."""
+    if (
+        "warmup" in runs.columns
+        or not {"warmup", "protocol", "commands"} <= scenario_class.model_fields.keys()
+    ):
+        return []
+    is_raft = read_parameter(runs, scenario_class, "protocol").str.match(r"raft(?:\(|$)")
+    commands = read_parameter(runs, scenario_class, "commands")[is_raft].astype(float).min()
+    # with more commands per client than these, the first one hardly counts
+    limits = {"latency_p95": 20, "latency_p99": 100, "latency_max": float("inf")}
+    limits |= {} if is_raft.all() else {"latency": 100, "throughput": 100}
+    affected = [name for name in names if commands <= limits.get(name, 0)]
+    text = f"Raft's first election counts in {' and '.join(affected)}; to let the clients wait for it, set warmup=100"
+    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=affected)] if affected else []
