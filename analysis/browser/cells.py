@@ -21,7 +21,9 @@ from ..labels import heading, level_labels, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
 from ..runs.outcomes import list_properties
 from ..statistics.endings import Outcome, read_outcome
+from ..statistics.missing_values import describe_missing_values
 from ..statistics.population_notes import describe_populations
+from ..statistics.result_cautions import list_result_cautions
 from ..statistics.summary import summarise
 from ..statistics.tallies import negate_share
 from ..styles.style import VALUES, VERMILION, ink
@@ -92,7 +94,7 @@ class Cells:
     """A heat map of the runs of a sweep by two factors.
 
     Use a selection that `Selection.fitted` returned. `cells` has only the cells that have runs. They show shares of
-    runs if `shares` is true, and otherwise means.
+    runs if `shares` is true, and otherwise means. `cautions` has the cautions about the shown result in these runs.
     """
 
     def __init__(self, result: Result, selection: Selection) -> None:
@@ -107,7 +109,12 @@ class Cells:
             for axis, level in zip(selection.axes, selection.cell, strict=False)
         )
         self.cells = list(_summarise_cells(result, selection, self.shares))
-        self._population_notes = describe_populations(result, [selection.shown])
+        names = [selection.shown]
+        filtered = result.only(selection.runs(result)["run"])
+        self._scope_notes = describe_populations(result, names) + describe_missing_values(
+            filtered.runs, names
+        )
+        self.cautions = list_result_cautions(filtered, names)
 
     @property
     def height(self) -> int:
@@ -117,7 +124,7 @@ class Cells:
     @property
     def note(self) -> str:
         """Whom the means cover, and what the marks ``*`` and ``†`` mean, if a cell has them."""
-        notes = list(self._population_notes)
+        notes = list(self._scope_notes)
         if any(cell.unanswered for cell in self.cells):
             notes.append("* Some commands got no answer. They are not part of the latency.")
         if any(cell.open for cell in self.cells):

@@ -11,6 +11,7 @@ from solara.alias import rv
 from ...core.errors import InputError
 from ...models.scenario import Scenario
 from ..labels import plural
+from ..runs.cautions import format_caution
 from .choice import Choice
 from .controls import Control, controls
 from .drawing import Drawing
@@ -182,11 +183,12 @@ def _SweepChart(
 ) -> None:
     """Show the curve or the map, the result that it shows, and the command for the same runs."""
     # The chart is cached, because the page is drawn again at every step of its run.
-    option, endings, population_notes = solara.use_memo(
+    option, endings, population_notes, cautions = solara.use_memo(
         lambda: (
             sweep.option(shown_result),
             sweep.endings(shown_result),
             sweep.describe_population(shown_result),
+            sweep.list_result_cautions(shown_result),
         ),
         [sweep, shown_result, finished],
     )
@@ -196,6 +198,8 @@ def _SweepChart(
         solara.Text("All runs are finished." if finished == sweep.total else progress)
     title = sweep.title(shown_result)
     solara.HTML(tag="h3", unsafe_innerHTML=escape(title))
+    for caution in cautions:
+        solara.Warning(format_caution(caution.caption), dense=True)
     for note in filter(None, [endings, *population_notes]):
         solara.HTML(tag="p", unsafe_innerHTML=escape(note))
     is_heat_map = len(sweep.levels) > 1

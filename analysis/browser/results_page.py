@@ -16,6 +16,7 @@ from ..figures import figures
 from ..labels import heading, plural
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
+from ..statistics.result_cautions import list_result_captions
 from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
@@ -189,6 +190,8 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
     with solara.Div(classes=["accord-view"]):
         solara.HTML(tag="h3", unsafe_innerHTML=escape(cells.title))
         solara.HTML(tag="p", unsafe_innerHTML=escape(f"{_write_map_caption(result, fitted)} {cells.note}"))
+        for caution in cells.cautions:
+            solara.Warning(format_caution(caution), dense=True)
         endings = cells.endings
         if endings:
             solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
@@ -278,6 +281,8 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
         if drawing.state in (solara.ResultState.STARTING, solara.ResultState.RUNNING) and selected:
             solara.Text(f"Drawing {heading(selected)} ...")
         elif isinstance(drawing.value, bytes):
+            for caution in list_result_captions(filtered, figures[selected].needs if selected else ()):
+                solara.Warning(caution, dense=True)
             solara.Image(drawing.value, classes=["accord-picture"])
         elif drawing.value:
             solara.Info(drawing.value, dense=True)

@@ -42,6 +42,12 @@ from ..questions.tally import marks_of, tally_of
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
+from ..statistics.first_election import list_election_cautions
+from ..statistics.missing_values import (
+    describe_missing_values,
+    list_selection_cautions,
+    read_checked_outcomes,
+)
 from ..statistics.population_notes import describe_population
 from ..statistics.result_titles import find_result_title
 from .address import Address
@@ -344,7 +350,19 @@ class SmallSweep:
         if not len(runs):
             return ""
         endings = marks_of(runs, read_outcome(runs, shown))
-        return describe_tally_of_cells(tally_of(endings))
+        sentences = [describe_tally_of_cells(tally_of(endings)), *describe_missing_values(runs, [shown])]
+        return " ".join(filter(None, sentences))
+
+    def list_result_cautions(self, shown: str) -> list[Caution]:
+        """Return the cautions about the means of one result in the finished runs."""
+        runs = self._build_frame_with_settings()
+        if not len(runs):
+            return []
+        scenarios = map(self._get_scenario, range(len(self._plan.design)))
+        return [
+            *list_selection_cautions(runs, read_checked_outcomes(runs, [shown]), [*self.levels]),
+            *list_election_cautions(runs, scenarios, [shown]),
+        ]
 
     def describe_population(self, shown: str) -> list[str]:
         """Return the sentences on whom the means of a result cover; usually none."""

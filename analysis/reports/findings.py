@@ -148,7 +148,7 @@ def _complete_findings(
         first_screen,
         figure=all_figures[0] if all_figures else None,
         measure_answers=conclusions,
-        cautions=[*cautions, *list_unexpected_cautions(result)],
+        cautions=[*cautions, *list_unexpected_cautions(result), *first_screen.cautions],
         notes=notes,
         circumstances=describe_circumstances(result),
     )

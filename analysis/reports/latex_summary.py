@@ -24,7 +24,7 @@ from ..runs.setting_columns import find_model_class
 from ..statistics.cells import drop_empty_columns
 from ..statistics.ending_notes import RANGE_NOTE
 from ..statistics.excerpts import select_excerpt
-from ..statistics.misleading_means import describe_misleading_means, list_mean_cautions
+from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.of_result import (
     describe_versus,
     has_built_in_covered_column,
@@ -33,6 +33,7 @@ from ..statistics.of_result import (
 )
 from ..statistics.pairs import list_varied_factors
 from ..statistics.population_notes import describe_populations
+from ..statistics.result_cautions import list_result_captions
 from .latex.content import Table
 from .latex.definitions import define_result
 from .latex.floats import typeset_floats
@@ -81,6 +82,7 @@ def format_latex_summary(
         across=across,
         wide=wide,
         against=against,
+        versus=versus,
     )
 
 
@@ -101,10 +103,11 @@ def format_latex_table(
     across: str | None = None,
     wide: bool = False,
     against: Mapping[str, Any] | None = None,
+    versus: Mapping[str, Any] | None = None,
 ) -> str:
     """Return a `table` that summarises the columns `names` as LaTeX. A `title` replaces the default caption.
 
-    The table comes from `summarise_result`, which notes its arguments `against` and `versus` in ``table.attrs``.
+    The table comes from `summarise_result`, with the same `against` and `versus`.
     With `across`, it becomes a grid that has a column for each level of this factor.
     """
     labelled = label_summary(result, table, names)
@@ -148,7 +151,7 @@ def format_latex_table(
         describe_missing_runs(result),
         *state_circumstances(result),
     ]
-    cautions = [*list_paper_cautions(result, names), *list_mean_cautions(result, names, against)]
+    cautions = [*list_paper_cautions(result, names), *list_result_captions(result, names, against, versus)]
     content = content._replace(notes=notes, cautions=remove_advice(cautions))
     default_label = "tab:differences" if table.attrs.get("against") else "tab:means"
     return typeset_floats(content, label or default_label, wide=wide)

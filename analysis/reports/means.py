@@ -20,6 +20,7 @@ from ..runs.outcomes import list_properties
 from ..runs.replicates import describe_single_replicate
 from ..statistics.excerpts import EXCERPT_ROWS, describe_excerpt
 from ..statistics.of_result import summarise_result
+from ..statistics.result_cautions import list_result_captions
 from .escaping import escape_markdown, format_code
 from .latex_summary import format_latex_table
 from .line_kinds import Heading
@@ -40,6 +41,7 @@ class MeansSection(NamedTuple):
     definitions: Sequence[tuple[str, Column]]  # each outcome, with its meaning and unit
     verdict_counts: "Mapping[str, pd.Series[int]]"  # for each property, the number of runs with each verdict
     run_count: int
+    cautions: Sequence[str] = ()  # about the means of single outcomes
 
     def to_markdown(self) -> list[str]:
         """Return the lines of the section."""
@@ -52,6 +54,8 @@ class MeansSection(NamedTuple):
             *format_markdown_table(self.table, equal_decimals=True),
             "",
         ]
+        for caution in self.cautions:
+            lines += [escape_markdown(caution), ""]
         bullets = [*self._format_definitions(), *self._format_verdicts()]
         if bullets:
             lines += [*bullets, ""]
@@ -103,6 +107,7 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
         definitions=definitions,
         verdict_counts={name: runs[name].value_counts() for name in list_properties(result)},
         run_count=len(runs),
+        cautions=list_result_captions(result, outcomes),
     )
 
 

@@ -22,6 +22,7 @@ from ..statistics.directions import choose_baseline, pair_with_runs_without_trai
 from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.pairs import Pairs
 from ..statistics.population_notes import describe_populations
+from ..statistics.result_cautions import list_result_cautions
 from .answer import describe_comparison
 from .baseline_advice import describe_compared_factors
 from .comparison import Comparison
@@ -101,6 +102,7 @@ def build_overview(
         answer=[describe_comparison(comparison) for comparison in comparisons],
         table=table,
         title=title,
+        cautions=list_result_cautions(result, outcomes, against),
         notes=_list_notes(result, headlines),
         scope="" if baseline is None or against else describe_compared_factors(result, baseline),
     )

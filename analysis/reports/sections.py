@@ -25,6 +25,7 @@ from ..runs.cautions import list_paper_cautions
 from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
 from ..statistics import by_factor
 from ..statistics.population_notes import describe_populations
+from ..statistics.result_cautions import list_result_captions
 from ..sweep_plots import main_effects
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
@@ -173,6 +174,7 @@ def _write_measure(
     if any(f"{column}_low" in digest.columns for column in digest.columns):
         caption = padding.extend_caption(caption)
     caption = " ".join([caption, *describe_populations(result, [*measure.needs, *digest.columns])])
+    caption = " ".join([caption, *list_result_captions(result, digest.columns)])
     cautions = remove_advice(list_paper_cautions(result, [*measure.needs, *table.columns]))
     csv_table = name_text_columns(result, table)
     saved = save_table(
@@ -219,7 +221,8 @@ def _write_figure(result: Result, name: str, folder: Path) -> FigureSection:
         with watch_padding() as padding:
             page = definition.page(result)  # a Matplotlib figure
         hides_levels = bool(page.get_suptitle())  # a figure has a title only to name hidden levels
-        caption = padding.extend_caption(definition.caption)
+        cautions = map(escape_markdown, list_result_captions(result, definition.needs))
+        caption = " ".join([padding.extend_caption(definition.caption), *cautions])
         saved = save_figure(page, heading(name), caption, folder / "figures" / name)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug

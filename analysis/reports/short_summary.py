@@ -11,6 +11,7 @@ import pandas as pd
 from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
+from ..runs.cautions import format_caution
 from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.missing_runs import describe_missing_runs
 from ..runs.replicates import describe_single_replicate
@@ -22,9 +23,10 @@ from ..runs.traitor_effects import (
 )
 from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
-from ..statistics.misleading_means import describe_misleading_means, list_mean_cautions
+from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.of_result import summarise_result
 from ..statistics.population_notes import describe_populations
+from ..statistics.result_cautions import list_result_cautions
 from .first_screen import describe_symbols
 from .summary_labels import label_summary
 
@@ -55,7 +57,7 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         *describe_populations(result, names),
         describe_missing_runs(result),
         headlines.note,
-        *list_mean_cautions(result, names),
+        *map(format_caution, list_result_cautions(result, names)),
     ]
     return texts, " ".join(filter(None, notes))
 

@@ -33,6 +33,7 @@ from .pairs import Pairs, list_varied_factors, pair_with_baseline
 from .summary import summarise
 
 __all__ = [
+    "compute_changes",
     "describe_versus",
     "has_built_in_covered_column",
     "list_column_names",
@@ -184,7 +185,18 @@ def _compare_with_two_baselines(
 def summarise_changes(
     result: Result, outcomes: Mapping[str, Outcome], pairs: Pairs, second: Pairs | None = None
 ) -> pd.DataFrame:
-    """Return the summary of the changes: each treated run of `pairs` minus its partner.
+    """Return the summary of the changes that `compute_changes` returns."""
+    runs, changes = compute_changes(result, outcomes, pairs, second)
+    by = list_varied_factors(result)
+    table = summarise(runs, by, outcomes=changes)
+    _add_share_within_proven_bounds(table, runs, by)
+    return table
+
+
+def compute_changes(
+    result: Result, outcomes: Mapping[str, Outcome], pairs: Pairs, second: Pairs | None = None
+) -> tuple[pd.DataFrame, dict[str, Outcome]]:
+    """Return the treated runs of `pairs`, and their outcomes minus those of their partners.
 
     `second` has the pairs for the baseline `versus`. With it, each change is reduced by the change in that baseline.
     This combines four runs of one replicate. Raises InputError if there are no such runs.
@@ -195,11 +207,7 @@ def summarise_changes(
         pairs_of_changes = _pair_changes(pairs, second)
         runs = runs.iloc[pairs_of_changes.treated]
         changes = {name: pairs_of_changes.subtract_partners(change) for name, change in changes.items()}
-
-    by = list_varied_factors(result)
-    table = summarise(runs, by, outcomes=changes)
-    _add_share_within_proven_bounds(table, runs, by)
-    return table
+    return runs, changes
 
 
 def _pair_changes(first: Pairs, second: Pairs) -> Pairs:

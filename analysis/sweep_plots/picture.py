@@ -18,15 +18,14 @@ from ..runs.frames import number_groups
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
 from ..statistics.by_factor import has_sampled_design
-from ..statistics.misleading_means import list_mean_cautions
 from ..statistics.of_result import list_column_names
 from ..statistics.pairs import list_varied_factors
+from ..statistics.result_cautions import list_result_captions
 from ..styles.fitting import add_cautions, check_place, fit_axes, wrap_titles
 from ..styles.style import style
 from . import marks
 from .content import list_step_columns, name_setting, plan_picture
 from .drawing import draw_picture
-from .estimates import STEP
 from .roles import Choice, assign_roles, choose_factors
 from .worst_attacks import find_worst_end
 
@@ -53,7 +52,8 @@ def draw(
 ) -> "FacetGrid | Figure | Axes":
     """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters.
 
-    A report switches `shows_cautions` off, because it lists them above its figures.
+    A report switches `shows_cautions` off, because it lists the cautions about the sweep above its figures. Those about
+    the drawn results always appear.
     """
     check_place(ax, width)
     requested = [] if y is None else list_column_names([y])
@@ -95,8 +95,7 @@ def draw(
     notes = (picture.note, write_threshold_note(result, result.runs))
     picture = picture._replace(note=" ".join(filter(None, notes)))
     cautions = list_caption_cautions(result, picture.estimates) if shows_cautions else []
-    if shows_cautions and picture.roles.x != STEP:
-        cautions += list_mean_cautions(result, picture.estimates, against)
+    cautions += list_result_captions(result, picture.estimates, against)
     with style():
         drawn = draw_picture(picture, cautions, ax=ax, width=width, options=options)
     if ax is not None:
@@ -110,6 +109,7 @@ def _draw_from_catalogue(
 ) -> "Figure | Axes":
     drawn = figures[name](result, ax=ax, width=width)
     cautions = list_caption_cautions(result, figures[name].needs) if shows_cautions else []
+    cautions += list_result_captions(result, figures[name].needs)
     with style():
         add_cautions(drawn, cautions)
     if cautions and ax is not None:

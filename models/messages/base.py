@@ -310,7 +310,7 @@ class MessageModel(AgreementModel[_Scenario_co]):
         return [
             *list_tolerance_cautions(runs, cls.Scenario),
             *list_attack_cautions(runs, cls.Scenario, cls.properties),
-            *list_quorum_cautions(runs),
+            *list_quorum_cautions(runs, cls.Scenario),
         ]
 
     @property

@@ -1,6 +1,6 @@
 """Cautions about sweeps whose traitors are missing or too weak, or whose scores measure something unexpected."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from ...agents.conducts import conducts
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
 
 __all__ = [
     "list_attack_cautions",
-    "list_election_cautions",
     "list_quorum_cautions",
     "list_sender_cautions",
     "list_tolerance_cautions",
@@ -152,36 +151,17 @@ def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]
     return [caution]
 
 
-def list_quorum_cautions(runs: "pd.DataFrame") -> list[Caution]:
+def list_quorum_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution if stores seem to serve their clients, although they have lost their quorum for good."""
     if not {"quorum_lost", "served_share"} <= set(runs.columns):
         return []
-    count = int((runs["quorum_lost"].eq(True) & runs["served_share"].gt(0)).sum())
+    # servers that are silent from the start can cut off one client, while the others are served to the end
+    has_failed_later = read_parameter(runs, scenario_class, "conduct") != "silent"
+    count = int((has_failed_later & runs["quorum_lost"].eq(True) & runs["served_share"].gt(0)).sum())
+    if not count:
+        return []
     text = (
         f"{count:,} of {len(runs):,} runs served some commands but lost a quorum for good, so served_share and "
         "throughput can be work from before the loss; to see which clusters survive, use quorum_lost"
     )
-    return (
-        [Caution(text, CautionKind.UNFAIR_COMPARISON, results=("served_share", "throughput"))]
-        if count
-        else []
-    )
-
-
-def list_election_cautions(
-    runs: "pd.DataFrame", scenario_class: type[Scenario], names: Collection[str]
-) -> list[Caution]:
-    """Return a caution if Raft's first election is in a tail among the results `names`, or distorts a comparison."""
-    if (
-        "warmup" in runs.columns
-        or not {"warmup", "protocol", "commands"} <= scenario_class.model_fields.keys()
-    ):
-        return []
-    is_raft = read_parameter(runs, scenario_class, "protocol").str.match(r"raft(?:\(|$)")
-    commands = read_parameter(runs, scenario_class, "commands")[is_raft].astype(float).min()
-    # with more commands per client than these, the first one hardly counts
-    limits = {"latency_p95": 20, "latency_p99": 100, "latency_max": float("inf")}
-    limits |= {} if is_raft.all() else {"latency": 100, "throughput": 100}
-    affected = [name for name in names if commands <= limits.get(name, 0)]
-    text = f"Raft's first election counts in {' and '.join(affected)}; to let the clients wait for it, set warmup=100"
-    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=affected)] if affected else []
+    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=("served_share", "throughput"))]

@@ -260,3 +260,13 @@ def test_the_page_says_that_a_headline_is_missing(
     every = rendered(ResultsPage("?results"))()
     assert "These runs lack the result newer" in alerts(every)
     assert [each.name for each in every if hasattr(each, "option")] == ["Mean steps"]
+
+
+@pytest.mark.heavy
+def test_a_map_of_means_over_different_runs_has_a_caution(rendered: Rendered, folder: Path) -> None:
+    sweep("negotiation", domain="trade", deadline=[5, 40], replicates=10, seed=1, out=folder)
+    every = rendered(ResultsPage("?results&shown=issue_price"))()
+    assert "cover only the runs with a deal (20 % to 50 %" in alerts(every)
+    assert "omit runs without a deal" in texts(every)
+    for address in ("?results&shown=total_gain", "?results&shown=issue_price&keep.deadline=5"):
+        assert "selection" not in alerts(rendered(ResultsPage(address))())

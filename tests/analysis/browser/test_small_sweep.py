@@ -289,3 +289,22 @@ def test_a_mean_by_role_states_its_weights() -> None:
     (sentence,) = sweep.describe_population("honest_change_buyer")
     assert "gives each run equal weight" in sentence
     assert not sweep.describe_population("honest_change")
+
+
+def test_a_result_has_the_cautions_of_a_stored_sweep() -> None:
+    playback = Playback(models["negotiation"], Address("negotiation", {"domain": "trade"}, seed=1))
+    sweep = SmallSweep(playback, {"deadline": "5,40"}, 10)
+    assert sweep.list_result_cautions("issue_price") == []
+    list(sweep.compute())
+    (caution,) = sweep.list_result_cautions("issue_price")
+    assert "cover only the runs with a deal (20 % to 50 %" in caution.caption
+    assert "omit runs without a deal" in sweep.endings("issue_price")
+    assert sweep.list_result_cautions("total_gain") == []
+
+
+def test_a_latency_has_the_caution_about_the_first_election() -> None:
+    playback = Playback(models["servers"], Address("servers", {"commands": "4"}, seed=1))
+    sweep = SmallSweep(playback, {"protocol.patience": "10,20"}, 1)
+    list(sweep.compute())
+    assert "first election" in sweep.list_result_cautions("latency")[0]
+    assert sweep.list_result_cautions("latency_median") == []

@@ -1,0 +1,68 @@
+"""A caution about latencies that include Raft's first election, for which the first commands of a run have to wait."""
+
+from collections.abc import Collection, Iterable
+
+import pandas as pd
+
+from ...agents.stores.protocols.raft import Raft
+from ...core.cautions import Caution, CautionKind
+from ...models.scenario import Scenario
+from ...models.stores.scenario import StoreScenario
+
+__all__ = ["list_election_cautions"]
+
+# A percentile measures the election if more than this share of the commands waits for it.
+_SHARE_BY_PERCENTILE = {"latency_median": 0.4, "latency_p95": 0.05, "latency_p99": 0.01, "latency_max": 0}
+_MEANS = ("latency", "throughput")
+_MIN_PART_OF_MEAN = 0.1  # the election distorts a mean latency if it makes up at least this part of it
+_USUAL_WARMUP = 100
+
+
+def list_election_cautions(
+    runs: pd.DataFrame, scenarios: Iterable[Scenario], names: Collection[str]
+) -> list[Caution]:
+    """Return a caution if the election decides a percentile among the results `names`, or distorts a comparison.
+
+    `scenarios` has the settings of the runs. It is read only if a result could be affected.
+    """
+    candidates = [name for name in names if name in _SHARE_BY_PERCENTILE or name in _MEANS]
+    if not candidates:
+        return []
+    stores = [scenario for scenario in scenarios if isinstance(scenario, StoreScenario)]
+    early = [store for store in stores if store.warmup < _read_patience(store)]
+    if not early or _has_chosen_cold_start(runs):
+        return []
+
+    waiting_share = max(map(_estimate_waiting_share, early))
+    affected = [name for name in candidates if waiting_share > _SHARE_BY_PERCENTILE.get(name, 1)]
+
+    # The same election in all settings would only shift the means.
+    elections = {(str(store.protocol), str(store.network), store.commands, store.rate) for store in stores}
+    mean_wait = max(_estimate_waiting_share(store) * _read_patience(store) for store in early)
+    if len(elections) > 1 and mean_wait >= _MIN_PART_OF_MEAN * runs["latency"].median():
+        affected += [name for name in candidates if name in _MEANS]
+    if not affected:
+        return []
+
+    finding = f"the wait for Raft's first election counts in {' and '.join(affected)}"
+    warmup = max(_USUAL_WARMUP, 3 * max(map(_read_patience, early)))
+    fix = f"to start the clients after it, set warmup={warmup}"
+    return [Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=affected, caption=finding)]
+
+
+def _read_patience(scenario: StoreScenario) -> int:
+    """Return the least number of rounds before the first election; 0 if the protocol begins without one."""
+    return scenario.protocol.patience if isinstance(scenario.protocol, Raft) else 0
+
+
+def _estimate_waiting_share(scenario: StoreScenario) -> float:
+    """Return the share of the commands that are sent before the first election."""
+    if scenario.rate is None:  # each client sends one command, and waits for its answer
+        return 1 / scenario.commands
+    sent = scenario.rate * (_read_patience(scenario) - scenario.warmup)
+    return min(1, sent / (scenario.clients * scenario.commands))
+
+
+def _has_chosen_cold_start(runs: pd.DataFrame) -> bool:
+    """Return whether the user has typed ``warmup=0``, and so evidently wants to measure the election."""
+    return "warmup" in runs.columns and bool(pd.to_numeric(runs["warmup"], errors="coerce").eq(0).any())

@@ -1,0 +1,171 @@
+"""Results that some runs lack: why they are missing, and whether the means of the settings are still comparable.
+
+A mean price covers only the runs with a deal. If one setting has a deal in all runs, and another only in those with the
+keenest buyers, their means differ even if the setting changes no price. This is called *selection*.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+import pandas as pd
+
+from ...core.cautions import Caution, CautionKind
+from ...core.errors import InputError
+from ...experiments.frames.gain_changes import list_group_changes
+from ...experiments.frames.outcomes import is_ok, is_property, marks
+from ...experiments.frames.populations import list_gains
+from ..labels import share
+from ..runs.frames import number_groups
+from .endings import Outcome, read_outcome
+
+__all__ = ["describe_missing_values", "list_selection_cautions", "read_checked_outcomes"]
+
+# Two settings are not comparable if their shares of runs with a value differ by at least this much, and this many runs.
+_MIN_GAP = 0.2
+_MIN_RUNS = 2
+# the columns that count the events on which other results depend
+_EVENT_BY_COUNT = {"deals": "a deal", "trades": "a deal", "answered": "an answer", "decided": "a decision"}
+
+
+class _Coverage(NamedTuple):
+    """The least and the greatest share of a setting's runs that have a value."""
+
+    least: float
+    most: float
+    sparsest_run: int  # the position of a run of the setting with the least share
+
+
+def read_checked_outcomes(runs: pd.DataFrame, names: Iterable[str]) -> dict[str, Outcome]:
+    """Return the outcomes of the results among `names` that some runs lack.
+
+    The changes of a role are left out. They are missing if the placement has left the role without members, which is
+    decided before the run, and so selects no outcome.
+    """
+    of_roles = [*list_group_changes(runs, "honest_change"), *list_group_changes(runs, "traitor_change")]
+    outcomes = {}
+    for name in names:
+        try:
+            outcome = read_outcome(runs, name)
+        except InputError:  # a figure can also need factors, or columns that exist only over time
+            continue
+        if name not in of_roles and _mark_missing(runs, outcome).any():
+            outcomes[name] = outcome
+    return outcomes
+
+
+def describe_missing_values(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:
+    """Return why some runs lack the results `names`, if the runs show it.
+
+    >>> runs = pd.DataFrame({"deals": [1, 0], "price": [40.0, None]})
+    >>> describe_missing_values(runs, ["deals", "price"])
+    ['The means of price omit runs without a deal.']
+    """
+    names_by_event: dict[str, list[str]] = {}
+    for name, outcome in read_checked_outcomes(runs, names).items():
+        if name in list_gains(
+            runs
+        ):  # it goes without saying that runs without traitors have no traitors' gain
+            continue
+        if event := _find_lacking_event(runs, name, outcome):
+            names_by_event.setdefault(event, []).append(name)
+    return [
+        f"The means of {' and '.join(affected)} omit runs without {event}."
+        for event, affected in names_by_event.items()
+    ]
+
+
+def list_selection_cautions(
+    runs: pd.DataFrame, outcomes: Mapping[str, Outcome], factors: Sequence[str], *, are_changes: bool = False
+) -> list[Caution]:
+    """Return cautions if the means of some settings cover far fewer runs than those of others.
+
+    The `factors` distinguish the settings. With `are_changes`, each outcome is the difference from a baseline.
+    """
+    settings = number_groups(runs, factors)
+    names_by_finding: dict[tuple[str, str], list[str]] = {}
+    for name, outcome in outcomes.items():
+        coverage = _find_uneven_coverage(runs, outcome, settings)
+        if coverage is None:
+            continue
+        shares = f"{share(coverage.least, short=True)} to {share(coverage.most, short=True)}"
+        if are_changes:
+            scope = f"the pairs with both values ({shares} of a setting's pairs)"
+            fix = "to compare two settings in the same replicates, make one of them the baseline"
+        else:
+            event = _find_lacking_event(runs, name, outcome) or "a value"
+            scope = f"the runs with {event} ({shares} of a setting's runs)"
+            fix = _suggest_baseline(runs, factors, coverage.sparsest_run)
+        names_by_finding.setdefault((scope, fix), []).append(name)
+
+    cautions = []
+    statistics = "changes" if are_changes else "means"
+    for (scope, fix), names in names_by_finding.items():
+        finding = f"the {statistics} of {' and '.join(names)} cover only {scope}, so a trend could be due to selection"
+        cautions.append(
+            Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=names, caption=finding)
+        )
+    return cautions
+
+
+def _find_uneven_coverage(
+    runs: pd.DataFrame, outcome: Outcome, settings: "pd.Series[int]"
+) -> _Coverage | None:
+    """Return the shares of runs with a value if they differ much between the settings, and otherwise None."""
+    has_value = ~_mark_missing(runs, outcome)
+    finished = is_ok(runs)
+    by_setting = has_value[finished].groupby(settings[finished])
+    shares = by_setting.mean()
+    shares = shares[shares > 0]  # the other settings have no mean that could mislead
+
+    gaps = shares.max() - shares
+    lacking_runs = gaps * by_setting.size()
+    is_sparse = (gaps.round(9) >= _MIN_GAP) & (lacking_runs.round(9) >= _MIN_RUNS)
+    if not is_sparse.any():
+        return None
+    sparsest_run = int((settings == shares.idxmin()).argmax())
+    return _Coverage(shares.min(), shares.max(), sparsest_run)
+
+
+def _suggest_baseline(runs: pd.DataFrame, factors: Sequence[str], sparsest_run: int) -> str:
+    """Return the advice to pair all runs with the setting that has the fewest values.
+
+    Its replicates usually have a value in the other settings too, so that all differences cover the same replicates.
+    """
+    varied = [factor for factor in factors if runs[factor].nunique(dropna=False) > 1]
+    (levels,) = runs[varied].iloc[[sparsest_run]].to_dict("records")
+    return f"to compare the same replicates, use against={levels!r}"
+
+
+def _mark_missing(runs: pd.DataFrame, outcome: Outcome) -> "pd.Series[bool]":
+    """Mark the finished runs without a value. Untested and inconclusive runs have their own notes, and do not count."""
+    is_missing = pd.Series(False, index=runs.index)
+    for reason in ("missing", "unfinished"):
+        if reason in outcome.gaps:
+            is_missing |= outcome.gaps[reason]
+    return is_missing & outcome.values.isna() & is_ok(runs)
+
+
+def _find_lacking_event(runs: pd.DataFrame, name: str, outcome: Outcome) -> str:
+    """Return the event, such as "a deal", that exactly the runs without a value lack; empty if there is none."""
+    is_missing = _mark_missing(runs, outcome)
+    for event, lacks_event in _generate_events(runs, name):
+        if is_missing.equals(marks(lacks_event) & is_ok(runs)):
+            return event
+    return ""
+
+
+def _generate_events(runs: pd.DataFrame, name: str) -> Iterator[tuple[str, "pd.Series[bool]"]]:
+    """Yield the events that a result can need, each with the runs that lack it. The more specific ones come first."""
+    if name.endswith("efficiency"):  # a run without a deal has the efficiency 0, unless it could gain nothing
+        for column in runs.columns.intersection(["zone", "network_surplus"]):
+            yield "a possible surplus", runs[column] == 0
+    if name == "price_error" and "missing_share" in runs:
+        yield "a recorded price", runs["missing_share"] == 1
+    for count, event in _EVENT_BY_COUNT.items():
+        if count in runs:
+            yield event, runs[count] == 0
+    if is_property(runs, "agreement"):
+        has_disagreed = runs["agreement"] != "held"
+        yield "agreement", has_disagreed
+        if "undecided" in runs:
+            yield "a common decision", has_disagreed | (runs["undecided"] != 0)

@@ -1,0 +1,59 @@
+"""The cautions about single results. They appear only where such a result is shown, and not in `Result.cautions`.
+
+The console prints them in full. Figures and tables for papers show their `caption`, which has no fix.
+"""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from ...core.cautions import Caution
+from ...core.errors import escape_control_characters
+from ...experiments.expected_cautions import read_expected_cautions
+from ...experiments.result import Result
+from ..runs.cautions import format_caution, make_shareable
+from ..runs.reporters import add_reporter_means
+from ..runs.setting_columns import find_model_class
+from ..runs.stored_scenarios import sample_scenarios
+from .first_election import list_election_cautions
+from .missing_values import list_selection_cautions, read_checked_outcomes
+from .of_result import compute_changes
+from .pairs import list_varied_factors, pair_with_baseline
+
+__all__ = ["list_result_captions", "list_result_cautions"]
+
+
+def list_result_cautions(
+    result: Result,
+    names: Iterable[str],
+    against: Mapping[str, Any] | None = None,
+    versus: Mapping[str, Any] | None = None,
+) -> list[Caution]:
+    """Return the cautions about the means of some results, or about their changes from the baselines."""
+    names = [name for name in dict.fromkeys(names) if name not in result.factors]
+    result = add_reporter_means(result, names)
+    runs = result.runs
+
+    compared_runs = runs
+    outcomes = read_checked_outcomes(runs, names)
+    if against and outcomes:
+        pairs = pair_with_baseline(result, against)
+        second = pair_with_baseline(result, versus, option="versus") if versus else None
+        compared_runs, outcomes = compute_changes(result, outcomes, pairs, second)
+    factors = list_varied_factors(result)
+    cautions = list_selection_cautions(compared_runs, outcomes, factors, are_changes=bool(against))
+
+    if model := find_model_class(runs):
+        cautions += list_election_cautions(runs, sample_scenarios(model, runs), names)
+    expected = read_expected_cautions(result)
+    return [make_shareable(caution) for caution in cautions if caution.kind not in expected]
+
+
+def list_result_captions(
+    result: Result,
+    names: Iterable[str],
+    against: Mapping[str, Any] | None = None,
+    versus: Mapping[str, Any] | None = None,
+) -> list[str]:
+    """Return the same cautions as lines for a figure or a table."""
+    cautions = list_result_cautions(result, names, against, versus)
+    return [format_caution(escape_control_characters(caution.caption)) for caution in cautions]
