@@ -25,6 +25,7 @@ from ..statistics.cells import drop_empty_columns
 from ..statistics.ending_notes import RANGE_NOTE
 from ..statistics.excerpts import select_excerpt
 from ..statistics.misleading_means import describe_misleading_means
+from ..statistics.missing_values import describe_missing_values
 from ..statistics.of_result import (
     describe_versus,
     has_built_in_covered_column,
@@ -147,6 +148,7 @@ def format_latex_table(
         *_explain_bounds(content, is_change=is_change),
         *content.notes,
         *describe_misleading_means(result.runs, names),
+        *describe_missing_values(result.runs, names),
         *describe_populations(result, names),
         describe_missing_runs(result),
         *state_circumstances(result),

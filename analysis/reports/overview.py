@@ -20,6 +20,7 @@ from ..runs.reporters import add_reporter_means
 from ..statistics import by_factor
 from ..statistics.directions import choose_baseline, pair_with_runs_without_traitors
 from ..statistics.misleading_means import describe_misleading_means
+from ..statistics.missing_values import describe_missing_values
 from ..statistics.pairs import Pairs
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_cautions
@@ -156,6 +157,7 @@ def _list_notes(result: Result, headlines: Headlines) -> list[str]:
     """Return what a reader must know about the runs, for example that each setting has only one."""
     notes = [headlines.note, describe_single_replicate(result), describe_equal_replicates(result)]
     notes += describe_misleading_means(result.runs, headlines.names)
+    notes += describe_missing_values(result.runs, headlines.names[:_MAX_OUTCOMES])
     notes += describe_populations(result, headlines.names[:_MAX_OUTCOMES])
     notes.append(describe_missing_runs(result))
     if len(headlines.names) > _MAX_OUTCOMES:

@@ -24,6 +24,7 @@ from ..runs.traitor_effects import (
 from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.misleading_means import describe_misleading_means
+from ..statistics.missing_values import describe_missing_values
 from ..statistics.of_result import summarise_result
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_cautions
@@ -54,6 +55,7 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         *describe_symbols(table, equal_decimals=True),
         explain_changes(result.runs, names),
         *describe_misleading_means(result.runs, names),
+        *describe_missing_values(result.runs, names),
         *describe_populations(result, names),
         describe_missing_runs(result),
         headlines.note,

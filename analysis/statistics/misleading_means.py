@@ -16,7 +16,6 @@ from ..runs.stored_fields import read_field_values
 from ..runs.stored_scenarios import sample_scenarios
 from ..runs.traitor_effects import advise_on_missing_change
 from .ending_notes import describe_misleading_times
-from .missing_values import describe_missing_values
 
 __all__ = ["describe_misleading_mean", "describe_misleading_means"]
 
@@ -25,7 +24,6 @@ def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[
     """Return what a reader must know about the means of some results. No sentence is repeated."""
     names = list(names)
     sentences = [describe_misleading_times(runs, name) for name in names]
-    sentences += describe_missing_values(runs, names)
     sentences.append(_describe_composition_effect(runs, names))
     sentences += [_describe_missing_change(runs, name) for name in names]
     return [sentence for sentence in dict.fromkeys(sentences) if sentence]

@@ -36,6 +36,7 @@ from ..statistics.endings import (
     read_outcome,
 )
 from ..statistics.misleading_means import describe_misleading_mean
+from ..statistics.missing_values import describe_missing_values
 from ..statistics.of_result import has_built_in_covered_column
 from ..statistics.pairs import Pairs
 from ..statistics.result_titles import find_result_title
@@ -135,8 +136,13 @@ def by_setting(
     if outcome.is_share and (quantity is None or quantity.is_share):
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
-    caution = describe_misleading_mean(runs if compared_runs is None else compared_runs, name)
-    note = f"{describe_endings(table, _SHOWN)} {caution}".strip()
+    all_runs = runs if compared_runs is None else compared_runs
+    sentences = [
+        describe_endings(table, _SHOWN),
+        *describe_missing_values(all_runs, [name]),
+        describe_misleading_mean(all_runs, name),
+    ]
+    note = " ".join(filter(None, sentences))
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span = (0, MAX_CONVERGED_ERROR)

@@ -160,3 +160,12 @@ def test_the_default_sweeps_over_traitors_have_no_such_caution(model):
     result = accord.sweep(model, {"traitors": [0, 1, 2]}, replicates=10, seed=1, workers=1)
     assert list_result_cautions(result, find_headlines(result).names) == []
     assert "unfair-comparison" not in [caution.kind for caution in result.cautions]
+
+
+def test_a_summary_and_a_table_give_the_reason_only_for_the_results_that_they_show():
+    result = accord.sweep("negotiation", domain="trade", deadline=40, replicates=4, seed=1, workers=1)
+    reason = "The means of price omit runs without a deal."
+    summary = result.summary("price", "total_gain")
+    assert reason in " ".join(repr(summary).split())
+    assert reason in result.latex("price")
+    assert "omit" not in repr(summary[["total_gain"]])
