@@ -6,7 +6,6 @@ from pydantic import Field, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem
-from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ..limits import CONNECTIONS, Sizes
 from ..messages.channels.constant import Constant
@@ -17,6 +16,7 @@ from ..messages.scenario import MessageScenario, declare_relay_field
 from ..networks.built import count_nodes_and_edges
 from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, conduct_calls
+from .cut_clients import describe_cut_clients
 from .setup import StoreSetup
 
 __all__ = ["StoreScenario"]
@@ -142,23 +142,11 @@ class StoreScenario(MessageScenario):
         return [*super().idle_settings(), *idle_clients(self)]
 
     def cautions(self) -> list[str]:
-        """Add a sentence if a partition divides all servers into groups, and thus leaves the clients on their own."""
+        """Also warn of each partition that cuts off all clients without naming them."""
         sentences = super().cautions()
         for part in self.channel.joined:
-            if not isinstance(part, Partition) or len(part.groups) < 2:
-                continue
-            if part.every is None and part.until <= self.warmup:  # it ends before the clients begin
-                continue
-            servers = int(count_nodes_and_edges(self.network)[0])
-            if set(part.find_ids(part.list_nodes())) == set(range(servers)):
-                sentences.append(
-                    Caution(
-                        f"channel={part} also cuts off all clients, because they are in none of its groups; add "
-                        f"their ids, which begin at {servers}, or leave out the group that they should reach",
-                        CautionKind.DECISIVE_SETTING,
-                        subject="channel",
-                    )
-                )
+            if isinstance(part, Partition):
+                sentences += describe_cut_clients(self, part)
         return sentences
 
     def count_planned_steps(self) -> dict[str, float]:

@@ -7,6 +7,8 @@ concerns only messages from parties in `groups`, so these parties still receive 
 With ``blocks=in``, the fault concerns only messages to parties in `groups`, so these parties can still send to parties
 without a group. With `every`, the partition repeats periodically. You can combine successive partitions:
 ``partition(groups=[[0]], at=5, until=9) + partition(groups=[[1, 2]], at=20, until=30)``.
+Clients count as parties, and their ids follow those of the servers. If `groups` contains all servers but no client, the
+clients therefore reach no server.
 The default `groups` separate party 0 from all others. This party is a hub in many networks, but has a random place in
 ``shuffled(of=...)``.
 **Promise.** After the partition ends, the promise of the previous channels holds. If the partition repeats and `holds`
