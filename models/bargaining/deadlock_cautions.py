@@ -19,20 +19,10 @@ _RESULTS = (*HARMED_RESULTS, *SPLIT_RESULTS, "deals", "welfare")
 
 # These tactics ignore the clock, so more rounds mean more concessions. `tit-for-tat` only follows the others.
 _STEPWISE_TACTICS = {"micro", "zeuthen"}
-# These tactics begin with their best outcome. An empty name stands for the default.
-_HAGGLING_TACTICS = {"", "time-dependent", "micro", "tit-for-tat"}
+# These tactics open with a demand from which they expect to concede. An empty name stands for the default.
+_HAGGLING_TACTICS = {"", "time-dependent", "tit-for-tat", "annealing", *_STEPWISE_TACTICS}
 # With these conducts, a traitor's offers still come from its tactic.
-_HAGGLING_CONDUCTS = {"", "honest", "misreport", "bluff", "breach"}
-
-_SEALED_FIX = 'tactic="chatterjee-samuelson" and rivals="chatterjee-samuelson"'
-_SEALED_OPENINGS = Caution(
-    "sealed offers led to no deal, because a tactic that haggles, like the default, begins with its best outcome and "
-    f"gets no second round; use {_SEALED_FIX}",
-    CautionKind.DECISIVE_SETTING,
-    subject="tactic",
-    results=_RESULTS,
-    caption=f"tactics that haggle make no deal with sealed offers; use {_SEALED_FIX}",
-)
+_CONDUCTS_WITHOUT_OFFERS = {"", "honest", "misreport", "bluff", "ring", "breach"}
 
 
 def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
@@ -56,20 +46,17 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
         if any(_read_entry_name(setting, "procedure") == "monotonic-concession" for setting in stuck):
             cautions.append(_describe_stuck_tactics())
 
-    if "procedure" in chosen and "tactics" not in chosen:
-        stuck = _find_deadlocked_settings(runs, factors, Ending.STUCK, counts_traitors=True)
-        if any(map(_has_sealed_opening_offers, stuck)):
-            cautions.append(_SEALED_OPENINGS)
+    if "procedure" in chosen and any(map(_has_sealed_hagglers, _find_sealed_deadlocks(runs, factors))):
+        cautions.append(_describe_sealed_hagglers())
     return cautions
 
 
 def _find_deadlocked_settings(
-    runs: "pd.DataFrame", factors: list[str], ending: Ending, *, counts_traitors: bool = False
+    runs: "pd.DataFrame", factors: list[str], ending: Ending
 ) -> Iterator["pd.DataFrame"]:
     """Yield the runs of each setting in which many sessions had this ending, although a deal was possible."""
     has_ending = runs["ended"].astype(str).str.contains(ending.value)
-    is_counted = runs["traitor_nodes"].astype("string").fillna("").eq("") | counts_traitors
-    missed = (runs["zone"] - runs["deals"] / runs["tables"]).where(has_ending & is_counted, 0.0)
+    missed = (runs["zone"] - runs["deals"] / runs["tables"]).where(has_ending & ~_has_traitors(runs), 0.0)
     if not missed.any():
         return
 
@@ -78,6 +65,26 @@ def _find_deadlocked_settings(
     is_deadlocked = by_setting.transform("mean") > 0.1 + 0.5 / by_setting.transform("size")
     for _, setting in runs[is_deadlocked].groupby(by_setting.ngroup()[is_deadlocked].to_numpy()):
         yield setting
+
+
+def _find_sealed_deadlocks(runs: "pd.DataFrame", factors: list[str]) -> Iterator["pd.DataFrame"]:
+    """Yield the runs of each setting in which sealed offers never met, although a deal was possible."""
+    sealed = runs[runs["procedure"].astype(str).str.startswith("sealed-offers")]
+    is_stuck = sealed["ended"].astype(str).str.contains(Ending.STUCK.value)
+    has_missed_deal = is_stuck & sealed["zone"].fillna(0).gt(0)
+    if not has_missed_deal.any():
+        return
+
+    numbers = sealed.groupby([sealed[name].astype(str) for name in factors], dropna=False).ngroup()
+    has_deal = sealed["deals"].fillna(0).gt(0)
+    is_deadlocked = numbers.isin(numbers[has_missed_deal]) & ~numbers.isin(numbers[has_deal])
+    for _, setting in sealed[is_deadlocked].groupby(numbers[is_deadlocked]):
+        yield setting
+
+
+def _has_traitors(runs: "pd.DataFrame") -> "pd.Series":
+    """Return whether each run has traitors."""
+    return runs["traitor_nodes"].astype("string").fillna("").ne("")
 
 
 def _read_entry_name(setting: "pd.DataFrame", column: str) -> str:
@@ -92,20 +99,25 @@ def _concede_stepwise(setting: "pd.DataFrame") -> bool:
     return has_offers and bool(names & _STEPWISE_TACTICS) and names <= {*_STEPWISE_TACTICS, "tit-for-tat"}
 
 
-def _has_sealed_opening_offers(setting: "pd.DataFrame") -> bool:
-    """Return whether sealed offers led to no deal at all, and some party submitted its best outcome."""
-    if _read_entry_name(setting, "procedure") != "sealed-offers" or setting["deals"].any():
-        return False
-    if _read_entry_name(setting, "tactic") == "attribute":  # it also replaces `rivals`
-        return False
-    has_traitors = setting["traitor_nodes"].astype("string").fillna("").ne("").any()
-    if has_traitors and _read_entry_name(setting, "conduct") not in _HAGGLING_CONDUCTS:
-        return False
-    for seat in ("tactic", "rivals"):
-        concedes_at_once = f"{seat}.k" in setting.columns or "k=" in str(setting.iloc[0].get(seat))
-        if _read_entry_name(setting, seat) in _HAGGLING_TACTICS and not concedes_at_once:
-            return True
-    return False
+def _has_sealed_hagglers(setting: "pd.DataFrame") -> bool:
+    """Return whether some party of a setting is known to submit the opening demand of a tactic that haggles."""
+    run = setting.iloc[0]
+    if _read_entry_name(setting, "tactic") == "attribute" or str(run.get("tactics", "{}")) != "{}":
+        return False  # single parties have tactics of their own
+
+    haggles = [_is_haggling_seat(setting, seat) for seat in ("tactic", "rivals")]
+    conducts = {label.partition("(")[0] for label in str(run.get("conduct", "")).split(" + ")}
+    if conducts <= _CONDUCTS_WITHOUT_OFFERS or not _has_traitors(setting).any():
+        return any(haggles)
+    # the conduct replaces the traitors' offers, and the seats of the honest parties are unknown
+    return all(haggles) and bool(setting["honest_gain"].notna().any())
+
+
+def _is_haggling_seat(setting: "pd.DataFrame", seat: str) -> bool:
+    """Return whether `tactic` or `rivals` haggles. With the parameter `k`, the user has chosen the first offer."""
+    has_factor_k = f"{seat}.k" in setting.columns and setting[f"{seat}.k"].any()
+    has_k = has_factor_k or "k=" in str(setting.iloc[0].get(seat))
+    return _read_entry_name(setting, seat) in _HAGGLING_TACTICS and not has_k
 
 
 def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:
@@ -132,4 +144,16 @@ def _describe_stuck_tactics() -> Caution:
         subject="tactic",
         results=_RESULTS,
         caption=f"the default tactic gets stuck; use {fix}",
+    )
+
+
+def _describe_sealed_hagglers() -> Caution:
+    fix = 'tactic="chatterjee-samuelson" and rivals="chatterjee-samuelson"'
+    return Caution(
+        "sealed offers led to no deal, because a tactic that haggles, like the default, opens with its highest demand "
+        f"and gets no second round; use {fix}",
+        CautionKind.DECISIVE_SETTING,
+        subject="tactic",
+        results=_RESULTS,
+        caption=f"tactics that haggle make no deal with sealed offers; use {fix}",
     )

@@ -118,11 +118,24 @@ BIDDERS = {"tactic": "chatterjee-samuelson", "rivals": "chatterjee-samuelson"}
 
 
 @pytest.mark.parametrize(
-    "factors", [{}, {"tactic": "chatterjee-samuelson"}, MICRO, {"traitors": 1, "conduct": "bluff"}]
+    "factors",
+    [
+        {},
+        {"tactic": "chatterjee-samuelson"},
+        {"tactic": "zeuthen", "rivals": "zeuthen", "information": "complete"},
+        {"tactic.k": 0, "rivals": "chatterjee-samuelson"},
+        {"domain": "trade", "network": "star(n=9)"},  # only some sessions can have a deal
+        {"traitors": 1, "conduct": "bluff + breach"},
+        {"traitors": 1, "conduct": "stubborn(value=20)"},
+    ],
 )
 def test_a_haggler_in_sealed_offers_gets_a_caution(factors: dict) -> None:
     with pytest.warns(SettingWarning, match="sealed offers led to no deal"):
         assert not accord.sweep("negotiation", SEALED | factors, seed=1).runs["deals"].any()
+
+
+def test_sealed_offers_trade_with_the_advised_tactics() -> None:
+    assert accord.sweep("negotiation", SEALED | BIDDERS, seed=1).runs["deals"].all()
 
 
 @pytest.mark.parametrize(
@@ -132,6 +145,7 @@ def test_a_haggler_in_sealed_offers_gets_a_caution(factors: dict) -> None:
         {"domain": "trade(value=30, cost=80)"},
         {"tactic.k": 0.1, "rivals": "time-dependent(k=0.1)"},
         {"traitors": 2, "conduct": "stubborn(value=40)"},  # the conduct makes both offers
+        {"tactic": "chatterjee-samuelson", "traitors": 1, "conduct": "stubborn", "placement": "seller"},
     ],
 )
 def test_other_failures_of_sealed_offers_get_no_caution(factors: dict) -> None:
