@@ -177,17 +177,13 @@ class Scenario(Parameters):
                     and "conduct" in type(self).model_fields
                 ):
                     conducts = type(self).choices("conduct")
-                    raise InputError(
-                        explain_misplaced_byzantine(
-                            self.standard_attacks, conducts, parameters.get("conduct")
-                        )
-                    ) from None
+                    given = parameters.get("conduct")
+                    advice = explain_misplaced_byzantine(self.standard_attacks, conducts, given)
+                    raise InputError(advice) from None
                 if f"unknown placement '{WEAK_SPOTS}'" in str(error).lower():
-                    raise InputError(
-                        explain_misplaced_shorthand(
-                            "placement", self.standard_placements, parameters.get("placement")
-                        )
-                    ) from None
+                    given = parameters.get("placement")
+                    advice = explain_misplaced_shorthand("placement", self.standard_placements, given)
+                    raise InputError(advice) from None
                 refusal = advise_on_settings(type(self), parameters) or str(error)
                 better = add_advice_on_misplaced_class(type(self), parameters, refusal)
                 if better != str(error):
