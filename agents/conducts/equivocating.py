@@ -13,8 +13,9 @@ than the sender of a broadcast. The conduct `corrupting` changes the messages of
 The copies persist nothing, so in ``equivocating + crash``, ``loses=memory`` erases all their data.
 In a `Society` with several classes, the listeners are interleaved, so that each class hears low and high values.
 **In a market or a negotiation.** The range is the whole price range, or the utilities from the traitor's reservation
-value to its best outcome. No quote can lie outside it, so `reach` only moves the inner quotes towards its ends. With a
-single partner, a negotiator therefore concedes everything at once.
+value to its best outcome. A negotiator with a single partner therefore concedes everything at once. No quote can leave
+this range, so `reach` only moves the inner quotes towards its ends. It has no effect on a sealed order, or with up to
+three listeners.
 **Limits.** If all honest values are equal, their range is taken to have the width 1, also in a `Society`, so quotes
 can lie outside the true range.
 Each initial listener keeps its lie if links switch or fail. But the lie for a new listener of an `adaptive` network

@@ -2,8 +2,10 @@
 
 **Lie.** In every step the traitor quotes the same value to all parties. The value is above or below the range of the
 initial honest opinions (the hull). Its distance from the hull is `reach` times the width of the hull.
-**In a market or a negotiation.** The traitor quotes an end of the whole price range, or it asks for its best outcome or
-its reservation value. No quote can lie further out, so `reach` has no effect.
+**In a negotiation.** The traitor always asks for its best outcome, like `stubborn`, or with ``side=low`` for its
+reservation value. No demand lies further out, so `reach` has no effect.
+**In a market.** The traitor quotes an end of the price range, so `reach` has no effect. Likewise, `settlement`
+keeps a quote within the price range, and `matching` between 0 and the value of the deal.
 **Limits.** If all honest opinions are equal, the hull is taken to have the width 1.
 **Effect.** With linear averaging, the honest opinions leave the hull at once. Rules that drop the most extreme opinions
 ignore the value, so this is the easiest lie for them to tolerate.

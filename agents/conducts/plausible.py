@@ -4,8 +4,8 @@
 to all parties, or the smallest.
 **In a market.** The honest opinions are not quotes, but the limit prices of all honest buyers and sellers with units
 left. If there are none, the traitor quotes an end of the price range.
-**In a negotiation.** The traitor does not see the honest parties' demands. It asks for its own best outcome, like
-`stubborn`, or with ``side=low`` for its reservation value.
+**In a negotiation.** The traitor does not see the honest parties' demands. It always asks for its best outcome,
+like `stubborn`, or with ``side=low`` for its reservation value.
 **Effect.** The quote is never an outlier, so no rule can detect it by its size. The opinions stay in the range of the
 honest ones, but move to one end of it. With linear averaging on a complete network, each traitor counts as one more
 party with the largest honest opinion. Rules that ignore extreme opinions ignore the quote, too.

@@ -5,19 +5,19 @@ from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
+from numpy.typing import NDArray
 from pydantic import Field, PrivateAttr, field_serializer, field_validator, model_validator
 
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic, tactics
-from ...agents.bargaining.tactics.stubborn import Stubborn
+from ...agents.bargaining.tactics.stubborn import Stubborn as StubbornTactic
 from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.drift import Drift
-from ...agents.conducts.equivocating import Equivocating
-from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
+from ...agents.conducts.stubborn import Stubborn
 from ...core.by_party import FromAttribute, PerParty, numbers_in, serialised
 from ...core.cautions import Caution
 from ...core.errors import InputError
@@ -34,6 +34,7 @@ from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
 from .checks import check_scenario, collect_tactics, suggest_roles
 from .domains import Domain, domains
+from .domains.random import Random as RandomDomain
 from .domains.trade import Trade
 from .procedures import Procedure, procedures
 from .procedures.alternating_offers import AlternatingOffers
@@ -385,7 +386,7 @@ class NegotiationScenario(DealingScenario):
                 )
                 for name in sorted(list_changed_parameters(self) & {"tactic", "rivals"})
                 # `stubborn` is the usual name for a party that accepts no loss
-                if not isinstance(getattr(self, name), PerParty | Stubborn)
+                if not isinstance(getattr(self, name), PerParty | StubbornTactic)
                 and type(getattr(self, name)).approves is Tactic.approves
             ]
         return sentences
@@ -410,29 +411,45 @@ class NegotiationScenario(DealingScenario):
         return super().hinders(conduct)
 
     def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
-        """Return the parameters that only move a demand beyond the best outcome, or below the reservation value."""
-        if any(tactic.speaks for tactic in collect_tactics(self).values()):  # such a party can offer a loss
-            return {}
-        reason = "a demand stays between the traitor's reservation value and its best outcome"
-        if isinstance(conduct, Extreme) or (isinstance(conduct, Equivocating) and self._has_few_sessions()):
-            return {"reach": f"{reason}; use conduct=stubborn(value=UTILITY)"}
-        if isinstance(conduct, Drift) and conduct.rate > 0 and not conduct.swing:
-            return {"rate": f"{reason}, at which a drift starts; use a negative rate"}
-        return {}
+        """Also return the parameters that only raise a demand beyond the traitor's best outcome."""
+        never_concedes = "the traitor always asks for its best outcome"
+        if isinstance(conduct, Drift) and not conduct.can_fall:
+            return {"swing" if conduct.swing else "rate": f"{never_concedes}; use a negative rate"}
 
-    def _has_few_sessions(self) -> bool:
-        """Return whether no party has over three sessions. `equivocating` then asks for the ends and the middle."""
+        # a false claim that is joined to the conduct could change the best utility
+        if isinstance(conduct, Stubborn) and conduct is self.conduct:
+            best = self._find_best_utility()
+            if isinstance(conduct.value, float) and conduct.value >= best:
+                return {"value": f"it is a utility, and {never_concedes}; use a value below {best:g}"}
+        return super().find_idle_parameters(conduct)
+
+    def describe_quote_range(self) -> str:
+        """Return the range of a false demand. There is none if a party speaks, because it can then offer a loss."""
+        if any(tactic.speaks for tactic in collect_tactics(self).values()):
+            return ""
+        return "between the traitor's reservation value and its best outcome"
+
+    def count_listeners(self) -> float:
+        """Return the greatest number of sessions of a traitor."""
         if self.network.is_random:
-            return False
-        return bool(np.bincount(np.ravel(Seating(self).seats).astype(np.intp)).max(initial=0) <= 3)
+            return inf
+        seating = Seating(self)
+        return self.find_largest_count(_count_sessions(seating), seating.network)
 
     def largest_ring(self) -> float:
         """Return the greatest number of the traitors' seats, because they claim a value in each session."""
         if self.network.is_random:
             return inf
         seating = Seating(self)
-        counts = np.bincount(np.ravel(seating.seats).astype(np.intp), minlength=seating.network.n)
-        return self.most_of_traitors(counts, seating.network)
+        return self.most_of_traitors(_count_sessions(seating), seating.network)
+
+    def _find_best_utility(self) -> float:
+        """Return the greatest utility that a traitor can have in any run; infinite if it is unknown."""
+        if type(self.domain) is RandomDomain:
+            return 1.0
+        if self.domain.is_random or self.network.is_random:
+            return inf
+        return max(profile.best for profile in self._list_traitor_profiles())
 
     def _list_traitor_profiles(self) -> list[Profile]:
         """Return the profiles that traitors can have in their sessions, or examples if they are random."""
@@ -450,3 +467,8 @@ class NegotiationScenario(DealingScenario):
             for node, profile in zip(nodes, bargain.profiles, strict=True)
             if node in lying
         ] or profiles
+
+
+def _count_sessions(seating: Seating) -> NDArray[np.intp]:
+    """Return the number of sessions of each party, (n,)."""
+    return np.bincount(np.ravel(seating.seats).astype(np.intp), minlength=seating.network.n)

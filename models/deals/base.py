@@ -7,7 +7,7 @@ reports how traitors were caught.
 """
 
 from abc import abstractmethod
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import inf
 from typing import Annotated, Any, ClassVar, Self
@@ -19,6 +19,8 @@ from typing_extensions import TypeVar
 
 from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts._several import Several
+from ...agents.conducts.equivocating import Equivocating
+from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.named import Named
 from ...agents.conducts.ring import Ring
 from ...agents.party.deal_stage import DealStage
@@ -119,37 +121,17 @@ class DealingScenario(PartyScenario):
             self.placement.check_fit(network, self.traitors)
 
     def idle_settings(self) -> list[str]:
-        """Return a sentence for each conduct of the catalogue that cannot act."""
-        sentences, changed = super().idle_settings(), set[str]()
-        if self.traitors:
-            for single in self.conduct.singles:
-                methods = {method for method in ("quote", "claim", "honours") if single.defines(method)}
-                # a later conduct changes the lie of an earlier one, which these checks do not know
-                is_first = not methods & changed
-                changed |= methods
-                if (
-                    is_first
-                    and single.lies
-                    and is_of_accord(type(single))
-                    and (reason := self.hinders(single))
-                ):
-                    advice = "" if "conduct" in self.model_fields_set else '; try conduct="breach"'
-                    sentences.append(
-                        Caution(
-                            f"conduct={single} has no effect, because {reason}",
-                            CautionKind.IDLE_SETTING,
-                            subject="conduct",
-                            caption=f"conduct={single} has no effect here{advice}",
-                        )
-                    )
-        if self.traitors and not has_own_code(self.conduct):
-            sentences += [
-                Caution.idle(f"conduct.{name}", f"conduct={single}: {name} has no effect, because {reason}")
-                for single in self.conduct.singles
-                for name, reason in self.find_idle_parameters(single).items()
-                if name in list_changed_parameters(single)
-            ]
-        if self.traitors and not self.conduct.lies and has_own_code(self.conduct):
+        """Return a sentence for each built-in conduct that cannot act, or that has a parameter without effect."""
+        sentences = super().idle_settings()
+        if not self.traitors:
+            return sentences
+
+        sentences += self._describe_idle_conducts()
+        if not has_own_code(
+            self.conduct
+        ):  # the user's conduct may read the quotes of one that is joined before it
+            sentences += self._describe_idle_parameters()
+        elif not self.conduct.lies:
             sentences.append(
                 Caution.idle(
                     "conduct",
@@ -157,6 +139,32 @@ class DealingScenario(PartyScenario):
                 )
             )
         return sentences
+
+    def _describe_idle_conducts(self) -> Iterator[Caution]:
+        advice = "" if "conduct" in self.model_fields_set else '; try conduct="breach"'
+        changed = set[str]()
+        for single in self.conduct.singles:
+            methods = {method for method in ("quote", "claim", "honours") if single.defines(method)}
+            # a later conduct changes the lie of an earlier one, which these checks do not know
+            is_first = not methods & changed
+            changed |= methods
+            if is_first and single.lies and is_of_accord(type(single)) and (reason := self.hinders(single)):
+                yield Caution(
+                    f"conduct={single} has no effect, because {reason}",
+                    CautionKind.IDLE_SETTING,
+                    subject="conduct",
+                    caption=f"conduct={single} has no effect here{advice}",
+                )
+
+    def _describe_idle_parameters(self) -> Iterator[Caution]:
+        for single in self.conduct.singles:
+            changed = list_changed_parameters(single)
+            if not changed:
+                continue
+            for name, reason in self.find_idle_parameters(single).items():
+                if name in changed and not self.hinders(single):
+                    finding = f"conduct={single}: {name} has no effect"
+                    yield Caution.idle(f"conduct.{name}", f"{finding}, because {reason}")
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act in any run, with a fix; empty if it can act."""
@@ -169,7 +177,27 @@ class DealingScenario(PartyScenario):
 
     def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
         """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
+        quote_range = self.describe_quote_range()
+        if not quote_range:
+            return {}
+        reason = f"a false quote stays {quote_range}"
+        if isinstance(conduct, Extreme):
+            return {"reach": f"{reason}; omit reach, or choose the quote with the value of stubborn"}
+        if isinstance(conduct, Equivocating):
+            keeps_middle = 0.5 * (1 + 2 * conduct.reach) - conduct.reach == 0.5  # rounding can move it
+            if self.count_listeners() <= (3 if keeps_middle else 2):
+                return {
+                    "reach": f"{reason}, and up to three listeners hear only the ends and the middle; omit reach"
+                }
         return {}
+
+    def describe_quote_range(self) -> str:
+        """Return words such as "within the price range" if the model keeps false quotes in the hull of their view."""
+        return ""
+
+    def count_listeners(self) -> float:
+        """Return the greatest number of parties that can hear a traitor's quote; infinite if it is unknown."""
+        return inf
 
     def largest_ring(self) -> float:
         """Return the greatest number of values, or of costs, that the traitors can claim; infinite if it is unknown."""
@@ -179,6 +207,11 @@ class DealingScenario(PartyScenario):
         """Return the greatest sum that the traitors can have, given a count for each node of a fixed network."""
         nodes = self.placement.fixed(network, self.traitors)
         return int((np.sort(counts)[::-1][: self.traitors] if nodes is None else counts[nodes]).sum())
+
+    def find_largest_count(self, counts: NDArray[np.integer], network: Network) -> int:
+        """Return the greatest count that a single traitor can have, given a count for each node of a fixed network."""
+        nodes = self.placement.fixed(network, self.traitors)
+        return int((counts if nodes is None else counts[nodes]).max(initial=0))
 
 
 _Scenario_co = TypeVar("_Scenario_co", bound=DealingScenario, default=DealingScenario, covariant=True)

@@ -10,8 +10,6 @@ import numpy as np
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.breach import Breach
-from ...agents.conducts.equivocating import Equivocating
-from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.ring import Ring
 from ...agents.conducts.slander import Slander
@@ -25,7 +23,8 @@ from ...agents.reputation.rules import Reputation
 from ...agents.reputation.rules.accusers import Accusers
 from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
-from ..networks.built import build
+from ..networks.built import build, build_undirected_network
+from ..seeds import UNUSED
 from .institutions import Auction
 from .institutions.call_auction import CallAuction
 from .institutions.english import English
@@ -34,7 +33,7 @@ from .supply_demand import Schedules, Units
 if TYPE_CHECKING:
     from .scenario import MarketScenario
 
-__all__ = ["can_deals_break", "find_idle_parameters", "hinders", "idle_defences", "largest_ring"]
+__all__ = ["can_deals_break", "count_listeners", "hinders", "idle_defences", "largest_ring", "sells_one_lot"]
 
 
 def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
@@ -67,15 +66,21 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
     return ""
 
 
-def find_idle_parameters(scenario: MarketScenario, conduct: Conduct) -> dict[str, str]:
-    """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
-    if isinstance(conduct, Extreme):
-        return {
-            "reach": "the traitor already quotes an end of the price range; use conduct=stubborn(value=PRICE)"
-        }
-    if isinstance(conduct, Equivocating) and type(scenario.institution).trade is CallAuction.trade:
-        return {"reach": "an order in a call auction already has the lowest permitted price; omit reach"}
-    return {}
+def count_listeners(scenario: MarketScenario) -> float:
+    """Return the greatest number of parties that can hear a quote; infinite if it is unknown."""
+    institution, topology = scenario.institution, scenario.topology
+    if not is_of_accord(type(institution)) or isinstance(institution, English):
+        return inf
+    if isinstance(institution, Auction | CallAuction):
+        return 1  # only the auctioneer hears a sealed order
+    if topology is None or topology.is_random:
+        return inf
+    return int(build_undirected_network(topology, UNUSED).degrees.max(initial=0))
+
+
+def sells_one_lot(scenario: MarketScenario) -> bool:
+    """Return whether each period is one auction of a single unit. Each further unit would have its own auction."""
+    return isinstance(scenario.institution, Auction) and len(_schedules(scenario).supply) == 1
 
 
 def can_deals_break(scenario: MarketScenario) -> bool:
@@ -173,12 +178,8 @@ def _ignores_losing_bids(scenario: MarketScenario) -> bool:
 def _repeats_its_quote(scenario: MarketScenario) -> bool:
     """Return whether a traitor would always name the same price if it were honest."""
     institution, schedules = scenario.institution, _schedules(scenario)
-    # each unit on sale has its own auction, and bidders in an English auction bid several times
-    is_one_lot = (
-        isinstance(institution, Auction)
-        and not isinstance(institution, English)
-        and len(schedules.supply) == 1
-    )
+    # bidders in an English auction bid several times
+    is_one_lot = sells_one_lot(scenario) and not isinstance(institution, English)
     quotes_once = scenario.periods == 1 and (is_one_lot or isinstance(institution, CallAuction))
     is_constant = all(type(strategy) in (Truthful, Shaded) for strategy in scenario.used_strategies)
     if schedules.shocks or scenario.valuation.redraws or not (is_constant or quotes_once):

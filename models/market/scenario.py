@@ -34,7 +34,7 @@ from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
 from .acting import wrong_side
 from .belief_traders import generate_belief_cautions
-from .idle_conducts import find_idle_parameters, hinders, idle_defences, largest_ring
+from .idle_conducts import count_listeners, hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
 from .institutions.call_auction import CallAuction
@@ -454,9 +454,13 @@ class MarketScenario(DealingScenario, FittedScenario):
             return f"the market closes after period {self.held_periods}, before the crash; use conduct='crash(at=0)'"
         return hinders(self, conduct) or super().hinders(conduct)
 
-    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
-        """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
-        return find_idle_parameters(self, conduct)
+    def describe_quote_range(self) -> str:
+        """Return the range of a false quote."""
+        return "within the price range"
+
+    def count_listeners(self) -> float:
+        """Return the greatest number of parties that can hear a quote; infinite if it is unknown."""
+        return count_listeners(self)
 
     def largest_ring(self) -> float:
         """Return the greatest number of units that the traitors on one side can have."""
