@@ -11,7 +11,7 @@ from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...core.by_party import PerParty
 from ...core.errors import InputError
 from ...core.parameters import has_own_code
-from ..declarations import Assumptions
+from ..deals.assumptions import DealingAssumptions
 from ..networks.built import count_nodes_and_edges
 from .domains.trade import Trade
 from .procedures.alternating_offers import AlternatingOffers
@@ -24,7 +24,7 @@ from .seating import Seating
 __all__ = ["NegotiationAssumptions", "can_capacity_bind", "describe_earlier_node"]
 
 
-class NegotiationAssumptions(Assumptions[NegotiationScenario]):
+class NegotiationAssumptions(DealingAssumptions[NegotiationScenario]):
     """Leaves out the choices that a procedure does not use."""
 
     def can_affect_runs(self, name: str, scenario: NegotiationScenario, unknown: Collection[str]) -> bool:
@@ -64,7 +64,7 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
         name, _, _ = conduct.partition("(")
         if name in ("plausible", "colluding"):
             return f"`{name}` ignores the honest demands, and asks for the best outcome or the reservation value."
-        return ""
+        return super().explain_conduct(conduct)
 
 
 def describe_earlier_node(scenario: NegotiationScenario) -> str:

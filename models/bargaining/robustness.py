@@ -1,7 +1,9 @@
 """The alternatives that `Result.robustness` tries in the model `negotiation`."""
 
+from math import inf
 from typing import TYPE_CHECKING
 
+from ..deals.assumptions import declare_wider_rings
 from ..declarations import Alternative
 from ..parties.numbering import declare_shuffling
 from ..parties.robustness import TRAITORS_AT_HUBS
@@ -34,16 +36,24 @@ def _has_random_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> 
     return isinstance(scenario.domain, Trade) and scenario.domain.is_random
 
 
-def _has_chosen_last_mover(scenario: NegotiationScenario, runs: "pd.DataFrame") -> bool:
-    """Return whether the user's deadline decides who offers last, in another game than an ultimatum."""
-    if "deadline" not in runs.columns or not isinstance(scenario.procedure, AlternatingOffers):
-        return False
-    return scenario.deadline is not None and 1 < scenario.deadline < scenario.max_steps
+def _find_deadline_change(scenario: NegotiationScenario) -> int:
+    """Return the rounds to add to a typed deadline, so that another party offers last; 0 if it should stay."""
+    if "deadline" not in scenario.model_fields_set or not isinstance(scenario.procedure, AlternatingOffers):
+        return 0
+    deadline = scenario.deadline or inf
+    if deadline == 1 or deadline > scenario.max_steps:  # an ultimatum, or a deadline that no run reaches
+        return 0
+    return 1 if deadline < scenario.max_steps else -1  # the step limit would cut a further round
 
 
-def _add_round(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> int:
-    assert scenario.deadline is not None
-    return scenario.deadline + 1
+def _declare_deadline_change(change: int) -> Alternative[NegotiationScenario]:
+    return Alternative(
+        "deadline",
+        compute=lambda scenario, _: (scenario.deadline or 0) + change,
+        rule=f"deadline{change:+}",
+        applies=lambda scenario, _: _find_deadline_change(scenario) == change,
+        replaces_typed=True,
+    )
 
 
 def _can_numbers_seat_traitors(scenario: NegotiationScenario) -> bool:
@@ -63,7 +73,7 @@ ALTERNATIVES: tuple[Alternative[NegotiationScenario], ...] = (
     Alternative("conduct", "breach"),
     TRAITORS_AT_HUBS,
     declare_shuffling(_can_numbers_seat_traitors),
-    Alternative(
-        "deadline", compute=_add_round, rule="deadline+1", applies=_has_chosen_last_mover, replaces_typed=True
-    ),
+    _declare_deadline_change(1),
+    _declare_deadline_change(-1),
+    *declare_wider_rings(),
 )

@@ -29,11 +29,12 @@ from ...agents.conducts import Claims
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
 from ...core.cautions import Caution, CautionKind
+from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..deals.quotes import Quotes
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Feature, Theory
 from ..dispatch.convergence import LARGEST, expected_rounds
 from ..dispatch.economic_dispatch import Optimum, misallocation, optimum, payments
 from ..dispatch.events import Situation, events_of, situations
@@ -107,8 +108,10 @@ class Dispatch(DealingModel[DispatchScenario]):
     Scenario = DispatchScenario
     party_nouns = ("unit", "units")
     headlines = ("excess_cost", "mismatch", "price")
-    reported_assumptions = Assumptions(
-        choices=("rule", "payment"), default_sources={"feedback": ("network", "weights", "case")}
+    reported_assumptions = DealingAssumptions(
+        choices=("rule", "payment"),
+        alternatives=declare_wider_rings(),
+        default_sources={"feedback": ("network", "weights", "case")},
     )
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.ROBUSTNESS,)

@@ -23,11 +23,12 @@ from numpy.typing import NDArray
 from ...agents.exchange.edgeworth import walras_price
 from ...agents.exchange.exchanges._base import Values
 from ...agents.negotiator import Holder
+from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import deal_outcomes
 from ..deals.inequality import gini, top_share
-from ..declarations import Assumptions, Theory
+from ..declarations import Theory
 from ..exchange import batch
 from ..exchange.audit import Audit
 from ..exchange.encounters import Encounters, Terms
@@ -89,7 +90,7 @@ class Exchange(DealingModel[ExchangeScenario]):
 
     Scenario = ExchangeScenario
     headlines = ("gini", "honest_gain", "traitor_gain")
-    reported_assumptions = Assumptions(choices=("exchange",))
+    reported_assumptions = DealingAssumptions(choices=("exchange",), alternatives=declare_wider_rings())
     theory: ClassVar[Collection[str]] = (Theory.MONEY,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

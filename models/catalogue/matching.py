@@ -23,15 +23,16 @@ from pydantic import Field, model_validator
 
 from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import claims_of, honoured_by
+from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.negotiator import Negotiator
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
+from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel, DealingScenario
 from ..deals.deal import Catch, Deal
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..deals.quotes import Lies
-from ..declarations import Assumptions
 from ..matching.deals import Deals
 from ..matching.judge import PROPERTIES, Account, judge
 from ..matching.links import Links
@@ -107,6 +108,23 @@ class MatchingScenario(DealingScenario):
             )
         return super().hinders(conduct)
 
+    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
+        """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
+        if isinstance(conduct, Extreme) and conduct.side == "low" and not conduct.reach:
+            return {}  # only this lie is the same on links of different values, so no comparison exposes it
+        return super().find_idle_parameters(conduct)
+
+    def describe_quote_range(self) -> str:
+        """Return the range of a false quote."""
+        return "between 0 and the value of the deal"
+
+    def count_listeners(self) -> float:
+        """Return the greatest number of neighbours of a traitor."""
+        if self.network.is_random:
+            return inf
+        network = build_undirected_network(self.topology, np.random.default_rng(0))
+        return self.find_largest_count(network.degrees, network)
+
     def largest_ring(self) -> float:
         """Return the greatest number of the traitors' links, because they claim a value for each link."""
         # A ring is a group of traitors that collude. Here its size is counted in claims, and inf means no known limit.
@@ -144,7 +162,7 @@ class Matching(DealingModel[MatchingScenario]):
 
     Scenario = MatchingScenario
     headlines = ("honest_gain", "traitor_gain", "deals")
-    reported_assumptions = Assumptions(choices=("matching",))
+    reported_assumptions = DealingAssumptions(choices=("matching",), alternatives=declare_wider_rings())
     quantity = ("shares that the parties ask for", "value")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

@@ -30,10 +30,11 @@ from ...agents.conducts._several import claims_of, honoured_by, map_nodes_to_con
 from ...agents.opinions.rules import Rule
 from ...agents.settlement.evidence import Evidence
 from ...agents.trader import Buyer, Seller
+from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Feature, Theory
 from ..market.supply_demand import Schedules, dues, equilibrium
 from ..networks.built import build
 from ..opinions.padding import Padding
@@ -87,8 +88,9 @@ class Settlement(DealingModel[SettlementScenario]):
 
     Scenario = SettlementScenario
     headlines = ("efficiency", "honest_gain", "price", "stolen")
-    reported_assumptions = Assumptions(
+    reported_assumptions = DealingAssumptions(
         choices=("rule", "quorum", "proofs", "protocol", "placement", "server_placement"),
+        alternatives=declare_wider_rings(),
         default_sources={"faulty_servers": ("traitors", "servers", "n"), "rule.f": ("n",)},
     )
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS, Feature.DEALS)

@@ -6,7 +6,7 @@ from math import isclose
 from ...agents.reputation.rules.accusers import Accusers
 from ...core.parameters import spelled
 from ...core.text_form import written
-from ..declarations import Assumptions
+from ..deals.assumptions import DealingAssumptions
 from .idle_conducts import can_deals_break
 from .scenario import MarketScenario
 
@@ -15,7 +15,7 @@ __all__ = ["MarketAssumptions"]
 _BAN_PARAMETERS = ("q", "quota", "record")
 
 
-class MarketAssumptions(Assumptions[MarketScenario]):
+class MarketAssumptions(DealingAssumptions[MarketScenario]):
     """Leaves out the choices that a market does not use, and states the parameters that decide a ban."""
 
     def can_affect_runs(self, name: str, scenario: MarketScenario, unknown: Collection[str]) -> bool:
@@ -56,4 +56,4 @@ class MarketAssumptions(Assumptions[MarketScenario]):
             return "A plain `ring` trades only its best unit on each side (`active=1`)."
         if conduct == "colluding":
             return "Colluders quote extremes even at a loss; a cartel is `conduct=ring`."
-        return ""
+        return super().explain_conduct(conduct)

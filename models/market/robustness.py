@@ -2,12 +2,13 @@
 
 from typing import TYPE_CHECKING
 
-from ...agents.conducts.ring import Ring
 from ...agents.market.traders._reinforced import Reinforced
 from ...agents.reputation.rules.accusers import Accusers
+from ..deals.assumptions import declare_wider_rings
 from ..declarations import Alternative
 from ..parties.robustness import TRAITORS_AT_HUBS
-from .institutions import Auction, WithReserve
+from .idle_conducts import sells_one_lot
+from .institutions import WithReserve
 from .scenario import MarketScenario
 from .shout_limit import count_ample_shouts
 
@@ -46,16 +47,6 @@ def _is_one_sided(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
     return isinstance(scenario.institution, WithReserve)
 
 
-def _declare_active_units(active: int) -> Alternative[MarketScenario]:
-    """Return the alternative of a ring that withholds less. For a single lot, a second bid would end the ring."""
-
-    def applies(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
-        has_ring = scenario.traitors > 0 and isinstance(scenario.conduct, Ring)
-        return has_ring and not isinstance(scenario.institution, Auction) and scenario.largest_ring() > active
-
-    return Alternative("conduct.active", active, applies=applies)
-
-
 ALTERNATIVES: tuple[Alternative[MarketScenario], ...] = (
     Alternative("shouts", compute=_count_shouts, rule="max(400, 50*market_units)", applies=_has_units),
     Alternative("periods", 20, applies=_has_memory, sums=_SUMS_OVER_PERIODS),
@@ -67,6 +58,5 @@ ALTERNATIVES: tuple[Alternative[MarketScenario], ...] = (
     Alternative("conduct", "breach"),
     Alternative("placement", "buyer"),
     TRAITORS_AT_HUBS,
-    _declare_active_units(2),
-    _declare_active_units(4),
+    *declare_wider_rings(unless=sells_one_lot),  # for a single unit, a second bid would undo the ring
 )

@@ -20,9 +20,10 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.nodes import find_parts_with_nodes
 from ...core.side_effects import SideEffectError, forbid_side_effects
 from ...core.signatures import read_signature
+from ..deals.assumptions import DealingAssumptions
 from ..deals.base import DealingModel
 from ..deals.party_gains import Parties, compute_checksum
-from ..declarations import Assumptions, Feature
+from ..declarations import Feature
 from ..mesa_model.constructor import inspect_constructor
 from ..mesa_model.missing_data import NO_TABLES
 from ..mesa_model.model import MesaModel
@@ -54,7 +55,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     Scenario: ClassVar[type[SocietyScenario]] = SocietyScenario
     has = (Feature.DEALS,)
-    reported_assumptions = Assumptions(counts_final_links=True)
+    reported_assumptions = DealingAssumptions(counts_final_links=True)
     _compares_gains = True
     mesa_model: SocietyState
     _initial_parties: Parties  # as the user's constructor has left them

@@ -119,6 +119,15 @@ def test_a_misleading_name_is_explained_once(model: str, conduct: object, words:
     assert line.count(words) == count
 
 
+@pytest.mark.parametrize(
+    ("model", "conduct", "is_stated"),
+    [("market", "ring", True), ("exchange", "ring + breach", True), ("exchange", "ring(active=2)", False)],
+)
+def test_a_ring_states_its_default(model: str, conduct: str, is_stated: bool) -> None:
+    (line,) = describe_conducts(swept(model, {"traitors": 3, "conduct": conduct}).runs)
+    assert ("(`active=1`)" in line) == is_stated
+
+
 def test_many_networks_are_combined() -> None:
     few, many = (
         swept("averaging", {"network": ["ring", "star"], "network.n": n}) for n in ([4, 6], range(4, 11))

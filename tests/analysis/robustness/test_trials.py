@@ -12,7 +12,7 @@ import pandas as pd
 import pytest
 from accord import InputError, Result, sweep
 from accord.agents.language.scripted import scripted_server
-from accord.analysis.robustness import trials
+from accord.analysis.robustness import trials, variants
 from accord.analysis.robustness.changes import change_levels
 from accord.analysis.robustness.original import Original
 from accord.analysis.robustness.remarks import describe_unusual_endings
@@ -529,19 +529,64 @@ def test_own_values_apply_to_the_parts_that_have_the_parameter() -> None:
     assert list(filter(setting.is_in_label, names[2:])) == ["rule.f"]
 
 
-@pytest.mark.parametrize(("deadline", "rows"), [(20, [["deadline=21", "reverses"]]), ([10, 11], []), (1, [])])
-def test_the_parity_of_a_single_deadline_is_tested(deadline: Any, rows: list[list[str]]) -> None:
+@pytest.mark.heavy_except("20")
+@pytest.mark.parametrize("deadline", [20, 21])
+def test_the_parity_of_a_typed_deadline_reverses_who_gains(deadline: int) -> None:
     bluffer = {"traitors": 1, "conduct": "bluff", "placement": ["buyer", "seller"]}
     result = sweep("negotiation", bluffer, domain="trade(value=75, cost=25)", deadline=deadline)
-    table = result.robustness("traitor_gain", replicates=5)
-    assert table[["alternative", "verdict"]].to_numpy().tolist()[1:] == rows
+    last_row = result.robustness("traitor_gain", replicates=5).iloc[-1]
+    assert (last_row["alternative"], last_row["verdict"]) == (f"deadline={deadline + 1}", "reverses")
 
 
-def test_the_units_of_a_ring_are_tested() -> None:
+def list_rows(model: str, factors: dict[str, Any]) -> list[str]:
+    """Return the alternatives that the model declares for a sweep, without running them."""
+    original = Original(sweep(model, factors, seed=1))
+    return [variant.label for variant in variants._build_declared_variants(original, original.settings)]
+
+
+@pytest.mark.parametrize(
+    ("factors", "rows"),
+    [
+        ({}, ["deadline=101", "deadline=1000"]),
+        ({"deadline": 100}, ["deadline=101"]),
+        ({"deadline": 30, "max_steps": 30}, ["deadline=29"]),
+        ({"deadline": 1}, []),
+        ({"deadline": [10, 11]}, []),
+        ({"deadline": 10, "procedure": "single-text"}, []),
+    ],
+)
+def test_only_a_single_typed_deadline_gets_another_last_mover(factors: dict, rows: list[str]) -> None:
+    assert [row for row in list_rows("negotiation", {"domain": "pie"} | factors) if "deadline" in row] == rows
+
+
+@pytest.mark.heavy
+def test_the_units_of_a_ring_reverse_its_gain() -> None:
     market = {"institution": "call-auction", "trader": "truthful", "periods": 1, "tick": 0.01}
     ring = {"traitors": [0, 8], "conduct": "ring", "placement": "buyer"}
-    result = sweep("market", market | ring, replicates=20, seed=1)
-    assert "active=1" in str(result.summary("traitor_change"))
-    table = result.robustness("traitor_change")
+    table = sweep("market", market | ring, replicates=20, seed=1).robustness("traitor_change")
     assert table["alternative"].tolist() == ["conduct.active=2", "conduct.active=4"]
     assert table["verdict"].iloc[-1] == "reverses"
+
+
+ONE_LOT = {"institution": "second-price", "valuation": "private-values(buyers=5)", "periods": 1}
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "counts"),
+    [
+        ("market", {"traitors": 5, "periods": 1}, [2, 4]),
+        ("market", {"traitors": 3, "periods": 1, "conduct": ["ring", "bluff"]}, [2]),
+        ("market", {"traitors": 5, "periods": 1, "conduct": "ring(active=1)"}, []),
+        ("market", {"traitors": 4, **ONE_LOT}, []),
+        ("negotiation", {"traitors": 1, "domain": "trade", "network": "complete(n=4)"}, [2]),
+        ("matching", {"traitors": 2, "network": "ring(n=6)", "max_steps": 3}, [2]),
+        ("exchange", {"traitors": 5, "max_steps": 2}, [2, 4]),
+    ],
+)
+@pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+def test_a_ring_is_widened_in_the_last_rows_while_it_still_lies(
+    model: str, factors: dict[str, Any], counts: list[int]
+) -> None:
+    rows = list_rows(model, {"conduct": "ring"} | factors)
+    others = [row for row in rows if "active" not in row]
+    assert rows == [*others, *(f"conduct.active={count}" for count in counts)]
