@@ -27,9 +27,9 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
         cautions += plan.points.cautions.of_default_sizes()
 
     collected = plan.points.cautions
-    cautions += [
-        collected.name_levels(caution, plan.design) for caution in collected.of_sweep(plan.design.levels)
-    ]
+    of_points = collected.of_sweep(plan.design.levels)
+    cautions += [collected.name_levels(caution, plan.design) for caution in of_points]
+
     new_keys = describe_doubtful_keys(plan.model.Scenario, plan.design.levels)
     lost = describe_lost_levels(plan.model.Scenario, plan.design)
     cautions += [caution for caution in (*new_keys, *lost) if caution not in unreached]

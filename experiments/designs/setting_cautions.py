@@ -11,10 +11,8 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sized
 
-import numpy as np
-
 from ...core.cautions import Caution, CautionKind
-from ...core.errors import InputError, quote_value, shorten_text
+from ...core.errors import InputError, quote_value
 from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...core.standard_attacks import LATER_ATTACKS
 from ...models.declarations import TRAITOR_COUNTS
@@ -26,6 +24,7 @@ from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
+from .idle_levels import add_idle_levels, find_idle_conduct
 from .labelled_levels import list_levels
 from .level_forms import levels_to_cells
 
@@ -34,8 +33,6 @@ __all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_size
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")  # such as 3, -0.5 or 1e-06
 # The first group matches a text in single quotes, and the second group a text in double quotes.
 _QUOTED_TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
-_NO_EFFECT = re.compile("has no effect( here)?")
-_MAX_NAMED_LEVELS = 4
 
 
 class SettingCautions:
@@ -63,7 +60,7 @@ class SettingCautions:
         self._always_excused: set[str] = set()
 
         self._max_traitors: dict[str, int] = {}
-        self._points_with_traitors: list[int] = []
+        self._points_with_traitors: dict[str, list[int]] = {}
         self._unmarked_column = ""
 
         self._default_sizes: dict[str, int] = {}
@@ -80,13 +77,11 @@ class SettingCautions:
         self._add_cautions(self._idle_cautions, idle_cautions, point)
         self._add_cautions(self._decisive_cautions, scenario.cautions(), point)
         self._note_standard_attack(scenario, point)
-        if scenario.count_traitors_by_parameter().get("traitors"):
-            self._points_with_traitors.append(point)
         self._point_count += 1
 
         self._note_rule_states(scenario)
         self._note_excused_parameters(scenario, idle_cautions)
-        self._note_traitor_counts(scenario)
+        self._note_traitor_counts(scenario, point)
         self._note_network_size(scenario)
 
     def _add_cautions(
@@ -138,13 +133,15 @@ class SettingCautions:
         self._excused_unless_varied |= set(scenario.sometimes_idle) - idle_parameters
         self._always_excused |= set(scenario.idle_in_baselines) - idle_parameters
 
-    def _note_traitor_counts(self, scenario: Scenario) -> None:
-        """Record the greatest value so far of each parameter that counts traitors.
+    def _note_traitor_counts(self, scenario: Scenario, point: int) -> None:
+        """Record the greatest value so far of each parameter that counts traitors, and the points with traitors.
 
         A column in the user's table can mark the traitors. If it marks nobody, also record the name of this column.
         """
         for parameter, count in scenario.count_traitors_by_parameter().items():
             self._max_traitors[parameter] = max(self._max_traitors.get(parameter, 0), count)
+            if count:
+                self._points_with_traitors.setdefault(parameter, []).append(point)
         if self._max_traitors.get("traitors") == 0 and not self._unmarked_column:
             self._unmarked_column = _find_unmarked_column(scenario)
 
@@ -165,16 +162,14 @@ class SettingCautions:
         return self._points_by_caution.get(caution, [])
 
     def name_levels(self, caution: Caution, design: Design) -> Caution:
-        """Add the levels at which a conduct is idle to its caution, unless it is idle wherever there are traitors."""
+        """Add the levels that it concerns to a caution about an idle conduct. Other cautions stay as they are."""
         points = self.get_points(caution)
-        if not points or caution.kind != CautionKind.IDLE_SETTING or caution.subject != "conduct":
-            return caution
-        where = _describe_points(points, self._points_with_traitors, design)
-        if not where:
+        conduct_parameter = find_idle_conduct(caution)
+        if not points or not conduct_parameter:
             return caution
 
-        named = caution.reword(_NO_EFFECT.sub(lambda _: f"has no effect {where}", caution, count=1))
-        named.caption = _NO_EFFECT.sub(lambda _: f"has no effect {where}", caution.caption, count=1)
+        points_with_traitors = self._points_with_traitors.get(TRAITOR_COUNTS[conduct_parameter], [])
+        named = add_idle_levels(caution, points, points_with_traitors, design)
         self._points_by_caution[named] = points
         return named
 
@@ -268,32 +263,6 @@ class SettingCautions:
         is_byzantine_sweep = self._required_attacks.issubset(self._used_attacks)
         points = self._points_by_caution[caution]
         return is_byzantine_sweep and self._points_with_standard_attack.issuperset(points)
-
-
-def _describe_points(points: list[int], among: list[int], design: Design) -> str:
-    """Return words such as "with traitors=1 or 2" for some points among others; empty if only the conduct differs."""
-    distinct = design.merge_equal_levels()
-    all_places = distinct.find_level_indices(among)
-    is_described = np.ones(len(among), dtype=np.bool_)
-    clauses = []
-    used_places = {
-        factor: np.unique(places) for factor, places in distinct.find_level_indices(points).items()
-    }
-    # in a sample, a range has its own level at each point, so it would seem to explain any set of points
-    for factor in sorted(used_places, key=lambda factor: len(np.unique(all_places[factor]))):
-        used = used_places[factor]
-        if len(used) > _MAX_NAMED_LEVELS:
-            continue
-        has_level = np.isin(all_places[factor], used)
-        is_in_caution = factor == "conduct" or (factor.startswith("conduct.") and len(used) == 1)
-        if not (has_level[is_described].all() or is_in_caution):
-            labels = [shorten_text(distinct.levels[factor][place]) for place in used]
-            clauses.append(f"{factor}={' or '.join(labels)}")
-        is_described &= has_level
-
-    if is_described.sum() > len(set(points)):  # only some combinations of these levels
-        return f"in {len(set(points)):,} of {len(among):,} settings with traitors"
-    return f"with {' and '.join(clauses)}" if clauses else ""
 
 
 def is_about_network_sizes(caution: Caution) -> bool:

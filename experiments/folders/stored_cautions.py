@@ -15,6 +15,7 @@ import pyarrow.compute as pc
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution
+from ..designs.idle_levels import find_idle_conduct
 from ..designs.plan import Plan
 from ..designs.plan_cautions import list_plan_cautions
 from ..designs.plan_notes import list_scenario_notes
@@ -45,7 +46,10 @@ def read_plan_cautions(manifest: Manifest, points: NDArray[np.int64] | None = No
     for stored in manifest.get("cautions", ()):
         is_general = not stored["points"]
         if points is None or is_general or _has_any(stored["points"], points):
-            cautions.append(Caution.from_json(stored))
+            caution = Caution.from_json(stored)
+            if find_idle_conduct(caution):
+                caution.results = ()  # up to version 0.13.0, folders tied this caution to a few results
+            cautions.append(caution)
     return cautions
 
 

@@ -9,8 +9,12 @@ import networkx as nx
 import pytest
 from accord.agents import NoEffectWarning
 from accord.analysis.reports.report import write_report
-from accord.analysis.runs.cautions import list_caption_cautions
-from accord.experiments import Study, resume, sweep
+from accord.analysis.runs.cautions import list_caption_cautions, list_paper_cautions
+from accord.core.cautions import Caution
+from accord.experiments import Result, Study, resume, sweep
+from accord.experiments.designs.plan_cautions import list_plan_cautions
+from accord.experiments.designs.planning import build_plan
+from accord.experiments.folders.stored_cautions import read_plan_cautions
 from accord.models import Negotiation
 
 LIAR = {"traitors": [0, 1], "deadline": 5}
@@ -190,3 +194,72 @@ def test_a_sampled_range_does_not_explain_an_idle_conduct(points: int) -> None:
     factors = {"tick": "0.001..0.01", "institution": FORMATS[:2], "traitors": 3, "conduct": "ring"}
     with pytest.warns(NoEffectWarning, match="has no effect with institution=first-price, because"):
         sweep("market", AUCTIONS | factors, design="sobol", points=points, seed=1)
+
+
+def list_idle_findings(model: str, factors: dict[str, Any], **options: Any) -> list[str]:
+    """Return the cautions about idle settings up to their reasons, without running the sweep."""
+    cautions = list_plan_cautions(build_plan(model, factors, 1, 1, (), **options))
+    return [caution.partition(", because")[0] for caution in cautions if caution.kind == "idle-setting"]
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "finding"),
+    [
+        (
+            "market",
+            {"traitors": list(range(10)), "conduct": "ring(active=7)"},
+            "conduct=ring(active=7) has no effect with traitors=1 to 7",
+        ),
+        (
+            "market",
+            {"traitors": 2, "conduct": "crash", "conduct.at": [0, 30, 40]},
+            "conduct=crash(at=30.0) has no effect with conduct.at=30 or 40",
+        ),
+        (
+            "market",
+            {"traitors": [2, 3], "conduct": "ring", "conduct.active": [2, 3]},
+            "conduct=ring(active=2) has no effect in 3 settings of the sweep, "
+            "first with traitors=2 and conduct.active=2",
+        ),
+        (
+            "market",
+            {
+                "traitors": 2,
+                "conduct": "equivocating(reach=1)",
+                "institution": ["call-auction", "posted-prices"],
+            },
+            "conduct=equivocating(reach=1.0): reach has no effect with institution=call-auction",
+        ),
+        (
+            "generals",
+            {"traitors": [0, 1], "conduct": "equivocating", "placement": ["first", "last"]},
+            "conduct=equivocating has no effect with placement=last",
+        ),
+    ],
+)
+def test_each_kind_of_idle_conduct_names_its_levels(
+    model: str, factors: dict[str, Any], finding: str
+) -> None:
+    assert finding in list_idle_findings(model, factors)
+
+
+@pytest.mark.heavy
+@pytest.mark.usefixtures("blank_figures")
+def test_the_levels_reach_the_summary_latex_and_the_report_of_a_folder(tmp_path: Path) -> None:
+    factors = AUCTIONS | {"conduct": "ring", "traitors": [0, 3], "institution": FORMATS[:2]}
+    with pytest.warns(NoEffectWarning):
+        result = Result.open(sweep("market", factors, seed=1, out=tmp_path / "runs").folder)
+    finding = "conduct=ring has no effect with institution=first-price"
+    for shown in (result, result.select(institution="first-price")):
+        assert finding in " ".join(str(shown.summary("revenue")).split())
+        assert list_paper_cautions(shown, ["revenue"]) == [f"Caution: {finding}."]
+    assert not result.select(traitors=0).cautions
+
+    study = Study(name="ring", question="", model="market", factors=factors)
+    assert finding in write_report(result, study, tmp_path).read_text()
+
+
+def test_an_old_folder_shows_its_idle_conduct_with_every_result() -> None:
+    stored = Caution("conduct=ring has no effect", "idle-setting", subject="conduct", results=["efficiency"])
+    (caution,) = read_plan_cautions({"cautions": [stored.to_json() | {"points": [[0, 0]]}]})
+    assert (caution, caution.results) == (stored, ())
