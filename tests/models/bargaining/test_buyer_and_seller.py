@@ -23,7 +23,8 @@ NAMES = ["price", "buyer_gain", "seller_gain"]
         ({"value": 100, "cost": 40, "traitors": 1}, 'write domain="trade(value=100.0, cost=40.0)" in'),
         ({"discount": 0.9, "cost": 40}, 'write domain="trade(cost=40.0, discount=0.9)" in'),
         ({"value": 100}, 'write domain="trade(value=100.0)" in'),
-        ({"value": 100, "traitors": 1}, "choose among"),
+        ({"value": 0.9, "traitors": 1}, "choose among"),
+        ({"value": 100, "traitors": 1}, 'write domain="trade(value=100.0)" in'),  # no utility is that high
         ({"beta": 2}, 'among tactic="time-dependent(beta=2.0)"; rivals="time-dependent(beta=2.0)"'),
         ({"share": 0.3, "conduct": "bluff"}, 'write conduct="bluff(share=0.3)" in'),
     ],
