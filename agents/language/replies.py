@@ -8,6 +8,8 @@ from email.utils import parsedate_to_datetime
 from math import inf
 from typing import Any, NamedTuple
 
+from .reading import may_be_draft
+
 __all__ = ["INTERRUPTED", "LATE", "UNREACHED", "Fault", "Meaning", "advice", "read"]
 
 # These numbers replace the HTTP status if there is no reply: the connection failed, it broke, or the time ran out.
@@ -198,6 +200,9 @@ def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, 
     thoughts = (
         message.get("reasoning_content") or message.get("reasoning") or _join_text_parts(content, "thinking")
     )
+    # If the limit of tokens ends the reasoning, some servers send it as the answer, without any tag.
+    if outcome == "cut" and not refusal and may_be_draft(str(text)):
+        text, thoughts = "", text if thoughts in ("", text) else f"{thoughts}\n{text}"
 
     usage = reply.get("usage") or {}
     prompt_tokens = _count_prompt_tokens(usage)
