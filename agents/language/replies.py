@@ -50,6 +50,7 @@ class Meaning(NamedTuple):
 # the variable with the address. {lower}, {key}, {ending} and {fix} are pieces of advice.
 _FILTERED = Meaning(outcome="filtered")
 _REFUSAL = Meaning(outcome="refusal")
+_REJECTED_OUTPUT = Meaning(outcome="answer")
 _LIMIT_SPENT = Meaning(
     "says that a limit is used up ({said}); raise it, or wait until it is reset", halts=True
 )
@@ -67,6 +68,8 @@ _MEANINGS = (
     (LATE, "", Meaning("gave no answer in {seconds:g} s; raise ACCORD_LLM_TIMEOUT, or {lower}")),
     (UNREACHED, "", Meaning(_UNREACHED_MESSAGE)),
     (INTERRUPTED, "", Meaning(_UNREACHED_MESSAGE, waits=True)),
+    # Groq rejects the model's output. This row precedes those whose words can occur in the output.
+    (400, r"code\W+json_validate_failed", _REJECTED_OUTPUT),
     # OpenAI. The pattern requires the field `code`, because in OpenRouter's field `error_type`, invalid_prompt means
     # a malformed message.
     ("200|40[03]", r"code\W+(invalid_prompt|content_filter)|content_policy_violation", _FILTERED),
@@ -142,7 +145,7 @@ def advice(cause: str, request: Any) -> str | None:
 
 
 def _interpret_error(status: int, error: dict[str, Any], retry_after: str) -> dict[str, Any] | Fault:
-    """Return the fault that an error means, or an answer if it means a refusal or a content filter."""
+    """Return the fault that an error means, or an answer if it means a refusal, a filter or rejected output."""
     error_json = json.dumps(error)
     cause = str(error.get("message") or error.get("detail") or error)
     if status == 200:
@@ -150,6 +153,8 @@ def _interpret_error(status: int, error: dict[str, Any], retry_after: str) -> di
         if re.fullmatch(r"[45]\d\d", code):  # the error carries its own HTTP status
             status = int(code)
     meaning = _find_meaning(status, error_json, retry_after)
+    if meaning is _REJECTED_OUTPUT:  # the speaker checks it like any other answer
+        cause = str(error.get("failed_generation") or "")
     if meaning.outcome:
         return {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": meaning.outcome}
 

@@ -31,6 +31,12 @@ PARTS = [{"type": "thinking", "thinking": [{"text": "hm"}]}, {"text": "a"}, {"te
         (200, reply(content=None, refusal="No."), ("No.", "refusal", None)),
         (200, {"choices": [{"finish_reason": "content_filter"}]}, ("", "filtered", None)),
         (403, {"error": {"message": "x", "metadata": {"flagged_input": "y"}}}, ("x", "filtered", None)),
+        (400, {"error": {"code": "json_validate_failed"}}, ("", "answer", None)),
+        (
+            400,
+            {"error": {"code": "json_validate_failed", "failed_generation": "Insufficient credit."}},
+            ("Insufficient credit.", "answer", None),
+        ),
         (200, reply("error", content="a"), (502, "the answer ended with error", False)),
         (200, {"choices": [{"error": {"code": 402, "message": "x"}}]}, (402, "x", True)),
         (429, {"error": {"code": "insufficient_quota", "message": "x"}}, (429, "x", True)),
