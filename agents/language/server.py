@@ -16,8 +16,10 @@ import json
 import os
 import re
 import time
+from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
+from math import inf
 from typing import Any, NamedTuple
 from urllib.parse import SplitResult, parse_qsl, quote, urlsplit, urlunsplit
 
@@ -51,6 +53,9 @@ _LONGEST_PAUSE = 600.0  # if a server asks to wait for more seconds, the request
 _MAX_REPLY_BYTES = 2**24
 _MIN_SECRET_LENGTH = 8  # shorter keys are placeholders, such as "none", which an answer can contain by chance
 _LOCAL_HOSTS = ("127.0.0.1", "::1", "localhost")
+
+_answer_counts: Counter[tuple[str, str]] = Counter()
+"""The number of answers that this process has got, by the address and the name of the model."""
 
 
 class ServerError(InputError):
@@ -149,7 +154,7 @@ class Server:
         lacks those in `omit`. An empty answer in the messages is sent as "(no answer)", because servers refuse it.
 
         If waiting can help, the request is repeated up to six times. The pauses double, and are at least as long as the
-        server asks.
+        server asks. A rate limit does not use up these repetitions while other requests to the model get answers.
 
         Raises
         ------
@@ -186,15 +191,16 @@ class Server:
         fields["messages"] = [*map(_fill_empty_answer, request.get("messages", ()))]
         body = json.dumps({**fields, **request.get("extra", {})}).encode()
 
-        reply = read(*self._send(body))
-        for usual_pause in _PAUSES:
-            if not isinstance(reply, Fault) or not reply.meaning.waits:
-                break
-            seconds = max(usual_pause, reply.pause)
-            if seconds > _LONGEST_PAUSE:
-                break
+        target = (self._url, str(request.get("model")))
+        known_answers, pauses = _answer_counts[target], iter(_PAUSES)
+        while isinstance(reply := read(*self._send(body)), Fault):
+            if reply.status == 429 and _answer_counts[target] != known_answers:  # others were only faster
+                known_answers, pauses = _answer_counts[target], iter(_PAUSES)
+            seconds = max(next(pauses, inf), reply.pause)
+            if not reply.meaning.waits or seconds > _LONGEST_PAUSE:
+                return reply
             pause(seconds)
-            reply = read(*self._send(body))
+        _answer_counts[target] += 1
         return reply
 
     def _send(self, body: bytes) -> _Reply:

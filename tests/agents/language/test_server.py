@@ -2,6 +2,7 @@
 
 import json
 import traceback
+from collections import Counter
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Event, Thread
@@ -45,6 +46,7 @@ def site(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
     monkeypatch.setenv("ACCORD_LLM_URL", server.url)
     monkeypatch.setenv("ACCORD_LLM_KEY", KEY)
     monkeypatch.setattr(module, "pause", server.pauses.append)
+    monkeypatch.setattr(module, "_answer_counts", Counter())
     thread = Thread(target=server.serve_forever, args=(0.005,))
     thread.start()
     yield server
@@ -180,3 +182,16 @@ def test_bad_settings_are_refused_without_secrets(
         read_parallel_request_limit() if name == "PARALLEL" else Server()
     assert "secret" not in str(caught.value)
     assert caught.value.__context__ is None
+
+
+def test_a_rate_limit_is_endured_only_while_other_requests_pass(
+    site: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    limited, good = (429, "", {}), (200, GOOD, {})
+    site.replies = [limited, good] * 10 + [good]
+    with monkeypatch.context() as patch:
+        patch.setattr(module, "pause", lambda _: Server().answer(REQUEST))
+        assert Server().answer(REQUEST)["text"] == "hello"
+    site.replies = [limited] * 7
+    with pytest.raises(ServerError, match="busy"):
+        Server().answer(REQUEST)
