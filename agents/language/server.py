@@ -155,6 +155,7 @@ class Server:
 
         If waiting can help, the request is repeated up to six times. The pauses double, and are at least as long as the
         server asks. A rate limit does not use up these repetitions while other requests to the model get answers.
+        Waiting can help with an unreachable server only if it has answered before.
 
         Raises
         ------
@@ -197,7 +198,10 @@ class Server:
             if reply.status == 429 and _answer_counts[target] != known_answers:  # others were only faster
                 known_answers, pauses = _answer_counts[target], iter(_PAUSES)
             seconds = max(next(pauses, inf), reply.pause)
-            if not reply.meaning.waits or seconds > _LONGEST_PAUSE:
+            may_restart = reply.status == UNREACHED and target in _answer_counts  # so the address is right
+            if not (reply.meaning.waits or may_restart) or seconds > _LONGEST_PAUSE:
+                if may_restart:  # it has not come back, so later requests do not wait for it
+                    _answer_counts.pop(target, None)
                 return reply
             pause(seconds)
         _answer_counts[target] += 1

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from accord.agents.language import server as module
+from accord.agents.language.replies import UNREACHED
 from accord.agents.language.server import HaltError, Server, ServerError, read_parallel_request_limit
 from accord.core.errors import InputError
 
@@ -195,3 +196,17 @@ def test_a_rate_limit_is_endured_only_while_other_requests_pass(
     site.replies = [limited] * 7
     with pytest.raises(ServerError, match="busy"):
         Server().answer(REQUEST)
+
+
+def test_only_a_server_that_has_answered_is_expected_back(site: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    refused, good = (UNREACHED, "Connection refused"), (200, json.dumps(GOOD))
+    replies = iter([refused, good, refused, refused, good, *[refused] * 8])
+    monkeypatch.setattr(Server, "_send", lambda *_: next(replies))
+    found = []
+    for _ in range(5):
+        site.pauses.clear()
+        try:
+            found.append((Server().answer(REQUEST)["text"], len(site.pauses)))
+        except ServerError:
+            found.append(("error", len(site.pauses)))
+    assert found == [("error", 0), ("hello", 0), ("hello", 2), ("error", 6), ("error", 0)]
