@@ -108,7 +108,9 @@ class Meter:
             # The first model that answers under a label becomes the one that later answers must match.
             earlier_models = state["models"].setdefault(label(request), [reported])
         earlier_names = [model.removesuffix(":latest") for model in earlier_models]
-        if reported.removesuffix(":latest") not in earlier_names:
+        # Earlier versions hid a placeholder for the key, such as lm-studio, also inside the name of a model.
+        patterns = [".+".join(map(re.escape, name.split("[hidden]"))) for name in earlier_names]
+        if not any(re.fullmatch(pattern, reported.removesuffix(":latest")) for pattern in patterns):
             raise HaltError(
                 f"the server now answers for {label(request)} with {quote_value(reported)}, "
                 "but earlier answers came from "

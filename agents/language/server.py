@@ -52,6 +52,8 @@ _PAUSES = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0)  # seconds before each repetition of 
 _LONGEST_PAUSE = 600.0  # if a server asks to wait for more seconds, the request is not repeated
 _MAX_REPLY_BYTES = 2**24
 _MIN_SECRET_LENGTH = 8  # shorter keys are placeholders, such as "none", which an answer can contain by chance
+# Longer keys that are known placeholders. Any other word could be a password.
+_PLACEHOLDERS = ("anything", "lm-studio", "not-needed", "placeholder", "whatever")
 _LOCAL_HOSTS = ("127.0.0.1", "::1", "localhost")
 
 _answer_counts: Counter[tuple[str, str]] = Counter()
@@ -168,7 +170,7 @@ class Server:
             # exception, whose text comes from the server and can contain a secret.
             raise self._build_error(reply, request)
         return {
-            name: self._hide_secrets(value, _MIN_SECRET_LENGTH) if isinstance(value, str) else value
+            name: self._hide_secrets(value, keeps_placeholders=True) if isinstance(value, str) else value
             for name, value in reply.items()
         }
 
@@ -245,10 +247,11 @@ class Server:
             dropped = isinstance(reason, ConnectionResetError | BrokenPipeError | http.client.IncompleteRead)
             return _Reply(INTERRUPTED if dropped else UNREACHED, str(reason))
 
-    def _hide_secrets(self, text: str, shortest: int = 1) -> str:
-        """Return a text without the secrets that have at least this length, also in the forms of JSON and URLs."""
+    def _hide_secrets(self, text: str, *, keeps_placeholders: bool = False) -> str:
+        """Return a text without the secrets, also in the forms of JSON and URLs."""
         for secret in self._secrets:
-            if len(secret) < shortest:
+            is_placeholder = len(secret) < _MIN_SECRET_LENGTH or secret in _PLACEHOLDERS
+            if not secret or (keeps_placeholders and is_placeholder):
                 continue
             # The slice removes the quotation marks. Some servers also escape slashes in JSON.
             escaped = json.dumps(secret)[1:-1]

@@ -2,6 +2,7 @@
 
 import pytest
 from accord import sweep
+from accord.agents.language import meter as module
 from accord.agents.language.asking import ask
 from accord.agents.language.meter import characters, is_same_model
 from accord.agents.language.records import kept_in
@@ -124,3 +125,11 @@ def test_a_context_of_any_size_is_noticed():
     meter, short, long = Meter(), *({"messages": [{"content": "a" * size}]} for size in (4000, 4100))
     assert characters(long) == 4100
     assert [meter.may_be_limit(each, 1234) for each in (short, short, long)] == [False, False, True]
+
+
+def test_a_model_whose_name_was_partly_hidden_is_the_same_model():
+    meter = module.Meter(folders=[])
+    meter.check_model({"model": "m"}, "[hidden]/small")
+    meter.check_model({"model": "m"}, "lm-studio/small")
+    with pytest.raises(HaltError):
+        meter.check_model({"model": "m"}, "lm-studio/large")

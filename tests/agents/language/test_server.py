@@ -210,3 +210,20 @@ def test_only_a_server_that_has_answered_is_expected_back(site: Any, monkeypatch
         except ServerError:
             found.append(("error", len(site.pauses)))
     assert found == [("error", 0), ("hello", 0), ("hello", 2), ("error", 6), ("error", 0)]
+
+
+@pytest.mark.parametrize("key", ["none", "anything", "lm-studio", "not-needed"])
+def test_a_placeholder_for_the_key_stays_in_answers(
+    site: Any, monkeypatch: pytest.MonkeyPatch, key: str
+) -> None:
+    monkeypatch.setenv("ACCORD_LLM_KEY", key)
+    site.replies = [(200, {"model": f"{key}/m", "choices": [{"message": {"content": f"a {key}"}}]}, {})]
+    answer = Server().answer(REQUEST)
+    assert (answer["text"], answer["model"]) == (f"a {key}", f"{key}/m")
+
+
+@pytest.mark.parametrize("key", ["supersecret", "correct-horse-battery-staple"])
+def test_a_password_of_plain_words_is_hidden(site: Any, monkeypatch: pytest.MonkeyPatch, key: str) -> None:
+    monkeypatch.setenv("ACCORD_LLM_KEY", key)
+    site.replies = [(200, {"choices": [{"message": {"content": f"a {key}"}}]}, {})]
+    assert Server().answer(REQUEST)["text"] == "a [hidden]"
