@@ -143,7 +143,7 @@ class Usage:
             searches_for_json = EDITION in answer and not is_invalid
             reasoning, _ = split_answer(answer["text"], searches=searches_for_json)
 
-        return {
+        row = {
             "model": answer["request"].get("model", ""),
             "reported_model": answer["model"],
             "rules": messages[0]["content"],
@@ -151,8 +151,10 @@ class Usage:
             "answer": answer["text"],
             "reasoning": reasoning,
             "outcome": outcome,
-            "tokens": answer["tokens"],
         }
+        # JSON can contain half of an emoji, a lone surrogate, which neither a frame nor a file accepts.
+        texts = {name: str(text).encode(errors="replace").decode() for name, text in row.items()}
+        return {**texts, "tokens": answer["tokens"]}
 
     def __enter__(self) -> Self:
         _usages.set((*_usages.get(), self))

@@ -51,3 +51,9 @@ def test_runs_without_speakers_have_no_counts() -> None:
     model = Negotiation(deadline=4, rng=1).run()
     assert "requests" not in model.recorded().run
     assert model.recorded_answers == {}
+
+
+def test_the_dialogue_has_no_lone_surrogate() -> None:
+    with kept_in({}), Usage() as usage:
+        ask({"model": "m"}, lambda _: "Bye \ud83d \U0001f600")
+    assert usage.dialogue[0]["answer"] == "Bye ? \U0001f600"
