@@ -24,7 +24,17 @@ from ...core.errors import InputError
 from ...core.files_in_use import retry_while_in_use
 from ...core.shell import format_shell_command
 
-__all__ = ["ANSWERS", "EDITION", "PACKED", "PROMPT_SET", "Answer", "AnswerFiles", "content_of", "is_answer"]
+__all__ = [
+    "ANSWERS",
+    "EDITION",
+    "INVALID",
+    "PACKED",
+    "PROMPT_SET",
+    "Answer",
+    "AnswerFiles",
+    "content_of",
+    "is_answer",
+]
 
 Answer = dict[str, Any]
 """The record of one answer."""
@@ -35,6 +45,11 @@ PROMPT_SET: Final = "prompt_set"
 """The key of an answer that names its set of prompts."""
 EDITION: Final = "edition"
 """The key that all answers have in records whose default is the third set of prompts."""
+INVALID: Final = "invalid"
+"""The key that marks an answer as invalid whatever its text, because it was cut off or the server rejected it.
+
+Up to version 0.13.0, answers that were cut off did not get this mark. Their text still decides, so that their runs repeat.
+"""
 _KEY_LENGTH: Final = 64  # hexadecimal digits in the checksum of a request, with which each record begins
 _SINGLE_FILE_NAME: Final = re.compile(r"[0-9a-f]{64}\.txt")  # the name of a file with a single record
 _SET_ASIDE_FILE_NAME: Final = re.compile(r"set-aside-[0-9a-f]{16}\.txt")
@@ -292,7 +307,7 @@ def content_of(line: bytes) -> int:
     """Return a number that differs between intact records if runs read different answers from them."""
     _, _, answer_json = line.split(b" ", 2)
     answer = json.loads(answer_json)
-    return hash((answer["text"], answer["tokens"], str(answer.get("outcome"))))
+    return hash((answer["text"], answer["tokens"], str(answer.get("outcome")), bool(answer.get(INVALID))))
 
 
 def _parse_answer(line: bytes) -> Answer | None:

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ...core.errors import InputError
-from .answer_files import EDITION, PROMPT_SET
+from .answer_files import EDITION, INVALID, PROMPT_SET
 from .meter import Meter, label, meter_of
 from .records import Answer, Records, current, key_of, usages
 from .server import PADDING, HaltError, Server, has_address, set_address
@@ -34,9 +34,13 @@ class Worded(dict[str, Any]):
 
 
 class Said(str):
-    """The text of an answer. Its `outcome` is "answer", "refusal", "filtered" or "cut"."""
+    """The text of an answer. Its `outcome` is "answer", "refusal", "filtered", "cut" or "rejected".
+
+    If it `is_invalid`, no move may be taken from the text.
+    """
 
     outcome = "answer"
+    is_invalid = False
 
 
 def ask(request: Request, source: Callable[[Request], str] | None = None) -> str:
@@ -62,6 +66,7 @@ def ask(request: Request, source: Callable[[Request], str] | None = None) -> str
         usage.add(key, answer)
     text = Said(answer["text"])
     text.outcome = answer.get("outcome", "answer")
+    text.is_invalid = bool(answer.get(INVALID))
     return text
 
 

@@ -4,7 +4,7 @@ import json
 import re
 from typing import Any
 
-__all__ = ["as_quotation", "may_be_draft", "split_answer"]
+__all__ = ["as_quotation", "split_answer"]
 
 _THOUGHT = re.compile(
     r"\s*(?:<think(?:ing)?>|\[THINK\])?(.*?)(?:</think(?:ing)?>|\[/THINK\])(.*)", re.DOTALL
@@ -28,7 +28,12 @@ def split_answer(text: str, *, searches: bool = False) -> tuple[str, str]:
     >>> split_answer('I stay. ```json {"keep": true} ```')
     ('I stay.', '{"keep": true}')
     """
-    thought, rest = _split_thought(text)
+    thought, rest = "", text
+    if not text.lstrip().startswith(("{", "```")):  # tags inside the JSON belong to a party's message
+        if found := _THOUGHT.fullmatch(text):
+            thought, rest = found.groups()
+        elif found := _UNFINISHED.fullmatch(text):
+            thought, rest = found[1], ""
     parts = [thought]
     if searches and (place := _final_object(rest)):
         before = re.sub(r"(?i)```(?:json)?$", "", rest[: place.start].rstrip())
@@ -38,26 +43,6 @@ def split_answer(text: str, *, searches: bool = False) -> tuple[str, str]:
     elif not rest.lstrip().startswith("{") and (fence := _FENCE.search(rest)):
         parts, rest = [thought, rest[: fence.start()], rest[fence.end() :]], fence[1]
     return "\n".join(filter(None, map(str.strip, parts))), rest.strip()
-
-
-def may_be_draft(text: str) -> bool:
-    """Return whether the JSON of an answer is a code block among sentences, which can be unmarked reasoning.
-
-    >>> may_be_draft('Perhaps ```{"keep": true}``` but'), may_be_draft('Hm.</think> ```{"keep": true}```')
-    (True, False)
-    """
-    rest = _split_thought(text)[1].strip()
-    return not rest.startswith("{") and bool(_FENCE.search(rest)) and not _FENCE.fullmatch(rest)
-
-
-def _split_thought(text: str) -> tuple[str, str]:
-    """Return the reasoning that tags mark, and the rest of a text."""
-    if not text.lstrip().startswith(("{", "```")):  # tags inside the JSON belong to a party's message
-        if found := _THOUGHT.fullmatch(text):
-            return found[1], found[2]
-        if found := _UNFINISHED.fullmatch(text):
-            return found[1], ""
-    return "", text
 
 
 def _final_object(text: str) -> slice | None:

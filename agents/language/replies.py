@@ -8,7 +8,7 @@ from email.utils import parsedate_to_datetime
 from math import inf
 from typing import Any, NamedTuple
 
-from .reading import may_be_draft
+from .answer_files import INVALID
 
 __all__ = ["INTERRUPTED", "LATE", "UNREACHED", "Fault", "Meaning", "advice", "read"]
 
@@ -18,9 +18,16 @@ UNREACHED, INTERRUPTED, LATE = -1, -2, -3
 # These errors arise when a reply does not have the expected form.
 _MALFORMED_REPLY_ERRORS = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
 # A server says in `finish_reason` why an answer ended. Some reasons give the outcome of the answer, and others mean
-# that the server could not finish it.
-_OUTCOMES = {"length": "cut", "content_filter": "filtered", "refusal": "refusal"}
-_UNFINISHED = ("error", "abort", "insufficient_system_resource")
+# that the server could not finish it. Gateways can pass on the words of a provider instead of those of OpenAI.
+_CUT_REASONS = ("length", "model_length", "max_tokens", "max_output_tokens", "model_context_window_exceeded")
+_FILTER_REASONS = (
+    *("content_filter", "content_filtered", "guardrail_intervened", "sensitive"),  # OpenAI, Bedrock, Zhipu
+    *("safety", "recitation", "blocklist", "prohibited_content", "spii"),  # Gemini
+)
+_OUTCOMES = (
+    dict.fromkeys(_CUT_REASONS, "cut") | dict.fromkeys(_FILTER_REASONS, "filtered") | {"refusal": "refusal"}
+)
+_UNFINISHED = ("error", "abort", "network_error", "insufficient_system_resource")
 _RETRY_DELAY = re.compile(r"retryDelay\W+([\d.]+)s")  # Gemini names its pause in the body
 # Each key is a pattern for the words with which a server refuses a request. The first match gives the advice.
 _ADVICE = {
@@ -50,7 +57,8 @@ class Meaning(NamedTuple):
 # the variable with the address. {lower}, {key}, {ending} and {fix} are pieces of advice.
 _FILTERED = Meaning(outcome="filtered")
 _REFUSAL = Meaning(outcome="refusal")
-_REJECTED_OUTPUT = Meaning(outcome="answer")
+_CUT = Meaning(outcome="cut")
+_REJECTED = Meaning(outcome="rejected")
 _LIMIT_SPENT = Meaning(
     "says that a limit is used up ({said}); raise it, or wait until it is reset", halts=True
 )
@@ -68,8 +76,16 @@ _MEANINGS = (
     (LATE, "", Meaning("gave no answer in {seconds:g} s; raise ACCORD_LLM_TIMEOUT, or {lower}")),
     (UNREACHED, "", Meaning(_UNREACHED_MESSAGE)),
     (INTERRUPTED, "", Meaning(_UNREACHED_MESSAGE, waits=True)),
-    # Groq rejects the model's output. This row precedes those whose words can occur in the output.
-    (400, r"code\W+json_validate_failed", _REJECTED_OUTPUT),
+    # These errors can quote the model's output, so their rows precede those whose words could occur in it.
+    ("200|400|422", r"could not finish the message because max_tokens", _CUT),  # OpenAI
+    ("200|400|422", r"max completion tokens reached before", _CUT),  # Groq
+    ("200|400|422", r"failed_generation(?!\W+null)|failed to generate JSON", _REJECTED),  # Groq, Cerebras
+    ("200|400|422", r"(json_validate|output_parse|tool_use)_failed|incomplete_json_output", _REJECTED),
+    (
+        "200|400|422",
+        r"model produced invalid content|JSON mode couldn't be met",
+        _REJECTED,
+    ),  # OpenAI, Cloudflare
     # OpenAI. The pattern requires the field `code`, because in OpenRouter's field `error_type`, invalid_prompt means
     # a malformed message.
     ("200|40[03]", r"code\W+(invalid_prompt|content_filter)|content_policy_violation", _FILTERED),
@@ -123,7 +139,7 @@ def read(status: int, text: str, retry_after: str = "") -> dict[str, Any] | Faul
         if error:
             error_fields = error if isinstance(error, dict) else {"message": error}
             return _interpret_error(status, error_fields, retry_after)
-        if choice.get("finish_reason") in _UNFINISHED:
+        if _read_finish_reason(choice) in _UNFINISHED:
             message = f"the answer ended with {choice['finish_reason']}"
             # Status 502 counts as a temporary fault of the server, so the request is repeated.
             return _interpret_error(502, {"message": message}, retry_after)
@@ -145,7 +161,7 @@ def advice(cause: str, request: Any) -> str | None:
 
 
 def _interpret_error(status: int, error: dict[str, Any], retry_after: str) -> dict[str, Any] | Fault:
-    """Return the fault that an error means, or an answer if it means a refusal, a filter or rejected output."""
+    """Return the fault that an error means, or an answer if the error concerns the model's output."""
     error_json = json.dumps(error)
     cause = str(error.get("message") or error.get("detail") or error)
     if status == 200:
@@ -153,10 +169,13 @@ def _interpret_error(status: int, error: dict[str, Any], retry_after: str) -> di
         if re.fullmatch(r"[45]\d\d", code):  # the error carries its own HTTP status
             status = int(code)
     meaning = _find_meaning(status, error_json, retry_after)
-    if meaning is _REJECTED_OUTPUT:  # the speaker checks it like any other answer
-        cause = str(error.get("failed_generation") or "")
     if meaning.outcome:
-        return {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": meaning.outcome}
+        answer = {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": meaning.outcome}
+        if meaning in (_CUT, _REJECTED):
+            # The text goes back to the model as its own answer, so it must not be the words of the server.
+            output = error.get("failed_generation") if meaning is _REJECTED else None
+            answer |= {"text": str(output or ""), INVALID: True}
+        return answer
 
     with suppress(*_MALFORMED_REPLY_ERRORS):
         cause += f": {error['metadata']['raw']}"  # OpenRouter passes on the words of its provider
@@ -188,10 +207,15 @@ def _parse_pause(retry_after: str) -> float:
     return 0.0
 
 
+def _read_finish_reason(choice: dict[str, Any]) -> str:
+    """Return why an answer ended, in small letters and without the details that follow a colon."""
+    reason, _, _ = str(choice.get("finish_reason")).partition(":")
+    return reason.lower()
+
+
 def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, Any]:
     """Return the answer in a reply, in the form of a record. `choice` is the first of the reply's choices."""
-    finish_reason, _, _ = str(choice.get("finish_reason")).partition(":")
-    outcome = _OUTCOMES.get(finish_reason)
+    outcome = _OUTCOMES.get(_read_finish_reason(choice))
     # Only an answer that was cut, filtered or refused may lack a message. Otherwise, the reply is malformed.
     message = (choice.get("message") or {}) if outcome else choice["message"]
     content = message.get("content")
@@ -205,9 +229,6 @@ def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, 
     thoughts = (
         message.get("reasoning_content") or message.get("reasoning") or _join_text_parts(content, "thinking")
     )
-    # If the limit of tokens ends the reasoning, some servers send it as the answer, without any tag.
-    if outcome == "cut" and not refusal and may_be_draft(str(text)):
-        text, thoughts = "", text if thoughts in ("", text) else f"{thoughts}\n{text}"
 
     usage = reply.get("usage") or {}
     prompt_tokens = _count_prompt_tokens(usage)
@@ -221,6 +242,7 @@ def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, 
     }
     optional = {
         "outcome": "refusal" if refusal else outcome,
+        INVALID: outcome == "cut",  # even complete JSON can be a draft in the model's reasoning
         "reasoning": str(thoughts),
         "prompt_tokens": prompt_tokens,
     }

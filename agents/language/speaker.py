@@ -220,7 +220,7 @@ class Speaker(Parameters):
             # `Worded` is a request that also carries the name of its set of prompts.
             request = Worded(self._add_server_settings({**settings, "messages": messages}))
             request.prompt_set = wording.name
-            # The answer is a text. If it comes from `ask`, it also has the attribute `outcome`.
+            # The answer is a text. If it comes from `ask`, it also has the attributes of `Said`.
             answer = self.answer_to(request)
             text = str(answer)
             outcome = getattr(answer, "outcome", "answer")
@@ -228,6 +228,8 @@ class Speaker(Parameters):
                 raise Refused(self.model, outcome, text)
 
             try:
+                if getattr(answer, "is_invalid", False):
+                    raise ValueError("the answer must be one JSON object of the required form")
                 return check(_read_answer(text, wording, is_cut=outcome == "cut"))
             except ValueError as error:
                 reason = "the answer was cut off, so it must be shorter" if outcome == "cut" else str(error)
