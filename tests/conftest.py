@@ -183,6 +183,7 @@ def _no_language_server(monkeypatch: pytest.MonkeyPatch) -> None:
     Answers in memory last as long as the process, so each test begins without those of other tests.
     """
     import_module("accord.agents.language.records")._OF_PROCESS.answers.clear()
+    import_module("accord.agents.language.progress")._answers_of_process.clear()
     monkeypatch.delenv("ACCORD_LLM_URL", raising=False)
     monkeypatch.delenv("ACCORD_LLM_KEY", raising=False)
 

@@ -101,7 +101,9 @@ def _from_server(request: Request, key: str, records: Records) -> Answer | None:
         raise MissingAnswerError(
             f"{records} has no record of the answer {key[:12]} of {request.get('model')}, and {reason}"
         )
-    server, meter, messages = Server(name), meter_of(records), request.get("messages", ())
+    meter = meter_of(records)
+    server = Server(name, meter)
+    messages = request.get("messages", ())
     previous = records.find(key_of({**request, "messages": messages[:-2]})) if len(messages) > 2 else None
     with waiting_for(key) as must_send:
         if not must_send:

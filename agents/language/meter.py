@@ -60,13 +60,15 @@ class Meter:
                 raise InputError(f"budget: {unit}={quote_value(limit)} must be a whole number of at least 1")
 
         self._folders = None if folders is None else list(folders)
-        # "halt" is the reason why no more requests are sent. The last two entries are dicts by label, which is the
-        # name of the requested model and its server. "models" has the names that servers have reported; it is None
-        # until it is read from the folders. "counts" has the sizes of prompts that `may_be_limit` remembers.
+        # "halt" is the reason why no more requests are sent, and "answers" has the number of answers by server.
+        # The last two entries are dicts by label, which is the name of the requested model and its server. "models"
+        # has the names that servers have reported; it is None until it is read from the folders. "counts" has the
+        # sizes of prompts that `may_be_limit` remembers.
         self._local_state: dict[str, Any] = {
             "requests": 0,
             "tokens": 0,
             "halt": "",
+            "answers": {},
             "models": None,
             "counts": {},
         }
@@ -97,6 +99,21 @@ class Meter:
         with self._lock_state() as state:
             state["requests"] += requests
             state["tokens"] += answer["tokens"] or (characters(request) + len(answer["text"])) // 4
+
+    def count_answers(self, server: str) -> int:
+        """Return the number of answers that a server has given."""
+        with self._lock_state() as state:
+            return int(state["answers"].get(server, 0))
+
+    def add_answer(self, server: str) -> None:
+        """Count an answer of a server."""
+        with self._lock_state() as state:
+            state["answers"][server] = state["answers"].get(server, 0) + 1
+
+    def forget_answers(self, server: str) -> None:
+        """Set the number of a server's answers to 0."""
+        with self._lock_state() as state:
+            state["answers"][server] = 0
 
     def check_model(self, request: Mapping[str, Any], reported: str) -> None:
         """Raise HaltError if the folder has answers of another model under the name in this request."""

@@ -2,9 +2,9 @@
 
 An answer is plain data: a dict with the keys `request`, `text`, `tokens`, `model`, `fingerprint` and `date`. It can
 also have `outcome` ("answer" if missing, "refusal", "filtered", "cut" or "rejected"), `invalid`, `reasoning` and
-`prompt_tokens`. By default, answers stay in the memory of the process. Inside `recorded_in`, they are files in a folder.
-Inside `kept_in`, they are the entries of a dict. The choice applies to the current thread. A model keeps the records
-with which it was created, also after the ``with`` block.
+`prompt_tokens`. By default, answers stay in the memory of the process. Inside `recorded_in`, they are files in a
+folder. Inside `kept_in`, they are the entries of a dict. The choice applies to the current thread. A model keeps the
+records with which it was created, also after the ``with`` block.
 """
 
 import hashlib

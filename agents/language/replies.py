@@ -45,12 +45,14 @@ class Meaning(NamedTuple):
     """The consequence of an error: the `outcome` of a recorded answer, or a `message` that follows the server's name.
 
     If it `waits`, the request is repeated first. If it `halts`, the sweep stops; otherwise, only the run fails.
+    If it `may_be_restart`, the address is wrong or the server is restarting, so only a known server is waited for.
     """
 
     message: str = ""
     outcome: str = ""
     waits: bool = False
     halts: bool = False
+    may_be_restart: bool = False
 
 
 # `Server` fills the placeholders of the messages. {said} has the server's words, and {cause} also the status. {url} is
@@ -68,13 +70,14 @@ _CREDIT_RESERVED = Meaning(
 )
 _BUSY = Meaning("is busy or has a fault ({cause}); try later, or {lower}", waits=True)
 _NO_ACCESS = Meaning("refuses access to {model} ({cause}); {key}")
+_NO_COMPLETION_MESSAGE = "did not reply with a chat completion ({cause}); correct {url}, {ending}"
 _MOVED = Meaning("redirects the request (status {status}), and the key must not follow; correct {url}")
 _UNREACHED_MESSAGE = "cannot be reached ({said}); start it, or correct {url}"
 # A row has a status or a regular expression for it, a regular expression for words in the error, and their meaning.
 # The first row that fits counts. An empty pattern fits every error. The comments name the providers that use the words.
 _MEANINGS = (
     (LATE, "", Meaning("gave no answer in {seconds:g} s; raise ACCORD_LLM_TIMEOUT, or {lower}")),
-    (UNREACHED, "", Meaning(_UNREACHED_MESSAGE)),
+    (UNREACHED, "", Meaning(_UNREACHED_MESSAGE, may_be_restart=True)),
     (INTERRUPTED, "", Meaning(_UNREACHED_MESSAGE, waits=True)),
     # These errors can quote the model's output, so their rows precede those whose words could occur in it.
     ("200|400|422", r"could not finish the message because max_tokens", _CUT),  # OpenAI
@@ -108,7 +111,9 @@ _MEANINGS = (
     (".*", r"insufficient[_ ](quota|credit|balance)|credit[_ ]balance", _NO_CREDIT),  # OpenAI, Anthropic
     ("408|429|[5-9]..", "", _BUSY),
     ("40[13]", "", _NO_ACCESS),
-    ("[12]..", "", Meaning("did not reply with a chat completion ({cause}); correct {url}, {ending}")),
+    # A server that dies after it has sent the status leaves an empty or incomplete reply, which names no error.
+    (200, "^$", Meaning(_NO_COMPLETION_MESSAGE, may_be_restart=True)),
+    ("[12]..", "", Meaning(_NO_COMPLETION_MESSAGE)),
     ("3..", "", _MOVED),
     (".*", "", Meaning("refuses the request for {model} ({cause}); {fix}")),
 )

@@ -16,16 +16,19 @@ import json
 import os
 import re
 import time
-from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
 from math import inf
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import SplitResult, parse_qsl, quote, urlsplit, urlunsplit
 
 from ...core.errors import InputError, quote_value
+from .progress import Progress
 from .replies import INTERRUPTED, LATE, UNREACHED, Fault, advice, read
 from .waiting import pause
+
+if TYPE_CHECKING:
+    from .meter import Meter
 
 __all__ = [
     "PADDING",
@@ -50,14 +53,12 @@ PADDING = " x" * 12
 
 _PAUSES = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0)  # seconds before each repetition of a request
 _LONGEST_PAUSE = 600.0  # if a server asks to wait for more seconds, the request is not repeated
+_RATE_LIMIT_STATUSES = (429, 503, 529)  # too many requests, a full queue, and an overloaded server
 _MAX_REPLY_BYTES = 2**24
 _MIN_SECRET_LENGTH = 8  # shorter keys are placeholders, such as "none", which an answer can contain by chance
 # Longer keys that are known placeholders. Any other word could be a password.
 _PLACEHOLDERS = ("anything", "lm-studio", "not-needed", "placeholder", "whatever")
 _LOCAL_HOSTS = ("127.0.0.1", "::1", "localhost")
-
-_answer_counts: Counter[tuple[str, str]] = Counter()
-"""The number of answers that this process has got, by the address and the name of the model."""
 
 
 class ServerError(InputError):
@@ -113,13 +114,15 @@ class _Reply(NamedTuple):
 class Server:
     """The server that the environment has under a name.
 
+    The `meter` tells whether the other workers of a sweep get answers from this server.
+
     Raises
     ------
     InputError
         If a setting is missing or invalid. The message quotes neither the address nor the key.
     """
 
-    def __init__(self, name: str = "") -> None:
+    def __init__(self, name: str = "", meter: "Meter | None" = None) -> None:
         self._url_variable = _compose_variable_name("URL", name)
         self._key_variable = _compose_variable_name("KEY", name)
         self._key = os.environ.get(self._key_variable, "").strip()
@@ -142,6 +145,7 @@ class Server:
 
         path = url.path.rstrip("/").removesuffix("/chat/completions") + "/chat/completions"
         self._url = urlunsplit((url.scheme, url.netloc, path, url.query, ""))
+        self._progress = Progress(self._url, meter)
         self._name = f"the server {url.netloc}"
         self._is_local = url.hostname in _LOCAL_HOSTS
         # The query of the address can contain a key, as the value of a field or as a field without a value.
@@ -156,15 +160,15 @@ class Server:
         lacks those in `omit`. An empty answer in the messages is sent as "(no answer)", because servers refuse it.
 
         If waiting can help, the request is repeated up to six times. The pauses double, and are at least as long as the
-        server asks. A rate limit does not use up these repetitions while other requests to the model get answers.
-        Waiting can help with an unreachable server only if it has answered before.
+        server asks. Under a rate limit, the count begins anew whenever another request has got an answer. A server that
+        has answered before gets six more repetitions for a restart.
 
         Raises
         ------
         ServerError
             If there is no answer. The message says why, and what to check.
         """
-        reply = self._send_with_retries(request)
+        reply = self._send_with_retries(_build_body(request))
         if isinstance(reply, Fault):
             # The error is raised outside of any `except` block. Otherwise, its traceback would show the earlier
             # exception, whose text comes from the server and can contain a secret.
@@ -179,7 +183,8 @@ class Server:
         # The count of prompt tokens in this answer shows whether the server reads the padding, or cuts the prompt.
         *earlier, last = request["messages"]
         messages = [*earlier, {**last, "content": last["content"] + PADDING}]
-        reply = self._send_with_retries({**request, "messages": messages, "max_tokens": 1})
+        body = _build_body({**request, "messages": messages, "max_tokens": 1})
+        reply = self._send_with_retries(body)
         if not isinstance(reply, Fault):
             return reply
         is_prompt_refused = reply.status in (400, 413, 422)  # bad request, too large, or cannot be processed
@@ -187,26 +192,30 @@ class Server:
             raise self._build_error(reply, request)
         return {"text": "", "tokens": 0}
 
-    def _send_with_retries(self, request: Mapping[str, Any]) -> dict[str, Any] | Fault:
+    def _send_with_retries(self, body: bytes) -> dict[str, Any] | Fault:
         """Send a request, and repeat it while waiting can help. Return the answer, or the last fault."""
-        left_out = {"server", "extra", "omit", *request.get("omit", ())}
-        fields = {name: value for name, value in request.items() if name not in left_out}
-        fields["messages"] = [*map(_fill_empty_answer, request.get("messages", ()))]
-        body = json.dumps({**fields, **request.get("extra", {})}).encode()
+        pauses = iter(_PAUSES)
+        restart_pauses = iter(_PAUSES)  # a restart gets its full time, also after a wait for another reason
+        earlier_count = self._progress.count_answers()
 
-        target = (self._url, str(request.get("model")))
-        known_answers, pauses = _answer_counts[target], iter(_PAUSES)
         while isinstance(reply := read(*self._send(body)), Fault):
-            if reply.status == 429 and _answer_counts[target] != known_answers:  # others were only faster
-                known_answers, pauses = _answer_counts[target], iter(_PAUSES)
-            seconds = max(next(pauses, inf), reply.pause)
-            may_restart = reply.status == UNREACHED and target in _answer_counts  # so the address is right
-            if not (reply.meaning.waits or may_restart) or seconds > _LONGEST_PAUSE:
-                if may_restart:  # it has not come back, so later requests do not wait for it
-                    _answer_counts.pop(target, None)
+            answer_count = self._progress.count_answers()
+            if reply.status in _RATE_LIMIT_STATUSES and answer_count > earlier_count:
+                pauses = iter(_PAUSES)  # the limit lets requests pass, and others were only faster
+            earlier_count = answer_count
+
+            expects_restart = reply.meaning.may_be_restart and answer_count > 0
+            if not (reply.meaning.waits or expects_restart):
+                return reply
+            usual_pause = next(restart_pauses if expects_restart else pauses, inf)
+            seconds = max(usual_pause, reply.pause)
+            if seconds > _LONGEST_PAUSE:
+                if expects_restart:  # otherwise, each remaining run would wait for a server that is gone
+                    self._progress.forget_answers()
                 return reply
             pause(seconds)
-        _answer_counts[target] += 1
+
+        self._progress.add_answer()
         return reply
 
     def _send(self, body: bytes) -> _Reply:
@@ -305,6 +314,14 @@ def _parse_address(address: str) -> SplitResult | None:
         return None
     is_valid = url.scheme in ("http", "https") and url.hostname and port != 0 and _is_visible_ascii(address)
     return url if is_valid else None
+
+
+def _build_body(request: Mapping[str, Any]) -> bytes:
+    """Return the JSON that the server gets for a request."""
+    left_out = {"server", "extra", "omit", *request.get("omit", ())}
+    fields = {name: value for name, value in request.items() if name not in left_out}
+    fields["messages"] = [*map(_fill_empty_answer, request.get("messages", ()))]
+    return json.dumps({**fields, **request.get("extra", {})}).encode()
 
 
 def _fill_empty_answer(message: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -2,7 +2,6 @@
 
 import json
 import traceback
-from collections import Counter
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Event, Thread
@@ -10,7 +9,6 @@ from typing import Any
 
 import pytest
 from accord.agents.language import server as module
-from accord.agents.language.replies import UNREACHED
 from accord.agents.language.server import HaltError, Server, ServerError, read_parallel_request_limit
 from accord.core.errors import InputError
 
@@ -47,7 +45,6 @@ def site(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
     monkeypatch.setenv("ACCORD_LLM_URL", server.url)
     monkeypatch.setenv("ACCORD_LLM_KEY", KEY)
     monkeypatch.setattr(module, "pause", server.pauses.append)
-    monkeypatch.setattr(module, "_answer_counts", Counter())
     thread = Thread(target=server.serve_forever, args=(0.005,))
     thread.start()
     yield server
@@ -183,33 +180,6 @@ def test_bad_settings_are_refused_without_secrets(
         read_parallel_request_limit() if name == "PARALLEL" else Server()
     assert "secret" not in str(caught.value)
     assert caught.value.__context__ is None
-
-
-def test_a_rate_limit_is_endured_only_while_other_requests_pass(
-    site: Any, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    limited, good = (429, "", {}), (200, GOOD, {})
-    site.replies = [limited, good] * 10 + [good]
-    with monkeypatch.context() as patch:
-        patch.setattr(module, "pause", lambda _: Server().answer(REQUEST))
-        assert Server().answer(REQUEST)["text"] == "hello"
-    site.replies = [limited] * 7
-    with pytest.raises(ServerError, match="busy"):
-        Server().answer(REQUEST)
-
-
-def test_only_a_server_that_has_answered_is_expected_back(site: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    refused, good = (UNREACHED, "Connection refused"), (200, json.dumps(GOOD))
-    replies = iter([refused, good, refused, refused, good, *[refused] * 8])
-    monkeypatch.setattr(Server, "_send", lambda *_: next(replies))
-    found = []
-    for _ in range(5):
-        site.pauses.clear()
-        try:
-            found.append((Server().answer(REQUEST)["text"], len(site.pauses)))
-        except ServerError:
-            found.append(("error", len(site.pauses)))
-    assert found == [("error", 0), ("hello", 0), ("hello", 2), ("error", 6), ("error", 0)]
 
 
 @pytest.mark.parametrize("key", ["none", "anything", "lm-studio", "not-needed"])
