@@ -111,7 +111,7 @@ def _from_server(request: Request, key: str, records: Records) -> Answer | None:
         meter.begin()
         answer = server.answer(request)
         meter.charge(request, answer)
-        meter.check_model(request, answer["model"])
+        meter.check_model(request, answer["model"], server.hide_key)
         _check_prompt(
             request, answer.get("prompt_tokens", 0), (previous or {}).get("prompt_tokens", 0), server, meter
         )

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from math import inf
@@ -115,8 +115,11 @@ class Meter:
         with self._lock_state() as state:
             state["answers"][server] = 0
 
-    def check_model(self, request: Mapping[str, Any], reported: str) -> None:
-        """Raise HaltError if the folder has answers of another model under the name in this request."""
+    def check_model(self, request: Mapping[str, Any], reported: str, hide_key: Callable[[str], str]) -> None:
+        """Raise HaltError if the folder has answers of another model under the name in this request.
+
+        The names are compared after `hide_key`, because versions differ in which keys they hide in a name.
+        """
         if self._folders is None or not reported:
             return
         with self._lock_state() as state:
@@ -124,10 +127,8 @@ class Meter:
                 state["models"] = _collect_reported_models(self._folders)
             # The first model that answers under a label becomes the one that later answers must match.
             earlier_models = state["models"].setdefault(label(request), [reported])
-        earlier_names = [model.removesuffix(":latest") for model in earlier_models]
-        # Earlier versions hid a placeholder for the key, such as lm-studio, also inside the name of a model.
-        patterns = [".+".join(map(re.escape, name.split("[hidden]"))) for name in earlier_names]
-        if not any(re.fullmatch(pattern, reported.removesuffix(":latest")) for pattern in patterns):
+        earlier_names = [hide_key(model.removesuffix(":latest")) for model in earlier_models]
+        if hide_key(reported.removesuffix(":latest")) not in earlier_names:
             raise HaltError(
                 f"the server now answers for {label(request)} with {quote_value(reported)}, "
                 "but earlier answers came from "

@@ -10,6 +10,7 @@ A request can thus choose among the user's servers, but it can name no address a
 
 The key goes only to this address, so redirects are refused. Messages name only the host and the port. If the server
 echoes the key or a value from the query of the address, it is replaced before anything is shown or recorded.
+Well-known placeholders for the key, such as ``anything``, stay, because they are ordinary words in answers and names.
 """
 
 import json
@@ -55,9 +56,15 @@ _PAUSES = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0)  # seconds before each repetition of 
 _LONGEST_PAUSE = 600.0  # if a server asks to wait for more seconds, the request is not repeated
 _RATE_LIMIT_STATUSES = (429, 503, 529)  # too many requests, a full queue, and an overloaded server
 _MAX_REPLY_BYTES = 2**24
-_MIN_SECRET_LENGTH = 8  # shorter keys are placeholders, such as "none", which an answer can contain by chance
-# Longer keys that are known placeholders. Any other word could be a password.
-_PLACEHOLDERS = ("anything", "lm-studio", "not-needed", "placeholder", "whatever")
+_MIN_SECRET_LENGTH = 8  # shorter values in the query of an address are settings, such as a version
+# Answers contain a shorter key, such as x or 50, by chance. To hide it there would destroy moves.
+_MIN_HIDDEN_LENGTH = 4
+# Users give these keys to servers that need none. Any other word could be a password.
+_PLACEHOLDER = re.compile(
+    r"anything|something|nothing|whatever|placeholder|empty|blank|none|null|unused|ignored|local"
+    r"|(dummy|fake|test)(-key)?|not-(needed|required|used)|(sk-)?no-key(-required)?"
+    r"|lm-?studio|o?llama|llama[-.]cpp|localai|openai|vllm"
+)
 _LOCAL_HOSTS = ("127.0.0.1", "::1", "localhost")
 
 
@@ -151,7 +158,7 @@ class Server:
         # The query of the address can contain a key, as the value of a field or as a field without a value.
         query_values = [value or field for field, value in parse_qsl(url.query, keep_blank_values=True)]
         long_values = [value for value in query_values if len(value) >= _MIN_SECRET_LENGTH]
-        self._secrets = [self._key, url.query, *long_values]
+        self._secrets = [text for text in (self._key, url.query, *long_values) if not _is_placeholder(text)]
 
     def answer(self, request: Mapping[str, Any]) -> dict[str, Any]:
         """Send a request, and return the answer in the form of a record.
@@ -174,7 +181,7 @@ class Server:
             # exception, whose text comes from the server and can contain a secret.
             raise self._build_error(reply, request)
         return {
-            name: self._hide_secrets(value, keeps_placeholders=True) if isinstance(value, str) else value
+            name: self._hide_secrets(value, _MIN_HIDDEN_LENGTH) if isinstance(value, str) else value
             for name, value in reply.items()
         }
 
@@ -191,6 +198,10 @@ class Server:
         if reply.meaning.halts or not is_prompt_refused:
             raise self._build_error(reply, request)
         return {"text": "", "tokens": 0}
+
+    def hide_key(self, text: str) -> str:
+        """Return a text in which the key is hidden, even if it is a placeholder."""
+        return text.replace(self._key, "[hidden]") if self._key else text
 
     def _send_with_retries(self, body: bytes) -> dict[str, Any] | Fault:
         """Send a request, and repeat it while waiting can help. Return the answer, or the last fault."""
@@ -256,11 +267,10 @@ class Server:
             dropped = isinstance(reason, ConnectionResetError | BrokenPipeError | http.client.IncompleteRead)
             return _Reply(INTERRUPTED if dropped else UNREACHED, str(reason))
 
-    def _hide_secrets(self, text: str, *, keeps_placeholders: bool = False) -> str:
-        """Return a text without the secrets, also in the forms of JSON and URLs."""
+    def _hide_secrets(self, text: str, shortest: int = 1) -> str:
+        """Return a text without the secrets that have at least this length, also in the forms of JSON and URLs."""
         for secret in self._secrets:
-            is_placeholder = len(secret) < _MIN_SECRET_LENGTH or secret in _PLACEHOLDERS
-            if not secret or (keeps_placeholders and is_placeholder):
+            if len(secret) < shortest:
                 continue
             # The slice removes the quotation marks. Some servers also escape slashes in JSON.
             escaped = json.dumps(secret)[1:-1]
@@ -314,6 +324,11 @@ def _parse_address(address: str) -> SplitResult | None:
         return None
     is_valid = url.scheme in ("http", "https") and url.hostname and port != 0 and _is_visible_ascii(address)
     return url if is_valid else None
+
+
+def _is_placeholder(key: str) -> bool:
+    """Return whether a key is a well-known placeholder, in any spelling such as EMPTY or not_needed."""
+    return bool(_PLACEHOLDER.fullmatch(key.lower().replace("_", "-")))
 
 
 def _build_body(request: Mapping[str, Any]) -> bytes:

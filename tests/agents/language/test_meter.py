@@ -2,10 +2,9 @@
 
 import pytest
 from accord import sweep
-from accord.agents.language import meter as module
 from accord.agents.language.asking import ask
 from accord.agents.language.meter import characters, is_same_model
-from accord.agents.language.records import kept_in
+from accord.agents.language.records import kept_in, recorded_in
 from accord.agents.language.scripted import scripted_server
 from accord.agents.language.server import HaltError
 from accord.analysis.browser.address import Address
@@ -127,9 +126,16 @@ def test_a_context_of_any_size_is_noticed():
     assert [meter.may_be_limit(each, 1234) for each in (short, short, long)] == [False, False, True]
 
 
-def test_a_model_whose_name_was_partly_hidden_is_the_same_model():
-    meter = module.Meter(folders=[])
-    meter.check_model({"model": "m"}, "[hidden]/small")
-    meter.check_model({"model": "m"}, "lm-studio/small")
-    with pytest.raises(HaltError):
-        meter.check_model({"model": "m"}, "lm-studio/large")
+@pytest.mark.parametrize(("key", "recorded"), [("lm-studio", "[hidden]/small"), ("qwen", "qwen/small")])
+def test_a_name_that_an_earlier_version_hid_differently_is_the_same_model(
+    server, tmp_path, monkeypatch, key, recorded
+):
+    names = [recorded, f"{key}/small", "other/small"]
+    report(server, lambda number: names[number - 1])
+    with recorded_in(tmp_path):
+        ask({"model": "m", "messages": [{"content": "?"}], "seed": 1})
+    monkeypatch.setenv("ACCORD_LLM_KEY", key)
+    with recorded_in(tmp_path):
+        ask({"model": "m", "messages": [{"content": "?"}], "seed": 2})
+        with pytest.raises(HaltError, match="other/small"):
+            ask({"model": "m", "messages": [{"content": "?"}], "seed": 3})

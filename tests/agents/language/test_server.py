@@ -182,7 +182,7 @@ def test_bad_settings_are_refused_without_secrets(
     assert caught.value.__context__ is None
 
 
-@pytest.mark.parametrize("key", ["none", "anything", "lm-studio", "not-needed"])
+@pytest.mark.parametrize("key", ["x", "EMPTY", "anything", "lm-studio", "not_needed"])
 def test_a_placeholder_for_the_key_stays_in_answers(
     site: Any, monkeypatch: pytest.MonkeyPatch, key: str
 ) -> None:
@@ -192,8 +192,19 @@ def test_a_placeholder_for_the_key_stays_in_answers(
     assert (answer["text"], answer["model"]) == (f"a {key}", f"{key}/m")
 
 
-@pytest.mark.parametrize("key", ["supersecret", "correct-horse-battery-staple"])
-def test_a_password_of_plain_words_is_hidden(site: Any, monkeypatch: pytest.MonkeyPatch, key: str) -> None:
+@pytest.mark.parametrize(
+    "key", ["4711", "hunter2", "password", "anything1", "any-thing", "correct-horse-battery"]
+)
+def test_every_other_key_is_hidden_everywhere(site: Any, monkeypatch: pytest.MonkeyPatch, key: str) -> None:
     monkeypatch.setenv("ACCORD_LLM_KEY", key)
-    site.replies = [(200, {"choices": [{"message": {"content": f"a {key}"}}]}, {})]
-    assert Server().answer(REQUEST)["text"] == "a [hidden]"
+    choice = {"message": {"content": f"a {key}", "reasoning": key}}
+    site.replies = [
+        (200, {"model": key, "system_fingerprint": key, "choices": [choice]}, {}),
+        (400, {"error": {"failed_generation": f"b {key}"}}, {}),
+        (401, {"error": {"message": f"c {key}"}}, {}),
+    ]
+    answers = [Server().answer(REQUEST) for _ in range(2)]
+    assert [answer["text"] for answer in answers] == ["a [hidden]", "b [hidden]"]
+    assert key not in json.dumps(answers)
+    with pytest.raises(ServerError, match=r"401: c \[hidden\]\)"):
+        Server().answer(REQUEST)
