@@ -11,6 +11,7 @@ from typing import Any
 
 from ...core.errors import quote_value
 from ..language.briefing import object_schema
+from ..language.reading import replace_lone_surrogates
 from .outcomes import Continuous, Integer, Issue
 from .points import is_long, issue_text, outcome_text, points_text, shown
 from .profile import Profile
@@ -148,9 +149,7 @@ class Question:
             raise ValueError(f'{fault}; "move" must be one of {json.dumps(self.moves)}')
         if not isinstance(text, str | None):
             raise ValueError('"text" must be a string')
-        text = (
-            (text or "").encode(errors="replace").decode()
-        )  # JSON permits halves of characters, but files do not
+        text = replace_lone_surrogates(text or "")
         if move == "offer":
             return self._outcome(offer), text
         if move == "accept" and offer and self._outcome(offer) != self.offer:

@@ -4,7 +4,7 @@ import json
 import re
 from typing import Any
 
-__all__ = ["as_quotation", "split_answer"]
+__all__ = ["as_quotation", "replace_lone_surrogates", "split_answer"]
 
 _THOUGHT = re.compile(
     r"\s*(?:<think(?:ing)?>|\[THINK\])?(.*?)(?:</think(?:ing)?>|\[/THINK\])(.*)", re.DOTALL
@@ -64,6 +64,15 @@ def _final_object(text: str) -> slice | None:
         elif value != chosen and any(str(key) in chosen for key in value):
             final = None  # another answer in a later sentence can be a correction or a remark
     return final
+
+
+def replace_lone_surrogates(text: str) -> str:
+    r"""Return a text with "?" in place of each half of a character. JSON permits such halves, but UTF-8 does not.
+
+    >>> replace_lone_surrogates("Bye \ud83d")
+    'Bye ?'
+    """
+    return text.encode(errors="replace").decode()
 
 
 def as_quotation(text: str) -> str:

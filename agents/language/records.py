@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, Protocol, Self
 
 from .answer_files import EDITION, PROMPT_SET, Answer, AnswerFiles
-from .reading import split_answer
+from .reading import replace_lone_surrogates, split_answer
 
 __all__ = [
     "Answer",
@@ -152,8 +152,7 @@ class Usage:
             "reasoning": reasoning,
             "outcome": outcome,
         }
-        # JSON can contain half of an emoji, a lone surrogate, which neither a frame nor a file accepts.
-        texts = {name: str(text).encode(errors="replace").decode() for name, text in row.items()}
+        texts = {name: replace_lone_surrogates(str(text)) for name, text in row.items()}
         return {**texts, "tokens": answer["tokens"]}
 
     def __enter__(self) -> Self:

@@ -25,6 +25,7 @@ from urllib.parse import SplitResult, parse_qsl, quote, urlsplit, urlunsplit
 
 from ...core.errors import InputError, quote_value
 from .progress import Progress
+from .reading import replace_lone_surrogates
 from .replies import INTERRUPTED, LATE, UNREACHED, Fault, advice, read
 from .waiting import pause
 
@@ -336,7 +337,9 @@ def _build_body(request: Mapping[str, Any]) -> bytes:
     left_out = {"server", "extra", "omit", *request.get("omit", ())}
     fields = {name: value for name, value in request.items() if name not in left_out}
     fields["messages"] = [*map(_fill_empty_answer, request.get("messages", ()))]
-    return json.dumps({**fields, **request.get("extra", {})}).encode()
+    body = json.dumps({**fields, **request.get("extra", {})}, ensure_ascii=False)
+    # The messages can repeat an invalid answer with a lone surrogate, for which servers refuse the whole request.
+    return replace_lone_surrogates(body).encode()
 
 
 def _fill_empty_answer(message: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -203,7 +203,8 @@ class Table(RecordedSession):
         """Note that a party leaves because it has given no valid answer."""
         if isinstance(error, Refused):
             self._leaving[seat] = "refused" if error.kind == "refusal" else "filtered"
-            self._texts[seat] = error.text
+            # A frame accepts no lone surrogate. Results folders have always stored it as an escape sequence.
+            self._texts[seat] = error.text.encode(errors="backslashreplace").decode()
         else:
             self._leaving[seat] = "invalid"
 

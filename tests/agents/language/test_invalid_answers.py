@@ -7,6 +7,7 @@ from accord.agents.language import kept_in, scripted_server
 from accord.agents.language.answer_files import INVALID, content_of
 from accord.agents.language.records import Usage
 from accord.agents.language.speaker import Speaker
+from accord.models import Negotiation
 
 DRAFT = '{"n": 1}'
 
@@ -67,3 +68,22 @@ def test_a_cut_answer_of_an_earlier_version_is_still_played(prompts, text):
         assert decide(prompts) == (1, [(text, "valid")])
     # A merge must not take one record for the other.
     assert content_of(f"key checksum {json.dumps(new_record)}".encode()) != content_of(new_line)
+
+
+def test_half_a_character_does_not_go_back_to_the_server():
+    with scripted_server(lambda request: DRAFT if request["messages"][2:] else "\U0001f600 \ud83d") as server:
+        move = Speaker(model="scripted").decide("", "", {}, dict, luck=0)
+    assert move == {"n": 1}
+    assert server.received[1]["messages"][2]["content"] == "\U0001f600 ?"
+
+
+def test_half_a_character_in_a_refusal_fits_into_every_frame():
+    message = {"refusal": "No \ud83d", "reasoning": "Hm \ude00"}
+    with scripted_server() as server, Usage() as usage:
+        server.answer = lambda _: (200, {"model": "m\ud83d", "choices": [{"message": message}]})
+        model = Negotiation(
+            domain="pie(steps=10)", tactic="language-model(model=m)", record=["offers"], rng=1
+        ).run()
+    assert model.recorded().frames["offers"]["text"].tolist() == ["No \\ud83d"]
+    [row] = usage.dialogue
+    assert (row["answer"], row["reasoning"], row["reported_model"]) == ("No ?", "Hm ?", "m?")
