@@ -7,8 +7,8 @@ must not start a daemon thread either: this could be a writer that the real runs
 Python announces most of these operations as audit events before it performs them, and an exception in the audit hook
 cancels the operation. The guard remembers the attempt, because the user's code may catch the exception. It protects
 against accidents, and is not a sandbox: it cannot see files that were opened earlier, threads that were started
-earlier, or compiled writers other than those of SQLite and pyarrow. Connections to servers pass, because they may only
-read.
+earlier, or compiled writers other than those of SQLite and pyarrow. It allows connections to servers, because many
+models only read from them. A model that posts its result therefore posts it again.
 
 Caches of compiled code, the null device, databases in memory and the thread of tqdm are allowed. A non-daemon thread
 may start, but ends when it opens a file for writing. Writes through `pyarrow.fs` go unnoticed. Two kinds of reading are
