@@ -19,14 +19,12 @@ UNREACHED, INTERRUPTED, LATE = -1, -2, -3
 _MALFORMED_REPLY_ERRORS = (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError)
 # A server says in `finish_reason` why an answer ended. Some reasons give the outcome of the answer, and others mean
 # that the server could not finish it. Gateways can pass on the words of a provider instead of those of OpenAI.
-_CUT_REASONS = ("length", "model_length", "max_tokens", "max_output_tokens", "model_context_window_exceeded")
-_FILTER_REASONS = (
-    *("content_filter", "content_filtered", "guardrail_intervened", "sensitive"),  # OpenAI, Bedrock, Zhipu
-    *("safety", "recitation", "blocklist", "prohibited_content", "spii"),  # Gemini
-)
-_OUTCOMES = (
-    dict.fromkeys(_CUT_REASONS, "cut") | dict.fromkeys(_FILTER_REASONS, "filtered") | {"refusal": "refusal"}
-)
+_OUTCOMES = {
+    "length|model_length|max_tokens|max_output_tokens|model_context_window_exceeded": "cut",
+    "content_filter|content_filtered|guardrail_intervened|sensitive": "filtered",  # OpenAI, Bedrock, Zhipu
+    "safety|recitation|blocklist|prohibited_content|spii": "filtered",  # Gemini
+    "refusal": "refusal",
+}
 _UNFINISHED = ("error", "abort", "network_error", "insufficient_system_resource")
 _RETRY_DELAY = re.compile(r"retryDelay\W+([\d.]+)s")  # Gemini names its pause in the body
 # Each key is a pattern for the words with which a server refuses a request. The first match gives the advice.
@@ -84,11 +82,8 @@ _MEANINGS = (
     ("200|400|422", r"max completion tokens reached before", _CUT),  # Groq
     ("200|400|422", r"failed_generation(?!\W+null)|failed to generate JSON", _REJECTED),  # Groq, Cerebras
     ("200|400|422", r"(json_validate|output_parse|tool_use)_failed|incomplete_json_output", _REJECTED),
-    (
-        "200|400|422",
-        r"model produced invalid content|JSON mode couldn't be met",
-        _REJECTED,
-    ),  # OpenAI, Cloudflare
+    ("200|400|422", r"model produced invalid content", _REJECTED),  # OpenAI
+    ("200|400|422", r"JSON mode couldn't be met", _REJECTED),  # Cloudflare
     # OpenAI. The pattern requires the field `code`, because in OpenRouter's field `error_type`, invalid_prompt means
     # a malformed message.
     ("200|40[03]", r"code\W+(invalid_prompt|content_filter)|content_policy_violation", _FILTERED),
@@ -220,7 +215,8 @@ def _read_finish_reason(choice: dict[str, Any]) -> str:
 
 def _extract_answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, Any]:
     """Return the answer in a reply, in the form of a record. `choice` is the first of the reply's choices."""
-    outcome = _OUTCOMES.get(_read_finish_reason(choice))
+    reason = _read_finish_reason(choice)
+    outcome = next((name for reasons, name in _OUTCOMES.items() if re.fullmatch(reasons, reason)), None)
     # Only an answer that was cut, filtered or refused may lack a message. Otherwise, the reply is malformed.
     message = (choice.get("message") or {}) if outcome else choice["message"]
     content = message.get("content")
