@@ -51,6 +51,12 @@ def from_networkx(
     unused = [] if weight is None else [str(key) for key in others]
     if unused:
         notes = (*notes, f"edge attributes not used: {', '.join(unused):.80}")
+    defaults = graph.graph.get(
+        "edge_default"
+    )  # networkx keeps the defaults of a file, but does not apply them
+    if isinstance(defaults, dict) and defaults.get(weight, 1) != 1 and any(value is None for value in found):
+        note = f"the file's default weight {defaults[weight]!s:.20} not used (network=PATH uses it)"
+        notes = (*notes, note)
     positions = _positions(graph)
     sources, targets = np.array(ends, dtype=np.int64).reshape(-1, 2).T
     if directed and not graph.is_directed():

@@ -197,3 +197,13 @@ def test_a_matrix_needs_directed_if_it_is_not_symmetric() -> None:
     network = Network.from_adjacency(matrix, directed=True)
     assert network.notes == ("1 self-loop dropped",)
     assert network.adjacency.toarray().tolist() == [[0, 2, 0], [0, 0, 1], [0, 0, 0]]
+
+
+def test_a_note_names_the_default_weight_that_networkx_has_not_applied() -> None:
+    graph = nx.Graph([(0, 1), (1, 2, {"weight": 4})], edge_default={"weight": 2.5})
+    network = Network.from_networkx(graph)
+    assert network.edge_list[2].tolist() == [1, 4]
+    assert "default weight 2.5" in network.notes[0]
+    assert not Network.from_networkx(graph, weight=None).notes
+    graph.edges[0, 1]["weight"] = 2
+    assert not Network.from_networkx(graph).notes
