@@ -20,7 +20,7 @@ References
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Final
 
@@ -68,7 +68,11 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     if header.format == "fullmatrix":
         return _read_matrix(file, header, data, weight, directed)
     first_line = text.count("\n", 0, data_heading.end()) + 1
-    return _read_links(file, header, data, first_line).network(weight, directed)
+    edges = _read_links(file, header, data, first_line)
+    if directed is None and _looks_directed(edges):
+        note = "read as undirected although the two directions differ (directed=true keeps them)"
+        edges = replace(edges, notes=(*edges.notes, note))
+    return edges.network(weight, directed)
 
 
 @dataclass(frozen=True)
@@ -241,6 +245,14 @@ def _read_links(file: Path, header: _Header, data: str, first_line: int) -> Edge
         notes=(f"two modes with {header.rows} and {header.columns} nodes",) if header.has_two_modes else (),
         place=lambda edge: f"line {lines[edge]}",
     )
+
+
+def _looks_directed(edges: Edges) -> bool:
+    """Return whether a list has some pair both ways, but stands for a matrix that is not symmetric."""
+    pairs = zip(edges.sources.tolist(), edges.targets.tolist(), strict=True)
+    entries = dict(zip(pairs, edges.columns["weight"], strict=True))
+    has_mutual_pair = any(source != target and (target, source) in entries for source, target in entries)
+    return has_mutual_pair and any(entries.get(pair[::-1]) != entry for pair, entry in entries.items())
 
 
 def _number_ends(

@@ -63,6 +63,21 @@ def test_directions(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
+    ("data", "is_noted"),
+    [
+        ("NODELIST1 DATA:\n1 2\n2 1 3\n", True),
+        ("EDGELIST1 DATA:\n1 2 3\n2 1 2\n2 3\n3 2\n", True),
+        ("EDGELIST1 DATA:\n1 2\n2 1\n2 3\n3 2\n", False),
+        ("EDGELIST1 DATA:\n1 1\n1 2\n2 3\n", False),
+    ],
+)
+def test_a_note_tells_of_the_lost_directions_of_a_list(tmp_path: Path, data: str, is_noted: bool) -> None:
+    network = dl(tmp_path, f"DL N=3 FORMAT={data}")
+    assert not network.directed
+    assert any("directions differ" in note for note in network.notes) == is_noted
+
+
+@pytest.mark.parametrize(
     "text",
     [
         "DL\nNR=2 NC=3\nFORMAT = FULLMATRIX\nROW LABELS:\nann\nbob\nCOLUMN LABELS:\nx\ny\nz\nDATA:\n1 0 1\n0 1 1\n",
