@@ -10,7 +10,8 @@
 
 The data are a matrix (FULLMATRIX, which is the default), a list of edges (EDGELIST1) or a list of neighbours
 (NODELIST1). EDGELIST2 and NODELIST2 are the same for two-mode networks. The names of the nodes can also be in the data
-(LABELS EMBEDDED). If a file has several matrices, the first one is read, or the one that the user names as `weight`.
+(LABELS EMBEDDED). If a file has several matrices, the user can name one as `weight`. By default, the first full matrix
+is read, but lists are joined.
 
 References
 ----------
@@ -68,7 +69,9 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     if header.format == "fullmatrix":
         return _read_matrix(file, header, data, weight, directed)
     first_line = text.count("\n", 0, data_heading.end()) + 1
-    edges = _read_links(file, header, data, first_line)
+    edges = _read_links(file, header, data, first_line, weight)
+    if weight and header.levels > 1:  # the user's name has only chosen the matrix
+        weight = "weight"
     if directed is None and _looks_directed(edges):
         note = "read as undirected although the two directions differ (directed=true keeps them)"
         edges = replace(edges, notes=(*edges.notes, note))
@@ -197,9 +200,13 @@ def _read_matrix(
     return of_matrix(file, adjacency, weight, directed, labels=(*labels["row"], *labels["col"]), notes=notes)
 
 
+def _name_matrices(header: _Header) -> list[str]:
+    return header.labels.get("level", [str(level + 1) for level in range(header.levels)])
+
+
 def _choose_matrix(file: Path, header: _Header, weight: str | None) -> tuple[int, tuple[str, ...]]:
     """Return the number of the matrix that the user chose, and a note about the others."""
-    names = header.labels.get("level", [str(level + 1) for level in range(header.levels)])
+    names = _name_matrices(header)
     if header.levels == 1:
         return 0, ()
     if weight is None or weight == "weight":  # the user has named no matrix, because "weight" is the default
@@ -209,11 +216,14 @@ def _choose_matrix(file: Path, header: _Header, weight: str | None) -> tuple[int
     return names.index(weight), ()
 
 
-def _read_links(file: Path, header: _Header, data: str, first_line: int) -> Edges:
-    """Return the edges of a list of edges or neighbours."""
+def _read_links(file: Path, header: _Header, data: str, first_line: int, name: str | None) -> Edges:
+    """Return the edges of a list of edges or neighbours. If it has several matrices, `name` chooses one."""
     links: list[tuple[str, str, str, int]] = []  # the source, the target, the weight and the line
+    separators = []  # the lines between the matrices
     for line, text in enumerate(data.split("\n"), first_line):
         entries = _split_entries(text)
+        if entries == ["!"] and header.levels > 1:
+            separators.append(line)
         if len(entries) < 2:  # an empty line, or a node without links
             continue
         source = entries[0]
@@ -235,15 +245,26 @@ def _read_links(file: Path, header: _Header, data: str, first_line: int) -> Edge
         lines_of_ends = [line for line in lines for _ in range(2)]
         nodes, names = _number_ends(file, header, "row", ends, lines_of_ends)
         source_nodes, target_nodes = nodes.reshape(-1, 2).T
+
+    notes: tuple[str, ...] = ()
+    chosen = np.arange(len(lines))
+    if header.levels > 1 and name in (None, "weight"):
+        names_of_matrices = ", ".join(_name_matrices(header))
+        notes = (f"joined {header.levels} matrices (weight=NAME chooses one): {names_of_matrices:.80}",)
+    elif header.levels > 1:
+        level, _ = _choose_matrix(file, header, name)
+        chosen = np.flatnonzero(np.searchsorted(separators, lines) == level)
+    if header.has_two_modes:
+        notes = (*notes, f"two modes with {header.rows} and {header.columns} nodes")
     return Edges(
         file=file,
         n=len(names),
-        sources=source_nodes,
-        targets=target_nodes,
+        sources=source_nodes[chosen],
+        targets=target_nodes[chosen],
         labels=tuple(names),
-        columns={"weight": list(weights)},
-        notes=(f"two modes with {header.rows} and {header.columns} nodes",) if header.has_two_modes else (),
-        place=lambda edge: f"line {lines[edge]}",
+        columns={"weight": [weights[link] for link in chosen]},
+        notes=notes,
+        place=lambda edge: f"line {lines[chosen[edge]]}",
     )
 
 

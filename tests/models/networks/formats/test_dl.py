@@ -100,6 +100,15 @@ def test_several_matrices(tmp_path: Path) -> None:
         dl(tmp_path, text, weight="love")
 
 
+def test_several_matrices_in_a_list(tmp_path: Path) -> None:
+    text = "DL N=3 NM=2 FORMAT=EDGELIST1 LABELS EMBEDDED LEVEL LABELS: advice trust DATA:\na b\n!\nb c 3\n!\n"
+    joined = dl(tmp_path, text)
+    assert edges(joined) == [("a", "b", 1), ("b", "c", 3)]
+    assert joined.notes[0].endswith("advice, trust")
+    assert edges(dl(tmp_path, text, weight="advice")) == [("a", "b", 1)]
+    assert edges(dl(tmp_path, text, weight="trust")) == [("b", "c", 3)]
+
+
 @pytest.mark.parametrize(
     ("text", "told"),
     [
