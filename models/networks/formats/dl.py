@@ -103,8 +103,10 @@ class _Header:
 
 
 def _parse_header(file: Path, text: str) -> _Header:
+    text = re.sub(r"(?i)^\s*dl[\s,]+n\s+(?=\d)", "dl n=", text)  # UCINET's own files can begin with "dl n 14"
     settings = {(key or diagonal).lower(): value.lower() for key, diagonal, value in _SETTING.findall(text)}
     data_format = settings.get("format", "fullmatrix")
+    data_format = {"el1": "edgelist1", "el2": "edgelist2"}.get(data_format, data_format)
     if data_format not in _FORMATS:
         raise InputError(
             f"{file}: accord does not read the DL format {data_format:.40}; save the data as a fullmatrix"

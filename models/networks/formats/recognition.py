@@ -41,7 +41,7 @@ _READ: Final = {
     ".gexf": rf"{_XML}gexf\b",
     ".gml": r'\s*(?:#.*\n\s*|(?:creator|version|comment)\s+(?:"[^"]*"|\S+)\s+)*graph\s*\[',
     ".net": r"(?:.*\n)*?[ \t]*\*[ \t]*vertices[ \t]+\d",
-    ".dl": r"\s*dl[\s,]+(?:n|nr|nc|nm|format|title)\s*=",
+    ".dl": r"\s*dl[\s,]+(?:(?:n|nr|nc|nm|format|title)\s*=|n\s+\d+[\s,]+format\s*=)",
     ".mtx": r"%+\s*MatrixMarket\s",
     ".npy": r"\x93NUMPY",
     ".npz": r"(?s)PK\x03\x04.{26}[\w.]{1,100}\.npy",

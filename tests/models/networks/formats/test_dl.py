@@ -29,6 +29,7 @@ NAMED = [("ann", "bob", 2.0), ("bob", "cy", 1.0)]
     "text",
     [
         "DL, N=3, FORMAT = edgelist1\nLABELS:\nann\nbob\ncy\nDATA:\n1 2 2\n2 3\n",
+        "dl n 3 format = el1\nlabels embedded\ndata:\nann bob 2\nbob cy\n",
         "dl n=3\nformat = edgelist1\nlabels:\nann, bob, cy\ndata:\n1 2 2\n2 3 1\n",
         "dl\nformat = edgelist1\nn = 3\nlabels embedded:\ndata:\nann bob 2.0\nbob cy 1.0\n",  # Gephi
         "DL n=3\nlabels:\nann,bob,cy\nlabels embedded\nformat=edgelist1\ndata:\nbob cy\nann bob 2\n",  # igraph
