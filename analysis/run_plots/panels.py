@@ -10,6 +10,7 @@ from matplotlib.ticker import MaxNLocator
 
 from ...core.side_effects import guard_repeat
 from ...experiments.user_code.model_types import has_network
+from ...models.mesa_bridge.versions import collection_times
 from ...models.networks.network import Network
 from ..labels import axis_label, heading
 from ..styles.lettering import keep_in_legend
@@ -234,7 +235,13 @@ def draw_columns(ax: Axes, model: "AgreementModel") -> None:
 
 def draw_reporters(ax: Axes, model: "mesa.Model") -> None:
     """Draw the model reporters of a Mesa model."""
-    _draw_curves(ax, None, read_reporters(model))
+    recorded = read_reporters(model)
+    times = collection_times(getattr(model, "datacollector", None))
+    # Mesa 3.3 stores no times, and a model can have its own clock, such as a date
+    has_times = all(map(_is_number, times)) and {*map(len, recorded.values())} == {len(times)}
+    _draw_curves(ax, times if has_times else None, recorded)
+    if has_times and getattr(model, "time", None) != getattr(model, "steps", None):
+        ax.set_xlabel("Time")
 
 
 def read_reporters(model: "mesa.Model") -> dict[str, Any]:
