@@ -288,6 +288,7 @@ def _find_titles(ax: Axes) -> list[Text]:
 def _measure_words(text: Text, words: str) -> float:
     """Return the length in pixels that some words have in the font of a text."""
     probe = Text(text=words, fontproperties=text.get_fontproperties(), parse_math=text.get_parse_math())
+    probe.set_usetex(text.get_usetex())
     probe.set_figure(text.figure)
     return float(probe.get_window_extent().width)
 

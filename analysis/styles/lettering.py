@@ -24,6 +24,8 @@ from .fonts import font_for
 __all__ = ["formulas_in", "keep_as_text", "keep_in_legend", "text_width"]
 
 _UNNAMED = re.compile(r"_(child|container)\d+|_nolegend_")  # the labels that matplotlib gives to marks
+# With the setting text.usetex, LaTeX drops the rest of a text after %, and fails at the others, such as β.
+_UNFIT_FOR_LATEX = re.compile(r"(?<!\\)[%&#]|[^\x00-\u017f]")
 
 
 def keep_as_text(drawn: Artist, but: Collection[str] = ()) -> None:
@@ -33,11 +35,14 @@ def keep_as_text(drawn: Artist, but: Collection[str] = ()) -> None:
     """
     for texts, artists in _walk_texts(drawn):
         has_literal_dollar = any("$" in text and text not in but for text in texts)
+        is_unfit_for_latex = any(_UNFIT_FOR_LATEX.search(text) and text not in but for text in texts)
         letters = "".join(texts)
         is_plain_ascii = letters.isascii() and letters.replace("\n", "").isprintable()
         for artist in artists:
             if has_literal_dollar:
                 artist.set_parse_math(False)
+            if has_literal_dollar or is_unfit_for_latex:
+                artist.set_usetex(False)
             if not is_plain_ascii:
                 artist.set_fontproperties(font_for(letters, artist.get_fontproperties()))
 
