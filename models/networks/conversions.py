@@ -12,7 +12,7 @@ from scipy.sparse import csr_array, issparse, triu
 
 from ...core.errors import InputError
 from .frame_axes import align_columns
-from .phrases import arcs_as_edges, reason_against
+from .phrases import arcs_as_edges, count, reason_against
 from .room import require_room
 
 if TYPE_CHECKING:
@@ -47,16 +47,8 @@ def from_networkx(
     if directed is None:
         directed = graph.is_directed()
     notes = (arcs_as_edges(len(ends)),) if graph.is_directed() and not directed else ()
-    others = dict.fromkeys(key for *_, data in graph.edges(data=True) for key in data if key != weight)
-    unused = [] if weight is None else [str(key) for key in others]
-    if unused:
-        notes = (*notes, f"edge attributes not used: {', '.join(unused):.80}")
-    defaults = graph.graph.get(
-        "edge_default"
-    )  # networkx keeps the defaults of a file, but does not apply them
-    if isinstance(defaults, dict) and defaults.get(weight, 1) != 1 and any(value is None for value in found):
-        note = f"the file's default weight {defaults[weight]!s:.20} not used (network=PATH uses it)"
-        notes = (*notes, note)
+    if weight is not None:
+        notes = (*notes, *_note_unused_attributes(graph, weight), *_note_default_weight(graph, weight, found))
     positions = _positions(graph)
     sources, targets = np.array(ends, dtype=np.int64).reshape(-1, 2).T
     if directed and not graph.is_directed():
@@ -74,6 +66,32 @@ def from_networkx(
         "directed": directed,
         "attributes": _attributes(graph, without=("label",) if positions is None else ("label", "pos")),
     }
+
+
+def _read_edge_defaults(graph: "nx.Graph[Any]") -> dict[Any, Any]:
+    """Return the defaults of edge attributes. networkx reads them from GraphML and GEXF, but does not apply them."""
+    defaults = graph.graph.get("edge_default")
+    return defaults if isinstance(defaults, dict) else {}
+
+
+def _note_unused_attributes(graph: "nx.Graph[Any]", weight: str) -> tuple[str, ...]:
+    """Return the note that names all other edge attributes than the weight, if there are any."""
+    keys = dict.fromkeys(key for *_, data in graph.edges(data=True) for key in data)
+    unused = [str(key) for key in keys | _read_edge_defaults(graph) if key != weight]
+    return (f"edge attributes not used: {', '.join(unused):.80}",) if unused else ()
+
+
+def _note_default_weight(graph: "nx.Graph[Any]", weight: str, found: list[Any]) -> tuple[str, ...]:
+    """Return a note if edges get the weight 1 although the graph has another default. `found` has None for them."""
+    try:
+        default = float(_read_edge_defaults(graph).get(weight, 1))
+    except (TypeError, ValueError):  # such a default cannot be a weight
+        return ()
+    missing = sum(value is None for value in found)
+    if default == 1 or not missing:
+        return ()
+    fix = f"for *_, edge in graph.edges(data=True): edge.setdefault({weight!r}, {default})"
+    return (f"weight 1 instead of the default {default:g} on {count(missing, 'edge')} (`{fix}` applies it)",)
 
 
 def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:

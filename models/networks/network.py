@@ -251,7 +251,8 @@ class Network:
         If all nodes have the attribute `label`, it provides the labels. Otherwise, the labels are the names of the
         nodes in the graph. The attribute `pos`, in which networkx stores coordinates, provides the positions. The
         network keeps all other attributes of the nodes. Weights come from the edge attribute named by `weight`. An edge
-        without this attribute has the weight 1. With ``weight=None``, all edges have the weight 1.
+        without this attribute has the weight 1, and a note says so if the graph's file had another default. With
+        ``weight=None``, all edges have the weight 1.
 
         `to_networkx` restores the nodes and all attributes of the graph. Of parallel edges, only the attributes of the
         first one are kept.

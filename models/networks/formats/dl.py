@@ -11,7 +11,10 @@
 The data are a matrix (FULLMATRIX, which is the default), a list of edges (EDGELIST1) or a list of neighbours
 (NODELIST1). EDGELIST2 and NODELIST2 are the same for two-mode networks. The names of the nodes can also be in the data
 (LABELS EMBEDDED). If a file has several matrices, the user can name one as `weight`. By default, the first full matrix
-is read, but lists are joined.
+is read, whereas lists are joined. A list is undirected by default, although UCINET reads each pair as an arc. Notes
+report both, and say how to get the other reading.
+
+The header can be abbreviated, as in ``dl n 3 format el1``.
 
 References
 ----------
@@ -23,35 +26,54 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import block_array, csr_array
 
 from ....core.errors import InputError
+from ....core.text_form import written
 from ... import files
 from ..network import Network, require_room
-from .edges import Edges, of_matrix
+from .edges import Edges, as_numbers, lists_both_ways, of_matrix
 
 __all__ = ["read"]
 
 _FORMATS: Final = ("fullmatrix", "edgelist1", "edgelist2", "nodelist1", "nodelist2")
+_FORMAT_OF_ABBREVIATION: Final = {
+    **dict.fromkeys(("fm", "full"), "fullmatrix"),
+    **dict.fromkeys(("el1", "el", "edgelist"), "edgelist1"),
+    **dict.fromkeys(("nl1", "nl", "nodelist"), "nodelist1"),
+    "el2": "edgelist2",
+    "nl2": "nodelist2",
+}
+_KEY_OF_SYNONYM: Final = {
+    **dict.fromkeys(("nrow", "nrows"), "nr"),
+    **dict.fromkeys(("ncol", "ncols"), "nc"),
+    **dict.fromkeys(("nmat", "nrel", "nl"), "nm"),
+}
+_SIZE_KEYS: Final = "|".join(["n", "nr", "nc", "nm", *_KEY_OF_SYNONYM])
+_FORMAT_NAMES: Final = "|".join([*_FORMATS, *_FORMAT_OF_ABBREVIATION])
 # A setting is N=5, NR=5, NC=5, NM=2, FORMAT=EDGELIST1 or DIAGONAL ABSENT. NR, NC and NM count the rows, the columns
-# and the matrices, and N stands for both NR and NC.
+# and the matrices, and N stands for both NR and NC. Settings can also follow a list of labels.
 _SETTING: Final = re.compile(
-    r"\b(?:(n|nr|nc|nm|format)\s*="  # group 1: a key before an equals sign
-    r"|(diagonal)\b)"  # group 2: the only key without an equals sign
-    r"\s*(\w+)",  # group 3: the value
+    rf"\b({_SIZE_KEYS}|format|diagonal)"  # group 1: the key
+    rf"(?:\s*=\s*|(?<=diagonal)[\s,]+|(?<=format)[\s,]+(?=(?:{_FORMAT_NAMES})\b))"
+    r"(\w+)",  # group 2: the value
     re.IGNORECASE,
 )
-# The heading of a list of labels, such as ROW LABELS: or LABELS EMBEDDED.
+# Above the labels, any setting can omit its equals sign. Among them, "n 5" could be two names.
+_SHORT_SETTING: Final = re.compile(rf"\b((?:{_SIZE_KEYS})(?=[\s,]+\d)|format)[\s,]+(\w+)", re.IGNORECASE)
+_REMARK: Final = re.compile(r'\b(?:title|comment)\s*=\s*(?:"[^"]*"|.*)', re.IGNORECASE)
+# The heading of a list of labels, such as ROW LABELS:, MATRIX LABEL: or LABELS EMBEDDED.
 _LABELS: Final = re.compile(
     r"\b(?:(row|col|level|matrix)\w*\s+)?"  # group 1: the axis, if there is one
-    r"labels\b\s*"
+    r"(?:labels\b|(?<=matrix )label(?=\s*:))\s*"
     r"(embedded)?\s*:?",  # group 2: this word, if the labels stand among the data
     re.IGNORECASE,
 )
+_MATRIX_ENDS: Final = (["!"], ["|"])  # the entries of a line between two matrices of a list
 _ENTRY: Final = re.compile(r'"([^"]*)"|([^\s,"]+)')  # group 1 is an entry in quotes, group 2 one without
 
 
@@ -69,13 +91,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     if header.format == "fullmatrix":
         return _read_matrix(file, header, data, weight, directed)
     first_line = text.count("\n", 0, data_heading.end()) + 1
-    edges = _read_links(file, header, data, first_line, weight)
-    if weight and header.levels > 1:  # the user's name has only chosen the matrix
-        weight = "weight"
-    if directed is None and _looks_directed(edges):
-        note = "read as undirected although the two directions differ (directed=true keeps them)"
-        edges = replace(edges, notes=(*edges.notes, note))
-    return edges.network(weight, directed)
+    return _read_list(file, header, _split_links(header, data, first_line), weight, directed)
 
 
 @dataclass(frozen=True)
@@ -102,11 +118,20 @@ class _Header:
         return self.format.endswith("2") or self.rows != self.columns or have_different_labels
 
 
+class _Link(NamedTuple):
+    """A link as a list has it. `matrix` is the number of its matrix, from 0."""
+
+    source: str
+    target: str
+    weight: str
+    line: int
+    matrix: int
+
+
 def _parse_header(file: Path, text: str) -> _Header:
-    text = re.sub(r"(?i)^\s*dl[\s,]+n\s+(?=\d)", "dl n=", text)  # UCINET's own files can begin with "dl n 14"
-    settings = {(key or diagonal).lower(): value.lower() for key, diagonal, value in _SETTING.findall(text)}
+    settings = _parse_settings(text)
     data_format = settings.get("format", "fullmatrix")
-    data_format = {"el1": "edgelist1", "el2": "edgelist2"}.get(data_format, data_format)
+    data_format = _FORMAT_OF_ABBREVIATION.get(data_format, data_format)
     if data_format not in _FORMATS:
         raise InputError(
             f"{file}: accord does not read the DL format {data_format:.40}; save the data as a fullmatrix"
@@ -134,10 +159,19 @@ def _parse_header(file: Path, text: str) -> _Header:
                 embedded.add(axis)
             else:
                 size = {"row": rows, "col": columns, "level": levels}[axis]
-                labels[axis] = _split_labels(file, content, size)
+                labels[axis] = _split_labels(file, _REMARK.sub("", content), size)
 
     has_diagonal = settings.get("diagonal") != "absent"
     return _Header(data_format, rows, columns, levels, has_diagonal, labels, frozenset(embedded))
+
+
+def _parse_settings(header_text: str) -> dict[str, str]:
+    """Return the settings of a header, in lower case. A setting with an equals sign overrides one without."""
+    text = header_text.lower()
+    list_starts = [heading.start() for heading in _LABELS.finditer(text) if not heading[2]]
+    above_labels = text[: min(list_starts, default=len(text))]
+    pairs = [*_SHORT_SETTING.findall(_REMARK.sub("", above_labels)), *_SETTING.findall(text)]
+    return {_KEY_OF_SYNONYM.get(key, key): value for key, value in pairs}
 
 
 def _split_labels(file: Path, text: str, size: int) -> list[str]:
@@ -202,80 +236,131 @@ def _read_matrix(
     return of_matrix(file, adjacency, weight, directed, labels=(*labels["row"], *labels["col"]), notes=notes)
 
 
-def _name_matrices(header: _Header) -> list[str]:
-    return header.labels.get("level", [str(level + 1) for level in range(header.levels)])
+def _name_matrices(header: _Header, count: int) -> list[str]:
+    """Return the labels of the matrices, or their numbers from 1 if the header has no label for each."""
+    labels = header.labels.get("level", [])
+    return labels if len(labels) == count else [str(level + 1) for level in range(count)]
 
 
 def _choose_matrix(file: Path, header: _Header, weight: str | None) -> tuple[int, tuple[str, ...]]:
     """Return the number of the matrix that the user chose, and a note about the others."""
-    names = _name_matrices(header)
+    names = _name_matrices(header, header.levels)
     if header.levels == 1:
         return 0, ()
     if weight is None or weight == "weight":  # the user has named no matrix, because "weight" is the default
         return 0, (f"read the first of {header.levels} matrices: {', '.join(names):.80}",)
-    if weight not in names:
-        raise InputError(f"{file}: there is no matrix {weight!r:.80}; use one of {', '.join(names):.200}")
-    return names.index(weight), ()
+    return _find_matrix(file, names, weight), ()
 
 
-def _read_links(file: Path, header: _Header, data: str, first_line: int, name: str | None) -> Edges:
-    """Return the edges of a list of edges or neighbours. If it has several matrices, `name` chooses one."""
-    links: list[tuple[str, str, str, int]] = []  # the source, the target, the weight and the line
-    separators = []  # the lines between the matrices
+def _find_matrix(file: Path, names: list[str], name: str) -> int:
+    if name not in names:
+        raise InputError(f"{file}: there is no matrix {name!r:.80}; use one of {', '.join(names):.200}")
+    return names.index(name)
+
+
+def _split_links(header: _Header, data: str, first_line: int) -> list[_Link]:
+    """Return the links of a list of edges or neighbours. A line with a single node has none."""
+    links = []
+    matrix = 0
     for line, text in enumerate(data.split("\n"), first_line):
         entries = _split_entries(text)
-        if entries == ["!"] and header.levels > 1:
-            separators.append(line)
-        if len(entries) < 2:  # an empty line, or a node without links
-            continue
-        source = entries[0]
-        if header.format.startswith("edge"):  # the source, the target, and perhaps a weight
+        if entries in _MATRIX_ENDS:
+            matrix += 1
+        elif header.format.startswith("node"):  # a node and all its neighbours
+            links += [_Link(entries[0], target, "1", line, matrix) for target in entries[1:]]
+        elif len(entries) >= 2:  # the source, the target, and perhaps a weight
             weight = entries[2] if len(entries) > 2 else "1"
-            links.append((source, entries[1], weight, line))
-        else:  # a node and all its neighbours
-            links += [(source, target, "1", line) for target in entries[1:]]
+            links.append(_Link(entries[0], entries[1], weight, line, matrix))
+    return links
 
-    sources, targets, weights, lines = zip(*links, strict=True) if links else ((), (), (), ())
+
+def _read_list(
+    file: Path, header: _Header, links: Sequence[_Link], weight: str | None, directed: bool | None
+) -> Network:
+    """Return the network of a list, with notes that say how to keep its matrices apart and its directions."""
+    is_chosen, notes = _choose_links(file, header, links, weight, directed)
+    edges = _build_edges(file, header, links, np.flatnonzero(is_chosen))
     if header.has_two_modes:
-        source_nodes, names = _number_ends(file, header, "row", sources, lines)
-        target_nodes, column_names = _number_ends(file, header, "col", targets, lines)
-        target_nodes = target_nodes + header.rows  # the nodes of the columns follow those of the rows
+        notes.append(f"two modes with {header.rows} and {header.columns} nodes")
+    elif directed is None and _has_directions(edges, is_weighted=weight is not None):
+        notes.append(f"directions dropped ({_write_network(file, weight, directed=True)} keeps them)")
+
+    if weight and _count_matrices(header, links) > 1:  # the user's name has only chosen the matrix
+        weight = "weight"
+    return replace(edges, notes=tuple(notes)).network(weight, directed)
+
+
+def _count_matrices(header: _Header, links: Sequence[_Link]) -> int:
+    """Return the number of matrices in a list, which can have more than its header says."""
+    return max(header.levels, links[-1].matrix + 1) if links else header.levels
+
+
+def _choose_links(
+    file: Path, header: _Header, links: Sequence[_Link], weight: str | None, directed: bool | None
+) -> tuple[NDArray[np.bool_], list[str]]:
+    """Return which links belong to the matrix that the user chose. Without a choice, all do, and a note says so."""
+    names = _name_matrices(header, _count_matrices(header, links))
+    matrices = np.array([link.matrix for link in links], dtype=np.int64)
+    all_links = np.ones(len(links), dtype=np.bool_)
+    if len(names) == 1:
+        return all_links, []
+
+    are_separated = matrices.any()
+    how_to_separate = "write a line with ! between them"
+    if weight is None or weight.lower() == "weight":  # the default
+        advice = f"{_write_network(file, names[0], directed=directed)} reads only the first"
+        joined = f"joined {len(names)} matrices: {', '.join(names):.80}"
+        return all_links, [f"{joined} ({advice if are_separated else f'to choose one, {how_to_separate}'})"]
+    if not are_separated:
+        raise InputError(f"{file}: this list does not separate its {len(names)} matrices; {how_to_separate}")
+    return matrices == _find_matrix(file, names, weight), []
+
+
+def _build_edges(file: Path, header: _Header, links: Sequence[_Link], chosen: NDArray[np.intp]) -> Edges:
+    """Return the links with the `chosen` indices. The nodes have the same numbers for every choice."""
+    lines = [link.line for link in links]
+    if header.has_two_modes:
+        sources, names = _number_ends(file, header, "row", [link.source for link in links], lines)
+        targets, column_names = _number_ends(file, header, "col", [link.target for link in links], lines)
+        targets = targets + header.rows  # the nodes of the columns follow those of the rows
         names = [*names, *column_names]
     else:
         # Number the sources and the targets together, in the order in which they stand in the file.
-        ends = [end for pair in zip(sources, targets, strict=True) for end in pair]
+        ends = [end for link in links for end in (link.source, link.target)]
         lines_of_ends = [line for line in lines for _ in range(2)]
         nodes, names = _number_ends(file, header, "row", ends, lines_of_ends)
-        source_nodes, target_nodes = nodes.reshape(-1, 2).T
-
-    notes: tuple[str, ...] = ()
-    chosen = np.arange(len(lines))
-    if header.levels > 1 and name in (None, "weight"):
-        names_of_matrices = ", ".join(_name_matrices(header))
-        notes = (f"joined {header.levels} matrices (weight=NAME chooses one): {names_of_matrices:.80}",)
-    elif header.levels > 1:
-        level, _ = _choose_matrix(file, header, name)
-        chosen = np.flatnonzero(np.searchsorted(separators, lines) == level)
-    if header.has_two_modes:
-        notes = (*notes, f"two modes with {header.rows} and {header.columns} nodes")
+        sources, targets = nodes.reshape(-1, 2).T
     return Edges(
         file=file,
         n=len(names),
-        sources=source_nodes[chosen],
-        targets=target_nodes[chosen],
+        sources=sources[chosen],
+        targets=targets[chosen],
         labels=tuple(names),
-        columns={"weight": [weights[link] for link in chosen]},
-        notes=notes,
+        columns={"weight": [links[index].weight for index in chosen]},
         place=lambda edge: f"line {lines[chosen[edge]]}",
     )
 
 
-def _looks_directed(edges: Edges) -> bool:
-    """Return whether a list has some pair both ways, but stands for a matrix that is not symmetric."""
-    pairs = zip(edges.sources.tolist(), edges.targets.tolist(), strict=True)
-    entries = dict(zip(pairs, edges.columns["weight"], strict=True))
-    has_mutual_pair = any(source != target and (target, source) in entries for source, target in entries)
-    return has_mutual_pair and any(entries.get(pair[::-1]) != entry for pair, entry in entries.items())
+def _has_directions(edges: Edges, *, is_weighted: bool) -> bool:
+    """Return whether a list stands for a matrix that is not symmetric."""
+    if (edges.sources == edges.targets).all():
+        return False
+    weights = as_numbers(edges.columns["weight"]) if is_weighted else np.ones(len(edges.sources))
+    return not lists_both_ways(edges.sources, edges.targets, weights)
+
+
+def _write_network(file: Path, weight: str | None, *, directed: bool | None) -> str:
+    """Return the setting that reads a file with these parameters, as the user types it.
+
+    >>> _write_network(Path("class.dl"), "advice", directed=True)
+    'network="file(path=class.dl, weight=advice, directed=true)"'
+    """
+    parameters = [f"path={written(file.as_posix())}"]
+    if weight != "weight":
+        parameters.append(f"weight={'none' if weight is None else written(weight)}")
+    if directed is not None:
+        parameters.append(f"directed={str(directed).lower()}")
+    return f'network="file({", ".join(parameters)})"'
 
 
 def _number_ends(

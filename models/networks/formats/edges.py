@@ -29,7 +29,7 @@ from ..phrases import MATRIX_WEIGHTS, arcs_as_edges, count
 from .columns import FRAME, Asked
 from .numbering import LazyNames
 
-__all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "of_matrix"]
+__all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "lists_both_ways", "of_matrix"]
 
 WEIGHTS: Final = ("weight", "weights", "w", "value")
 _NON_FINITE: Final = ("nan", "inf", "-inf")
@@ -135,7 +135,7 @@ class Edges:
 
         # In an undirected network, the weights of repeated edges add up.
         is_undirected_file = follows_file and not directed
-        if is_undirected_file and weights is not None and _lists_both_ways(sources, targets, weights):
+        if is_undirected_file and weights is not None and lists_both_ways(sources, targets, weights):
             notes.append(
                 "weights doubled, because each link is listed both ways (directed=true and link-delay keep them)"
             )
@@ -268,7 +268,7 @@ def _select_entries(file: Path, matrix: Any, labels: Sequence[str] | None, where
     return selected, note.replace(" rows ", " entries ", 1)
 
 
-def _lists_both_ways(
+def lists_both_ways(
     sources: NDArray[np.int64], targets: NDArray[np.int64], weights: NDArray[np.float64]
 ) -> bool:
     """Return whether each edge also occurs in the other direction, with the same weight."""

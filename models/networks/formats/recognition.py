@@ -36,12 +36,14 @@ TABLES: Final = {
 
 _SIZE: Final = 4096  # characters at the beginning of a file that are searched
 _XML: Final = r"\s*(?:<[?!](?:[^<>]|<[^<>]*>)*>\s*)*<(?:\w+:)?"
+_DL_KEYS: Final = "n|nr|nc|nm|nrows?|ncols?|nmat|format|title"
 _READ: Final = {
     ".graphml": rf"{_XML}graphml\b",
     ".gexf": rf"{_XML}gexf\b",
     ".gml": r'\s*(?:#.*\n\s*|(?:creator|version|comment)\s+(?:"[^"]*"|\S+)\s+)*graph\s*\[',
     ".net": r"(?:.*\n)*?[ \t]*\*[ \t]*vertices[ \t]+\d",
-    ".dl": r"\s*dl[\s,]+(?:(?:n|nr|nc|nm|format|title)\s*=|n\s+\d+[\s,]+format\s*=)",
+    # Without an equals sign, "dl n 14" could also be an edge, so a heading of labels or of the data must follow.
+    ".dl": rf"(?s)\s*dl[\s,]+(?:(?:{_DL_KEYS})\s*=|(?:{_DL_KEYS}|labels)[\s,].*\b(?:labels|data)\s*:)",
     ".mtx": r"%+\s*MatrixMarket\s",
     ".npy": r"\x93NUMPY",
     ".npz": r"(?s)PK\x03\x04.{26}[\w.]{1,100}\.npy",

@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 from accord.core.errors import InputError
 from accord.models.networks import network
+from accord.models.networks.files import read
 from accord.models.networks.names import with_names
 from accord.models.networks.network import Network
 from hypothesis import given, settings
@@ -199,11 +200,52 @@ def test_a_matrix_needs_directed_if_it_is_not_symmetric() -> None:
     assert network.adjacency.toarray().tolist() == [[0, 2, 0], [0, 0, 1], [0, 0, 0]]
 
 
-def test_a_note_names_the_default_weight_that_networkx_has_not_applied() -> None:
-    graph = nx.Graph([(0, 1), (1, 2, {"weight": 4})], edge_default={"weight": 2.5})
-    network = Network.from_networkx(graph)
-    assert network.edge_list[2].tolist() == [1, 4]
-    assert "default weight 2.5" in network.notes[0]
-    assert not Network.from_networkx(graph, weight=None).notes
-    graph.edges[0, 1]["weight"] = 2
-    assert not Network.from_networkx(graph).notes
+GRAPHML = """<graphml xmlns="http://graphml.graphdrawing.org/xmlns">
+<key id="w" for="edge" attr.name="NAME" attr.type="double"><default>2.5</default></key>
+<graph edgedefault="undirected"><node id="a"/><node id="b"/><node id="c"/>
+<edge source="a" target="b"/><edge source="b" target="c"><data key="w">4</data></edge>MORE</graph></graphml>"""
+GEXF = """<gexf xmlns="http://www.gexf.net/1.2draft" version="1.2"><graph defaultedgetype="undirected">
+<attributes class="edge"><attribute id="w" title="NAME" type="double"><default>2.5</default></attribute></attributes>
+<nodes><node id="a"/><node id="b"/><node id="c"/></nodes><edges><edge source="a" target="b"/>
+<edge source="b" target="c"><attvalues><attvalue for="w" value="4"/></attvalues></edge>MORE</edges></graph></gexf>"""
+
+
+@pytest.mark.parametrize(
+    ("text", "read_graph"), [(GRAPHML, nx.read_graphml), (GEXF, nx.read_gexf)], ids=["graphml", "gexf"]
+)
+@pytest.mark.parametrize("weight", ["weight", "trust"])
+@pytest.mark.parametrize(
+    ("more", "as_read", "with_default"),
+    [("", [1, 4], [2.5, 4]), ('<edge source="c" target="b"/>', [1, 5], [2.5, 6.5])],
+    ids=["simple", "parallel"],
+)
+def test_the_advice_on_a_default_weight_gives_the_weights_of_the_file(
+    tmp_path, text, read_graph, weight, more, as_read, with_default
+) -> None:
+    file = tmp_path / "ties.xml"
+    file.write_text(text.replace("NAME", weight).replace("MORE", more))
+    graph = read_graph(file)
+    network = Network.from_networkx(graph, weight=weight)
+    assert network.edge_list[2].tolist() == as_read
+    (note,) = [note for note in network.notes if note.startswith("weight 1 instead of the default 2.5 on ")]
+
+    exec(note.split("`")[1], {"graph": graph})
+    network = Network.from_networkx(graph, weight=weight)
+    assert (
+        network.edge_list[2].tolist() == read(str(file), weight=weight).edge_list[2].tolist() == with_default
+    )
+    assert "default" not in network.summary
+
+
+@pytest.mark.parametrize(
+    ("defaults", "weight", "notes"),
+    [
+        ({"weight": 2.5}, None, ()),
+        ({"weight": "1.0"}, "weight", ()),
+        ({"weight": "strong"}, "weight", ()),
+        ("undirected", "weight", ()),
+        ({"value": 2.5}, "weight", ("edge attributes not used: value",)),
+    ],
+)
+def test_other_defaults_are_no_lost_weights(defaults, weight, notes) -> None:
+    assert Network.from_networkx(nx.Graph([(0, 1)], edge_default=defaults), weight=weight).notes == notes

@@ -1,10 +1,12 @@
 """DL files as UCINET, Gephi and igraph write them."""
 
+import re
 from pathlib import Path
 from typing import Any
 
 import pytest
 from accord.core.errors import InputError
+from accord.models import Averaging
 from accord.models.networks.files import read
 from accord.models.networks.network import Network
 
@@ -22,6 +24,13 @@ def edges(network: Network) -> list[tuple[str, str, float]]:
     ]
 
 
+def follow_advice(network: Network, beginning: str) -> Network:
+    """Return the network that the advice in a note gives, typed as shown."""
+    (note,) = [note for note in network.notes if note.startswith(beginning)]
+    (typed,) = re.findall(r'network="(.*)"', note)
+    return Averaging(network=typed, rng=1).network
+
+
 NAMED = [("ann", "bob", 2.0), ("bob", "cy", 1.0)]
 
 
@@ -29,7 +38,6 @@ NAMED = [("ann", "bob", 2.0), ("bob", "cy", 1.0)]
     "text",
     [
         "DL, N=3, FORMAT = edgelist1\nLABELS:\nann\nbob\ncy\nDATA:\n1 2 2\n2 3\n",
-        "dl n 3 format = el1\nlabels embedded\ndata:\nann bob 2\nbob cy\n",
         "dl n=3\nformat = edgelist1\nlabels:\nann, bob, cy\ndata:\n1 2 2\n2 3 1\n",
         "dl\nformat = edgelist1\nn = 3\nlabels embedded:\ndata:\nann bob 2.0\nbob cy 1.0\n",  # Gephi
         "DL n=3\nlabels:\nann,bob,cy\nlabels embedded\nformat=edgelist1\ndata:\nbob cy\nann bob 2\n",  # igraph
@@ -43,6 +51,44 @@ def test_all_forms_have_the_same_network(tmp_path: Path, text: str) -> None:
     network = dl(tmp_path, text)
     assert sorted(edges(network)) == NAMED
     assert (network.directed, network.labels) == (False, ("ann", "bob", "cy"))
+
+
+@pytest.mark.parametrize("suffix", [".dl", ".txt"])
+@pytest.mark.parametrize(
+    ("header", "data"),
+    [
+        ("dl n 3 format = el1 labels embedded", "ann bob 2\nbob cy"),
+        ("DL,N,3,FORMAT,EL1,LABELS EMBEDDED", "ann bob 2\nbob cy"),
+        ("dl\nformat edgelist\nlabels embedded\nn\t3", "ann bob 2\nbob cy"),
+        ("dl labels embedded n 3 format nl1", "ann bob\nbob ann cy"),
+        ("dl n 3, format=nodelist\nlabels: ann bob cy", "1 2\n2 1 3"),
+        ("dl n 3\nlabels: ann bob cy\nformat el1", "1 2 2\n2 3"),
+        ("dl n 3\nlabels: ann bob cy", "0 2 0\n2 0 1\n0 1 0"),
+        ("Dl nr 3, nc 3, nm 1, format fm, diagonal = absent\nlabels: ann bob cy", "2 0\n2 1\n0 1"),
+        ("dl nrow=3 ncol=3 nmat=1 format=FM\nlabels: ann bob cy", "0 2 0\n2 0 1\n0 1 0"),
+        ('dl title = "wave nm 2" n 3\nlabels: ann bob cy', "0 2 0\n2 0 1\n0 1 0"),
+        (
+            'dl n 3 format = el1\nlabels:\n"ann"\n"bob"\n"cy"\ncomment = a survey\nmatrix label:\n"who helps"\n'
+            "labels embedded",
+            '"bob" "cy"\n"ann" "bob" 2',
+        ),
+    ],
+)
+def test_short_headers(tmp_path: Path, header: str, data: str, suffix: str) -> None:
+    file = tmp_path / f"a{suffix}"
+    file.write_text(f"{header}\ndata:\n{data}\n")
+    assert sorted(edges(read(str(file)))) == NAMED
+
+
+def test_names_are_no_short_settings(tmp_path: Path) -> None:
+    assert dl(tmp_path, "DL N=4 FORMAT=EL1 LABELS: nm 2 format x DATA:\n1 2").labels == (
+        "nm",
+        "2",
+        "format",
+        "x",
+    )
+    (tmp_path / "a.txt").write_text("dl n 14\nn format 3\nformat data 2\n")
+    assert read(str(tmp_path / "a.txt")).labels == ("dl", "n", "format", "data")
 
 
 def test_lists_of_neighbours_and_nodes_without_links(tmp_path: Path) -> None:
@@ -64,18 +110,31 @@ def test_directions(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("data", "is_noted"),
+    ("data", "options", "is_noted"),
     [
-        ("NODELIST1 DATA:\n1 2\n2 1 3\n", True),
-        ("EDGELIST1 DATA:\n1 2 3\n2 1 2\n2 3\n3 2\n", True),
-        ("EDGELIST1 DATA:\n1 2\n2 1\n2 3\n3 2\n", False),
-        ("EDGELIST1 DATA:\n1 1\n1 2\n2 3\n", False),
+        ("NODELIST1 DATA:\n1 2\n2 1 3\n", {}, True),
+        ("EDGELIST1 DATA:\n1 2\n2 3\n", {}, True),
+        ("EDGELIST1 DATA:\n1 2\n2 3\n", {"directed": False}, False),
+        ("EDGELIST1 DATA:\n1 2 3\n2 1 2\n", {}, True),
+        ("EDGELIST1 DATA:\n1 2 3\n2 1 2\n", {"weight": None}, False),
+        ("EDGELIST1 DATA:\n1 1\n1 2\n2 1 1.0\n", {}, False),
+        ("EDGELIST1 DATA:\n1 1\n", {}, False),
+        ("EDGELIST2 DATA:\n1 2\n2 3\n", {}, False),
     ],
 )
-def test_a_note_tells_of_the_lost_directions_of_a_list(tmp_path: Path, data: str, is_noted: bool) -> None:
-    network = dl(tmp_path, f"DL N=3 FORMAT={data}")
+def test_a_note_reports_dropped_directions(tmp_path: Path, data: str, options: Any, is_noted: bool) -> None:
+    network = dl(tmp_path, f"DL N=3 FORMAT={data}", **options)
     assert not network.directed
-    assert any("directions differ" in note for note in network.notes) == is_noted
+    assert ("directions dropped" in network.summary) == is_noted
+
+
+def test_the_advice_on_directions_gives_the_network_of_the_matrix(tmp_path: Path) -> None:
+    arcs = edges(dl(tmp_path, "DL N=3 DATA:\n0 3 0\n2 0 1\n1 0 0\n"))
+    folder = tmp_path / "wave 1, (new)"
+    folder.mkdir()
+    network = dl(folder, "DL N=3 FORMAT=EDGELIST1 DATA:\n1 2 3\n2 1 2\n2 3\n3 1\n")
+    assert sorted(edges(network)) == [("1", "2", 5), ("1", "3", 1), ("2", "3", 1)]
+    assert edges(follow_advice(network, "directions dropped")) == arcs
 
 
 @pytest.mark.parametrize(
@@ -84,6 +143,8 @@ def test_a_note_tells_of_the_lost_directions_of_a_list(tmp_path: Path, data: str
         "DL\nNR=2 NC=3\nFORMAT = FULLMATRIX\nROW LABELS:\nann\nbob\nCOLUMN LABELS:\nx\ny\nz\nDATA:\n1 0 1\n0 1 1\n",
         "DL NR=2, NC=3 FORMAT=EDGELIST2 ROW LABELS: ann bob COL LABELS: x y z DATA:\n1 1\n1 3\n2 2\n2 3\n",
         "DL NR=2 NC=3 FORMAT=NODELIST2 LABELS EMBEDDED DATA:\nann x z\nbob y z\n",
+        "dl nr 2 nc 3 format nl2 labels embedded data:\nann x z\nbob y z\n",
+        "dl nr 2, nc 3, format = el2 labels embedded data:\nann x\nann z\nbob y\nbob z\n",
     ],
 )
 def test_two_modes(tmp_path: Path, text: str) -> None:
@@ -101,13 +162,44 @@ def test_several_matrices(tmp_path: Path) -> None:
         dl(tmp_path, text, weight="love")
 
 
-def test_several_matrices_in_a_list(tmp_path: Path) -> None:
-    text = "DL N=3 NM=2 FORMAT=EDGELIST1 LABELS EMBEDDED LEVEL LABELS: advice trust DATA:\na b\n!\nb c 3\n!\n"
+@pytest.mark.parametrize(
+    ("header", "end", "names"),
+    [
+        ("NM=2 LEVEL LABELS: advice trust", "!", ("advice", "trust")),
+        ('nm 2 matrix labels: "asks, often" 1990', "|", ("asks, often", "1990")),
+        ("NM=2", "!", ("1", "2")),
+        ("", "!", ("1", "2")),
+    ],
+)
+def test_the_advice_on_joined_matrices_reads_one(tmp_path: Path, header: str, end: str, names: Any) -> None:
+    text = f"DL N=3 FORMAT=EDGELIST1 LABELS EMBEDDED {header} DATA:\na b 2\nb c\n{end}\nc a 3\nb c 4\n{end}\n"
     joined = dl(tmp_path, text)
-    assert edges(joined) == [("a", "b", 1), ("b", "c", 3)]
-    assert joined.notes[0].endswith("advice, trust")
-    assert edges(dl(tmp_path, text, weight="advice")) == [("a", "b", 1)]
-    assert edges(dl(tmp_path, text, weight="trust")) == [("b", "c", 3)]
+    assert sorted(edges(joined)) == [("a", "b", 2), ("a", "c", 3), ("b", "c", 5)]
+    assert edges(dl(tmp_path, text, weight="Weight")) == edges(joined)
+    assert sorted(edges(dl(tmp_path, text, weight=names[1]))) == [("a", "c", 3), ("b", "c", 4)]
+
+    first = follow_advice(joined, f"joined 2 matrices: {', '.join(names)} (")
+    assert (edges(first), first.directed) == ([("a", "b", 2), ("b", "c", 1)], False)
+    # Each piece of advice keeps the other choice.
+    for network in (
+        follow_advice(first, "directions"),
+        follow_advice(follow_advice(joined, "directions"), "joined"),
+    ):
+        assert (edges(network), network.directed) == (edges(first), True)
+
+
+def test_a_list_must_separate_the_matrix_that_is_chosen(tmp_path: Path) -> None:
+    text = "DL N=3 NM=2 FORMAT=EDGELIST1 DATA:\n1 2\n2 3\n"
+    assert (
+        "joined 2 matrices: 1, 2 (to choose one, write a line with ! between them)"
+        in dl(tmp_path, text).notes
+    )
+    with pytest.raises(InputError, match="does not separate its 2 matrices; write a line with ! between"):
+        dl(tmp_path, text, weight="1")
+    with pytest.raises(InputError, match="there is no matrix '3'; use one of 1, 2"):
+        dl(tmp_path, f"{text}!\n1 3\n", weight="3")
+    with pytest.raises(InputError, match="line 5: the weight is -1"):
+        dl(tmp_path, f"{text}!\n1 3 -1\n", weight="2")
 
 
 @pytest.mark.parametrize(
@@ -119,6 +211,7 @@ def test_several_matrices_in_a_list(tmp_path: Path) -> None:
             "DL N=2 FORMAT=LOWERHALF\nDATA:\n0\n1 0\n",
             "does not read the DL format lowerhalf; save the data as a full",
         ),
+        ("dl n 2 format lh\ndata:\n0\n1 0\n", "does not read the DL format lh; save the data as a full"),
         ("DL N=2\nDATA:\n0 1\n1\n", "has 2 rows with 2 numbers, but the data differ"),
         ("DL N=2\nDATA:\n0 x\n1 0\n", "has 2 rows with 2 numbers, but the data differ"),
         ("DL N=3 LABELS:\nann bob\nDATA:\n", "2 labels for 3 rows or columns"),
