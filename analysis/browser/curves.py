@@ -25,6 +25,7 @@ __all__ = [
     "named_axis",
     "rounded",
     "span",
+    "thin_out_steps",
     "thinned",
     "upright",
     "upto",
@@ -128,6 +129,15 @@ def thinned(points: int, most: int = _MAX_POINTS) -> list[int]:
     return shown
 
 
+def thin_out_steps(steps: Sequence[int], most: int) -> list[int]:
+    """Return those of some steps that a curve shows.
+
+    >>> thin_out_steps([1, 3, 5, 7, 9, 11], most=3)
+    [1, 5, 9, 11]
+    """
+    return [steps[index] for index in thinned(len(steps), most)]
+
+
 def rounded(value: Any) -> float | None:
     """Return a number rounded to six significant digits. Return None if it is infinite or NaN.
 
@@ -197,15 +207,19 @@ def curve(
     colour: str,
     *,
     first: int = 0,
+    steps: Sequence[int] | None = None,
     dashed: bool = False,
     most: int = _MAX_POINTS,
 ) -> dict[str, Any]:
     """Return the curve of a quantity with one value for each step, or for the steps that are the keys of a mapping.
 
-    The values start at step `first`. The curve has up to `most` evenly spaced points; see `thinned`. The legend and
-    tooltips show the `name`. A `dashed` line is for a theoretical prediction or a bound, and cannot be clicked.
+    The values start at step `first`. If only some `steps` have data, the curve joins these. It has up to `most` evenly
+    spaced points; see `thinned`. The legend and tooltips show the `name`. A `dashed` line is for a theoretical
+    prediction or a bound, and cannot be clicked.
     """
-    indices = values if isinstance(values, Mapping) else thinned(len(values), most)
+    if steps is None:
+        steps = range(len(values))
+    indices = values if isinstance(values, Mapping) else thin_out_steps(steps, most)
     points = [(first + index, rounded(values[index])) for index in indices]
     data: list[Any]
     if dashed:

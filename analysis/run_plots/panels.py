@@ -1,5 +1,6 @@
 """Panels for runs without a diagram of their own: the network or the space, and values over time."""
 
+from collections.abc import Sequence
 from numbers import Real
 from typing import TYPE_CHECKING, Any
 
@@ -10,7 +11,7 @@ from matplotlib.ticker import MaxNLocator
 
 from ...core.side_effects import guard_repeat
 from ...experiments.user_code.model_types import has_network
-from ...models.mesa_bridge.versions import collection_times
+from ...models.mesa_bridge.versions import agent_records, collection_times, counts_time_in_steps
 from ...models.networks.network import Network
 from ..labels import axis_label, heading
 from ..styles.lettering import keep_in_legend
@@ -233,15 +234,40 @@ def draw_columns(ax: Axes, model: "AgreementModel") -> None:
     ax.set_ylabel(axis_label("Value", shared_unit))
 
 
-def draw_reporters(ax: Axes, model: "mesa.Model") -> None:
-    """Draw the model reporters of a Mesa model."""
+def draw_reporters(ax: Axes, model: "mesa.Model", noted_times: Sequence[float] = ()) -> None:
+    """Draw the model reporters of a Mesa model, at the steps or times of their collection.
+
+    `noted_times` are these times if accord has run the model. If nobody knows them, the axis counts the collections.
+    """
     recorded = read_reporters(model)
-    times = collection_times(getattr(model, "datacollector", None))
-    # Mesa 3.3 stores no times, and a model can have its own clock, such as a date
-    has_times = all(map(_is_number, times)) and {*map(len, recorded.values())} == {len(times)}
-    _draw_curves(ax, times if has_times else None, recorded)
-    if has_times and getattr(model, "time", None) != getattr(model, "steps", None):
+    times = _find_collection_times(model, recorded, noted_times)
+    if times is None:
+        _draw_curves(ax, None, recorded)
+        ax.set_xlabel("Collection, counted from 0")
+        return
+
+    # Of several collections at one time, the last counts, as in the results of a sweep.
+    last_index_by_time = {time: index for index, time in enumerate(times)}
+    indices = [*last_index_by_time.values()]
+    _draw_curves(ax, [*last_index_by_time], {name: values[indices] for name, values in recorded.items()})
+    are_steps = counts_time_in_steps(model) and all(time % 1 == 0 for time in times)
+    if not are_steps:
         ax.set_xlabel("Time")
+
+
+def _find_collection_times(
+    model: "mesa.Model", recorded: dict[str, Any], noted_times: Sequence[float]
+) -> Sequence[float] | None:
+    """Return the time of each value of the reporters; None if it is not known."""
+    collector = getattr(model, "datacollector", None)
+    records_by_time, _ = agent_records(collector)  # Mesa 3.3 stores the steps only for agent reporters
+    for times in (collection_times(collector), noted_times, [*records_by_time]):
+        has_time_for_each = all(len(values) == len(times) for values in recorded.values())
+        if has_time_for_each and all(map(_is_number, times)):
+            # A model with a loop of its own, which never calls `step`, collects all its data at the time 0.
+            has_standing_clock = len(times) > 1 and not any(times)
+            return None if has_standing_clock else times
+    return None
 
 
 def read_reporters(model: "mesa.Model") -> dict[str, Any]:

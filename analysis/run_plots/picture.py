@@ -1,6 +1,6 @@
 """One run: a picture with the one or two panels that tell most about its model."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from logging import getLogger
@@ -22,6 +22,7 @@ from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import PAGE, Page, font_size, recolour, style
 from ..subjects.held_values import Trail
 from ..subjects.mesa_model import agents_in, space_of
+from ..subjects.model_types import has_mesa_model
 from .diagrams import main_diagrams
 from .diagrams.plots import Plot
 from .panels import (
@@ -203,7 +204,8 @@ def _build_content(model: "mesa.Model") -> _Content:
         run = getattr(model, "mesa_model", model)
         if isinstance(run, AgreementModel):
             return _Content(_choose_panels(run), plots=[])
-        return _Content(_choose_mesa_panels(run), plots=[])
+        noted_times = model.list_report_times() if has_mesa_model(model) else ()
+        return _Content(_choose_mesa_panels(run, noted_times), plots=[])
 
     assert isinstance(model, AgreementModel)  # other models have no plots
     panels: list[Paint] = [partial(_draw_diagram, plot) for plot in plots]
@@ -253,8 +255,8 @@ def _is_complete(network: Network) -> bool:
     return all(len(neighbours) == network.n - 1 for neighbours in neighbour_sets)
 
 
-def _choose_mesa_panels(model: "mesa.Model") -> list[Paint]:
-    """Return the panels for a model that was written for Mesa."""
+def _choose_mesa_panels(model: "mesa.Model", noted_times: Sequence[float]) -> list[Paint]:
+    """Return the panels for a model that was written for Mesa. `draw_reporters` explains `noted_times`."""
     collector = getattr(model, "datacollector", None)
     has_reporters = bool(getattr(collector, "model_vars", {}))
     has_agents_in_space = space_of(model) is not None and len(agents_in(model)) > 0
@@ -262,5 +264,5 @@ def _choose_mesa_panels(model: "mesa.Model") -> list[Paint]:
     if isinstance(model, Society) and not has_agents_in_space and not read_reporters(model):
         return [draw_society]
     if has_reporters or not has_agents_in_space:  # a picture needs at least one panel
-        panels.append(draw_reporters)
+        panels.append(partial(draw_reporters, noted_times=noted_times))
     return panels

@@ -19,6 +19,7 @@ __all__ = [
     "agent_records",
     "collection_times",
     "count_steps_begun",
+    "counts_time_in_steps",
     "devs",
     "remove_agent_id_counter",
     "set_steps_begun",
@@ -55,6 +56,13 @@ def count_steps_begun(model: "mesa.Model | mesa._ModelOfAgent") -> int:
     if not MODELS_HAVE_STEPS and isinstance(model, mesa.Model):
         return int(model.time)
     return int(model.steps)
+
+
+def counts_time_in_steps(model: mesa.Model) -> bool:
+    """Return whether each step of a model takes one unit of time, from 0. A model can also set its own time."""
+    if not MODELS_HAVE_TIME:
+        return True
+    return isinstance(model.time, int | float) and int(model.time) == count_steps_begun(model)
 
 
 def set_steps_begun(model: mesa.Model, steps: int) -> None:

@@ -160,8 +160,13 @@ class Collected:
     def by_step(self) -> Columns:
         """Return the model reporters with one value for each step: the latest one that was collected in it."""
         step_count = len(self._step_end_times)
-        step_of_value = [self._find_step(time) for time in self._model_report_times]
+        step_of_value = [self._find_step(time) for time in self.model_report_times]
         return {"step": np.arange(step_count), **self._build_model_columns(step_of_value, step_count)}
+
+    def list_report_steps(self, *, of_agents: bool) -> list[int]:
+        """Return the steps in which the model reporters, or those of the agents, have collected data."""
+        times = self._list_agent_report_times() if of_agents else self.model_report_times
+        return sorted({self._find_step(time) for time in times})
 
     def agents_by_step(self, steps: Collection[int]) -> "dict[str, pd.Series[Any]]":
         """Return the latest values of each agent reporter in some steps, with the index (`step`, `party`).
@@ -186,7 +191,7 @@ class Collected:
     def steps(self) -> Columns:
         """Return the columns of the frame `steps`, with one row for each moment."""
         times, moment_of_time = self._number_moments()
-        moment_of_value = [moment_of_time[time] for time in self._model_report_times]
+        moment_of_value = [moment_of_time[time] for time in self.model_report_times]
         return {
             "step": np.arange(len(times)),
             **self._build_time_column(times),
@@ -285,7 +290,7 @@ class Collected:
         return {reporter: column_of_text[text] for reporter, text in text_of_reporter.items()}
 
     @property
-    def _model_report_times(self) -> Sequence[float]:
+    def model_report_times(self) -> Sequence[float]:
         """The time of each value of the model reporters: Mesa's times if it has one for each, and else accord's."""
         mesa_times = collection_times(self._collector)
         return mesa_times if len(mesa_times) == len(self._noted_times) else self._noted_times
@@ -299,7 +304,7 @@ class Collected:
         moment_times: list[float] = []
         moment_of_time = {}
         for time in sorted(
-            {*self._step_end_times, *self._model_report_times, *self._list_agent_report_times()}
+            {*self._step_end_times, *self.model_report_times, *self._list_agent_report_times()}
         ):
             if moment_times and time - moment_times[-1] < _TIME_TOLERANCE:
                 moment_times[-1] = time

@@ -11,7 +11,7 @@ from ...styles.style import BLUE, GREY, VERMILION
 from ...subjects.model_types import has_mesa_model
 from ...subjects.opinions import traitors_of
 from ...subjects.palette import Palette, text_of
-from ..curves import Panel, chart, curve, span, thinned
+from ..curves import Panel, chart, curve, span, thin_out_steps
 from ..playback import Playback
 from ..scale import KINDS
 from . import HEIGHT, Chart, view
@@ -35,11 +35,12 @@ def agent_reporters(playback: Playback) -> Chart:
     model = playback.model
     assert has_mesa_model(model)
     most = int(np.clip(_READ // max(len(model.mesa_model.agents), 1), 10, _POINTS))
+    steps = thin_out_steps(model.list_report_steps(of_agents=True), most)
     panels = [
         _numbers(heading(name), values.astype(float), traitors_of(model))
         if values.dtype.kind in "biuf"
         else _shares(heading(name), values.fillna("none").map(text_of), playback.trail.palette)
-        for name, values in model.agent_reports(thinned(model.clock + 1, most)).items()
+        for name, values in model.agent_reports(steps).items()
     ]
     return chart(panels, model.clock, HEIGHT)
 

@@ -18,7 +18,7 @@ from ....models.records import Column
 from ...runs.delay_bounds import find_stability
 from ...styles.style import BLUE, GREY
 from ...subjects.bargaining import proposer_share
-from ...subjects.model_types import has_coalition_theory, has_protocol_theory, has_spectrum
+from ...subjects.model_types import has_coalition_theory, has_mesa_model, has_protocol_theory, has_spectrum
 from ...subjects.opinions import Decay, decay
 from ...theory.message_cost import delays
 from ..curves import Panel, chart, curve, mark, meaning, rounded, span, upto
@@ -67,7 +67,8 @@ def disagreement(playback: Playback) -> Chart:
         has_integers = column.dtype.lower().startswith("int")
         y_axis = span(measured.tolist(), whole=has_integers)
 
-    series = [curve("Measured", measured.tolist(), BLUE)]
+    steps = model.list_report_steps() if has_mesa_model(model) else None
+    series = [curve("Measured", measured.tolist(), BLUE, steps=steps)]
     if theory is not None:
         name = f"{'Bound' if theory.is_bound else 'Rate'} {theory.initial:.3g} · {theory.rate:.4g}^k"
         predicted = theory.at(np.arange(last_step + 1))

@@ -7,6 +7,7 @@ import numpy as np
 from ....models.agreement import AgreementModel
 from ...labels import axis_label, heading
 from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE
+from ...subjects.model_types import has_mesa_model
 from ..curves import Panel, chart, curve, meaning, span
 from ..playback import Playback
 from . import HEIGHT, Chart, view
@@ -39,13 +40,14 @@ def records(playback: Playback) -> Chart:
     """Quantities that the model records in each step, except the disagreement. Click a point to go to its step."""
     model = playback.model
     recorded = model.step_columns()
+    steps = model.list_report_steps() if has_mesa_model(model) else None
     panels = []
     for columns in _group_columns(model).values():
         curves = []
         all_values: list[float] = []
         for column, colour in zip(columns, cycle(_COLOURS)):
             values = recorded[column].astype(float).tolist()
-            curves.append(curve(heading(column), values, colour, most=_MAX_POINTS))
+            curves.append(curve(heading(column), values, colour, steps=steps, most=_MAX_POINTS))
             all_values += values
         are_integers = all(np.issubdtype(recorded[column].dtype, np.integer) for column in columns)
         y_axis = span(all_values, whole=are_integers)

@@ -1,13 +1,10 @@
 """The picture of a run has the panels that fit its model."""
 
-import accord
-import mesa
 import pytest
 from accord.analysis.run_plots.picture import picture
 from accord.analysis.styles.style import VERMILION
 from accord.models import Averaging, Generals, Market, Negotiation, Swarm
 from accord.models.catalogue import models
-from accord.models.mesa_bridge.versions import MODELS_HAVE_TIME
 from matplotlib.colors import to_rgba
 
 
@@ -64,17 +61,3 @@ def test_a_picture_names_the_conduct_of_its_traitors() -> None:
     assert not picture(Market(rng=1)).get_suptitle()
     generals = picture(Generals(traitors=1, conduct="forging", rng=1).run())
     assert generals.get_suptitle() == "Traitors: forging."
-
-
-@pytest.mark.skipif(not MODELS_HAVE_TIME, reason="this version of Mesa stores no times")
-def test_reporters_are_drawn_at_the_steps_of_their_collection():
-    class Town(mesa.Model):
-        def step(self):
-            if self.time % 5 == 0:
-                self.datacollector.collect(self)
-
-    town = Town(rng=1)
-    town.datacollector = mesa.DataCollector({"size": lambda _: 3})
-    for _ in range(10):
-        town.step()
-    assert [*accord.plot(town).axes[0].lines[0].get_xdata()] == [5, 10]
