@@ -28,6 +28,7 @@ from ...core.errors import InputError, quote_value
 from .lettering import keep_as_text
 from .margins import EDGE, make_room, measure_with_texts
 from .style import font_size
+from .usetex import join_markup
 
 __all__ = [
     "NARROWEST",
@@ -47,10 +48,12 @@ NARROWEST = 1.2
 
 _COMFORTABLE_WIDTH = 1.6  # width in inches that panels get if they can move to the next row
 _MARGIN = 0.6  # inches that the label and the numbers of a vertical axis need
+_AFTER_BLANK = re.compile("(?<= )")  # each word keeps the blank after it
 # the points at which a long word can be broken
 _BREAKS = re.compile(
     r"(?<=\w)(?=\()"  # before a bracket
     r"|(?<=[a-z]{2}[-_/])(?=[a-z]{2})"  # after "-", "_" or "/" with two letters on each side
+    r"|(?<=[a-z]{2}\\_)(?=[a-z]{2})"  # the same, if "_" is escaped for LaTeX
 )
 
 # In this file, `text` is a `Text` of matplotlib, `words` is the string in it, and `room` is a length in pixels.
@@ -293,6 +296,12 @@ def _measure_words(text: Text, words: str) -> float:
     return float(probe.get_window_extent().width)
 
 
+def _split_words(text: Text, words: str, breaks: re.Pattern[str]) -> list[str]:
+    """Split words at some breaks, except within the markup of LaTeX."""
+    pieces = breaks.split(words)
+    return join_markup(pieces) if text.get_usetex() else pieces
+
+
 def _wrap_words(text: Text, words: str, room: float) -> str:
     """Break words into lines of at most `room` pixels. A longer word is broken before a bracket or after a hyphen."""
     if not words or _measure_words(text, words) <= room:
@@ -300,8 +309,9 @@ def _wrap_words(text: Text, words: str, room: float) -> str:
     lines = []
     for paragraph in words.split("\n"):
         lines.append("")
-        for word in re.split("(?<= )", paragraph):  # each word keeps the blank after it
-            pieces = [word] if _measure_words(text, word.rstrip()) <= room else _BREAKS.split(word)
+        for word in _split_words(text, paragraph, _AFTER_BLANK):
+            fits = _measure_words(text, word.rstrip()) <= room
+            pieces = [word] if fits else _split_words(text, word, _BREAKS)
             for piece in pieces:
                 if lines[-1] and _measure_words(text, (lines[-1] + piece).rstrip()) > room:
                     lines.append("")
@@ -370,7 +380,7 @@ def _separate_ticks(ax: Axes) -> None:
         return
 
     # matplotlib writes negative numbers with the minus sign U+2212
-    are_numbers = all(re.fullmatch(r"[-\u2212+.,e\d %]+", label.get_text()) for label in labels)
+    are_numbers = all(re.fullmatch(r"[-\u2212+.,e\d \\%]+", label.get_text()) for label in labels)
     if isinstance(locator, MaxNLocator):  # matplotlib chooses the ticks, so ask it for fewer and fewer
         for bins in range(len(labels) - 2, 0, -1):
             locator.set_params(nbins=bins)

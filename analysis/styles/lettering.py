@@ -2,7 +2,8 @@
 
 Names of columns, parties and levels are arbitrary text. matplotlib reads everything between two dollar signs as a
 formula, and its font lacks many scripts. Every function that finishes a drawing therefore calls `keep_as_text`, before
-anything measures the texts. accord's own labels have no formulas; they use letters such as β.
+anything measures the texts. accord's own labels have no formulas; they use letters such as β. With the
+setting `text.usetex`, `keep_as_text` escapes the texts for LaTeX instead.
 """
 
 import re
@@ -17,34 +18,60 @@ from matplotlib.container import Container
 from matplotlib.font_manager import FontProperties
 from matplotlib.text import Text
 from matplotlib.textpath import TextPath
-from matplotlib.ticker import FixedFormatter, FuncFormatter
+from matplotlib.ticker import FixedFormatter, Formatter, FuncFormatter, PercentFormatter
 
 from .fonts import font_for
+from .usetex import escape_for_usetex, lacks_latex_letters
 
 __all__ = ["formulas_in", "keep_as_text", "keep_in_legend", "text_width"]
 
 _UNNAMED = re.compile(r"_(child|container)\d+|_nolegend_")  # the labels that matplotlib gives to marks
-# With the setting text.usetex, LaTeX drops the rest of a text after %, and fails at the others, such as β.
-_UNFIT_FOR_LATEX = re.compile(r"(?<!\\)[%&#]|[^\x00-\u017f]")
+_MARKUP = re.compile(r"[$\\]")
 
 
 def keep_as_text(drawn: Artist, but: Collection[str] = ()) -> None:
     """Show all texts of a drawing letter by letter, in fonts that have these letters.
 
-    The texts in `but` stay formulas. `formulas_in` finds those that the user has put into a figure.
+    The texts in `but` stay formulas. `formulas_in` finds those that the user has put into a figure. With `text.usetex`,
+    other texts also keep their markup, and a text with a letter that LaTeX lacks is drawn without LaTeX.
     """
-    for texts, artists in _walk_texts(drawn):
-        has_literal_dollar = any("$" in text and text not in but for text in texts)
-        is_unfit_for_latex = any(_UNFIT_FOR_LATEX.search(text) and text not in but for text in texts)
+    for owner, texts, artists in _walk_texts(drawn):
+        names = [text for text in texts if text not in but or not _MARKUP.search(text)]
+        uses_latex = any(artist.get_usetex() for artist in artists)
+        if uses_latex and not any(map(lacks_latex_letters, names)):
+            _escape_texts(owner, but)
+            continue
+
+        has_literal_dollar = any("$" in name for name in names)
         letters = "".join(texts)
         is_plain_ascii = letters.isascii() and letters.replace("\n", "").isprintable()
         for artist in artists:
+            artist.set_usetex(False)
             if has_literal_dollar:
                 artist.set_parse_math(False)
-            if has_literal_dollar or is_unfit_for_latex:
-                artist.set_usetex(False)
             if not is_plain_ascii:
                 artist.set_fontproperties(font_for(letters, artist.get_fontproperties()))
+
+
+def _escape_texts(owner: Text | Axis, formulas: Collection[str]) -> None:
+    """Escape a text for LaTeX, or the names on an axis, which matplotlib formats anew for each drawing."""
+    if isinstance(owner, Text):
+        text = owner.get_text()
+        owner.set_text(escape_for_usetex(text, is_markup=text in formulas))
+    else:
+        owner.set_major_formatter(_EscapingFormatter(owner.get_major_formatter(), formulas))
+
+
+class _EscapingFormatter(Formatter):
+    """The names that another formatter gives to ticks, escaped for LaTeX."""
+
+    def __init__(self, formatter: Formatter, formulas: Collection[str]) -> None:
+        self._formatter = formatter
+        self._formulas = formulas
+
+    def __call__(self, x: float, pos: int | None = None) -> str:
+        name = str(self._formatter(x, pos))
+        return escape_for_usetex(name, is_markup=name in self._formulas)
 
 
 def keep_in_legend(ax: Axes) -> None:
@@ -57,11 +84,13 @@ def keep_in_legend(ax: Axes) -> None:
 
 
 def formulas_in(drawn: Artist) -> set[str]:
-    """Return the texts of a drawing that matplotlib may read as formulas."""
+    """Return the texts of a drawing that matplotlib may read as formulas, or passes to LaTeX."""
     formulas: set[str] = set()
-    for texts, artists in _walk_texts(drawn):
-        for text in texts:
-            if "$" in text and artists[0].get_parse_math():  # the first artist stands for its group
+    for _, texts, artists in _walk_texts(drawn):
+        for text, artist in zip(
+            texts, artists, strict=False
+        ):  # the artists of a group have the same settings
+            if artist.get_usetex() or ("$" in text and artist.get_parse_math()):
                 formulas.add(text)
     return formulas
 
@@ -73,21 +102,22 @@ def text_width(text: str, size: float) -> float:
         return float(outline.get_extents().width)
 
 
-def _walk_texts(artist: Artist) -> Iterator[tuple[list[str], list[Text]]]:
-    """Yield groups of texts, each with the artists that show them.
+def _walk_texts(artist: Artist) -> Iterator[tuple[Text | Axis, list[str], list[Text]]]:
+    """Yield groups of texts, each with the artist that owns them and the artists that show them.
 
     Most groups have one text and one artist. The names on an axis form one group, because a name can move from one tick
-    to another. The ticks of an axis with numbers are left out, because matplotlib writes powers of ten as formulas.
+    to another. The ticks of an axis with plain numbers are left out, because matplotlib writes powers of ten as
+    formulas.
     """
     if isinstance(artist, Text):
-        yield [artist.get_text()], [artist]
+        yield artist, [artist.get_text()], [artist]
     elif isinstance(artist, Axis):
         yield from _walk_texts(artist.label)
         formatter = artist.get_major_formatter()
-        if isinstance(formatter, FixedFormatter | FuncFormatter | StrCategoryFormatter):
+        if isinstance(formatter, FixedFormatter | FuncFormatter | PercentFormatter | StrCategoryFormatter):
             labels = [label for tick in artist.get_major_ticks() for label in (tick.label1, tick.label2)]
             names = formatter.format_ticks(list(artist.get_majorticklocs()))
-            yield list(map(str, names)), labels
+            yield artist, list(map(str, names)), labels
     else:
         for child in artist.get_children():
             yield from _walk_texts(child)

@@ -245,6 +245,7 @@ def persons_figure(persons: pd.DataFrame) -> Figure:
             # The error is NaN if no answer has an earlier one in the first wave.
             ax.set(xlabel=axis_label, title=title if np.isnan(error) else f"{title}: error {error:.3g}")
         axes[0].set_ylabel("Observed opinion")
+        keep_as_text(page)
     return page
 
 

@@ -6,6 +6,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
+from ...styles.lettering import keep_as_text
 from ...styles.pages import SMALL
 from ...styles.style import BLACK, GREY, PAGE, colour_of, font_size, ink, style
 
@@ -58,4 +59,5 @@ def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]], notes: Sequenc
         if notes:
             figure.supxlabel(" ".join(notes), fontsize=font_size(SMALL))
         figure.legend([bars[name] for name in names], names, loc="outside upper center", ncols=3)
+        keep_as_text(figure)
     return figure

@@ -52,9 +52,3 @@ def test_a_name_with_an_underscore_is_in_the_legend(ax):
     ax.errorbar([0], [0], [1], label="_old")
     keep_in_legend(ax)
     assert [each.get_text().strip("\u200b") for each in ax.legend().get_texts()] == ["_old"]
-
-
-def test_latex_gets_only_the_texts_that_it_can_set(ax):
-    texts = [ax.text(0, 0, text, usetex=True) for text in ("5% tax", "R&D", "β", PRICE, r"5\% tax", "Price")]
-    keep_as_text(ax)
-    assert [text.get_usetex() for text in texts] == [False] * 4 + [True] * 2
