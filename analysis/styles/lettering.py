@@ -35,8 +35,9 @@ def keep_as_text(drawn: Artist, but: Collection[str] = ()) -> None:
     The texts in `but` stay formulas. `formulas_in` finds those that the user has put into a figure. With `text.usetex`,
     other texts also keep their markup, and a text with a letter that LaTeX lacks is drawn without LaTeX.
     """
+    marked_up = {text for text in but if _MARKUP.search(text)}
     for owner, texts, artists in _walk_texts(drawn):
-        names = [text for text in texts if text not in but or not _MARKUP.search(text)]
+        names = [text for text in texts if text not in marked_up]
         uses_latex = any(artist.get_usetex() for artist in artists)
         if uses_latex and not any(map(lacks_latex_letters, names)):
             _escape_texts(owner, but)
