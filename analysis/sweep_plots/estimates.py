@@ -43,6 +43,7 @@ from ..statistics.result_titles import find_result_title
 from ..statistics.step_values import read_values_at_steps
 from ..statistics.summary import summarise
 from ..statistics.tallies import count_gaps
+from .collection_steps import drop_uncollected_steps, mark_skipped_steps
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
@@ -208,9 +209,11 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
 
     last_steps = runs["run"].map(steps.groupby("run")[STEP].max())
     curve_ends = _find_curve_ends(runs, groups, last_steps)
-    is_shown = (curve_steps[np.newaxis] <= curve_ends[:, np.newaxis]).ravel()
-    levels = levels[is_shown].reset_index(drop=True)
-    numbers = numbers[is_shown].reset_index(drop=True)
+    is_shown = curve_steps[np.newaxis] <= curve_ends[:, np.newaxis]
+    if column is None or column.meaning == name:  # a reporter need not collect data in each step
+        is_shown &= ~mark_skipped_steps(steps, groups.set_axis(runs["run"]), curve_steps)
+    levels = levels[is_shown.ravel()].reset_index(drop=True)
+    numbers = numbers[is_shown.ravel()].reset_index(drop=True)
 
     sentences = [describe_endings(table)]
     if (last_steps[is_cut(runs)] < all_steps[-1]).any():
@@ -242,7 +245,7 @@ def _read_steps(result: Result, name: str) -> pd.DataFrame:
         return average_reporters(result)
     if name not in result.columns.get("steps", ()) and name in find_honest_reporters(result):
         return average_honest_reporters(result)
-    return result.steps_with([name])
+    return drop_uncollected_steps(result, result.steps_with([name]), name)
 
 
 def _find_step_declaration(result: Result, name: str) -> Column | None:
