@@ -12,6 +12,7 @@ or when it reaches the limit of steps or events.
 **Names.** Replicated log with PBFT, Raft or HotStuff; replicated database.
 """
 
+from itertools import chain
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import numpy as np
@@ -206,8 +207,8 @@ class Servers(StoreModel[ServersScenario]):
             ledgers={node: self.ledger(node) for node in self.truthful_servers},
             faulty=self.traitors.tolist(),
             name_client=self._name_client,
-            logged=None if logs is None else {command for log in logs for command in log},
-            ahead=self._list_logs_ahead(logs),
+            logged=None if logs is None else set(chain.from_iterable(logs)),
+            early_copies=self._list_early_copies(logs or []),
         )
         return judge(account)
 
@@ -228,13 +229,14 @@ class Servers(StoreModel[ServersScenario]):
             logs.append(log)
         return logs
 
-    def _list_logs_ahead(self, logs: list[list[Command | None]] | None) -> list[list[Command | None]]:
-        """Return the logs or ledgers that can show the last commits of a server that is not judged."""
+    def _list_early_copies(self, logs: list[list[Command | None]]) -> list[list[Command | None]]:
+        """Return the truthful logs or ledgers that can show the last commits of a server that is not judged."""
         if len(self.truthful_servers) == self.network.n:
             return []
-        if self.scenario.conduct.faults is Faults.CRASH:  # a crashed server keeps its ledger
-            return [list(self.ledger(node)) for node in range(self.network.n)]
-        return logs or []
+        # such traitors have neither lied nor lost data
+        if self.scenario.conduct.faults is Faults.CRASH or self._is_before_first_fault:
+            return [self.ledger(node) for node in range(self.network.n)]
+        return logs
 
     def _name_client(self, node: int) -> str:
         """Return the name of a client. An invented command can name any node."""

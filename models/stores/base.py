@@ -174,10 +174,16 @@ class StoreModel(MessageModel[_Scenario_co]):
     def truthful_servers(self) -> Sequence[int]:
         """The servers whose entries are judged.
 
-        These are the honest servers, or all servers if safety also applies to faulty ones, or if these act honestly.
+        These are the honest servers, or all servers if the traitors act honestly or safety also applies to them.
         """
         are_all_judged = is_safety_required_of_traitors(self.scenario) or not self.scenario.conduct.lies
         return range(self.network.n) if are_all_judged else self.honest_servers
+
+    @property
+    def _is_before_first_fault(self) -> bool:
+        """Whether it is too early for any fault of a traitor."""
+        delay = min(single.fault_delay for single in self.scenario.conduct.singles)
+        return self.clock < delay * self.scenario.pace
 
     @property
     def returned(self) -> dict[Command, Response]:
@@ -281,13 +287,11 @@ class StoreModel(MessageModel[_Scenario_co]):
     def cautions_of_run(self) -> tuple[str, ...]:
         """Add a caution if the clients had all their answers before the first fault of the traitors."""
         cautions = super().cautions_of_run()
-        conduct = self.scenario.conduct
-        first_fault = min(single.fault_delay for single in conduct.singles) * self.scenario.pace
-        if not (self._traitors and self.is_done() and self.clock < first_fault):
+        if not (self._traitors and self.is_done() and self._is_before_first_fault):
             return cautions
         late_fault = (
-            f"some runs had answered all commands before conduct={conduct} began, so they do not test it; "
-            "use an earlier time, or more commands"
+            f"some runs had answered all commands before conduct={self.scenario.conduct} began, so they do not test "
+            "it; use an earlier time, or more commands"
         )
         return (*cautions, late_fault)
 

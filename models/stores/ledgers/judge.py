@@ -1,11 +1,13 @@
 """Properties of a replicated ledger, and a judge that checks them.
 
 The judge needs the servers' entries and the clients' results. If servers can lie, only the ledgers of honest servers
-are judged.
+are judged. A run ends with its last answer, which the other servers may give before the honest ones have committed its
+command. Durability therefore also counts truthful copies of the command.
 """
 
 from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import chain
 from math import ceil
 
 from ....agents.stores.command import Command
@@ -84,8 +86,8 @@ class Account:
         A function that returns the name of the client at a node.
     logged
         The commands that are now in the log of a judged server; None if the logs are unknown.
-    ahead
-        Truthful logs or ledgers that can have the last answered commands before `ledgers` does.
+    early_copies
+        Truthful logs or ledgers that can have the last answered commands before the judged ledgers do.
     """
 
     answers: stores.Account
@@ -97,7 +99,7 @@ class Account:
     faulty: Container[int] = ()
     name_client: Callable[[int], str] = "node {}".format
     logged: Collection[Command | None] | None = None
-    ahead: Collection[Sequence[Command | None]] = ()
+    early_copies: Collection[Sequence[Command | None]] = ()
 
     @property
     def idle(self) -> bool:
@@ -201,7 +203,7 @@ def _judge_durability(account: Account) -> Judgement:
         committed = {command for node in account.ledgers for _, _, command in account.entered[node]}
         entries = committed.intersection(account.logged)
     # a run can end before the judged servers learn of the last commits
-    entries.update(_find_undisputed_entries(account.ahead))
+    entries.update(_find_undisputed_entries(account))
     lost = [command for command in answered if command not in entries]
     if not lost:
         return Judgement(Status.HELD, vacuous=not answered)
@@ -216,10 +218,28 @@ def _judge_durability(account: Account) -> Judgement:
     )
 
 
-def _find_undisputed_entries(logs: Collection[Sequence[Command | None]]) -> Iterator[Command | None]:
-    """Yield the entries before the first place at which two logs differ. One of these logs must lose the rest."""
-    for place in range(max(map(len, logs), default=0)):
-        entries = {log[place] for log in logs if place < len(log)}
-        if len(entries) > 1:
+def _find_undisputed_entries(account: Account) -> Iterator[Command | None]:
+    """Yield the entries of the early copies, as far as nothing contradicts them.
+
+    Only copies that fit all judged ledgers can supply an entry. If two of them differ at some place, one must lose all
+    entries from there on, so none of these count. An outdated copy, such as the log of a deposed leader, disputes only
+    the places that it fills.
+    """
+    copies = account.early_copies
+    fitting = [copy for copy in copies if _fits_all_ledgers(copy, account)]
+    for place in range(max(map(len, fitting), default=0)):
+        if len(_collect_entries_at(place, fitting)) > 1:
             return
-        yield from entries
+        entries = _collect_entries_at(place, copies)
+        if len(entries) == 1:
+            yield from entries
+
+
+def _collect_entries_at(place: int, copies: Collection[Sequence[Command | None]]) -> set[Command | None]:
+    return {copy[place] for copy in copies if place < len(copy)}
+
+
+def _fits_all_ledgers(copy: Sequence[Command | None], account: Account) -> bool:
+    """Return whether a copy has the same entries as the judged ledgers, as far as both reach."""
+    pairs = chain.from_iterable(zip(copy, ledger, strict=False) for ledger in account.ledgers.values())
+    return all(copied == committed for copied, committed in pairs)

@@ -42,12 +42,19 @@ def test_the_last_answers_of_a_lying_leader_are_durable_if_its_followers_have_lo
     assert model.verdict.violated == ()
 
 
+def test_the_log_of_a_deposed_leader_does_not_dispute_the_later_answers_of_a_liar():
+    settings = {"channel": "leader-partition(at=25, until=500)", "commands": 3, "max_steps": 250, "rng": 9}
+    model = Servers(traitors=1, conduct="replaying", **settings).run()
+    committed = {command for node in model.honest_servers for command in model.ledger(node)}
+    assert set(model.returned) - committed
+    assert model.verdict.violated == ()
+
+
 @pytest.mark.parametrize("seed", [3, 6, 18])
 def test_a_logged_command_is_lost_if_another_honest_server_has_another_one_in_its_place(seed):
     settings = {"network": "complete(n=3)", "channel": "exponential(mean=1)", "commands": 1}
-    assert (
-        Servers(traitors=1, conduct="colluding", rng=seed, **settings).run().verdict.durability == "violated"
-    )
+    model = Servers(traitors=1, conduct="colluding", rng=seed, **settings).run()
+    assert model.verdict.durability == "violated"
 
 
 def test_an_invented_answer_to_a_command_in_no_honest_log_violates_durability():
@@ -61,6 +68,14 @@ def test_answers_are_durable_in_the_ledgers_of_traitors_that_neither_lie_nor_los
     models = [Servers(protocol=protocol, conduct=conduct, rng=seed, **settings).run() for seed in range(20)]
     assert any(set(model.returned) - set(model.ledger(*model.honest_servers)) for model in models)
     assert not any(model.verdict.violated for model in models)
+
+
+@pytest.mark.parametrize("conduct", ["stale(at=500)", "crash(at=500, recover=5, loses=disk)"])
+def test_answers_are_durable_in_the_ledgers_of_traitors_whose_fault_has_not_begun(conduct):
+    settings = {"network": "complete(n=4)", "traitors": 3, "channel": "exponential(mean=1)", "commands": 3}
+    model = Servers(protocol="hotstuff", conduct=conduct, rng=3, **settings).run()
+    assert set(model.returned) - set(model.ledger(*model.honest_servers))
+    assert model.verdict.violated == ()
 
 
 def test_a_command_is_lost_if_only_a_crashed_server_has_it_and_the_others_have_another():

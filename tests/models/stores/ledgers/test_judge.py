@@ -95,3 +95,25 @@ def test_where_nothing_was_entered_nothing_was_tested() -> None:
     told = verdict([], [], answers=Answers({}, (2, 3), False, ""), history=[])
     assert [name for name, each in told.items() if each.vacuous] == [each.name for each in PROPERTIES[:-1]]
     assert not verdict(ENTERED, [], ledgers={1: []})["validity"].vacuous  # a liar's entries are some
+
+
+OTHER = Command(2, 1, key=0, value=9)
+
+
+@pytest.mark.parametrize(
+    ("early_copies", "durability"),
+    [
+        ([], "violated"),
+        ([[None, WRITE], [None, WRITE, None, READ]], "held"),
+        ([[None, WRITE, READ], [None, WRITE, OTHER]], "violated"),  # another command has its place
+        ([[None, WRITE, None, READ], [None, WRITE, OTHER]], "violated"),  # one copy must lose its rest
+        ([[None, OTHER, READ]], "violated"),  # the copy contradicts a ledger
+        ([[None, WRITE, READ], [None, OTHER]], "held"),  # an outdated copy does not reach its place
+        ([[None, WRITE, READ], [None, OTHER, None]], "violated"),
+    ],
+)
+def test_an_early_copy_makes_an_answer_durable_unless_it_is_disputed(
+    early_copies: list[list[Command | None]], durability: str
+) -> None:
+    entered: list[tuple[float, int, Command | None]] = [(1.0, 0, None), (1.5, 1, WRITE)]
+    assert verdict(entered, entered[:1], early_copies=early_copies).durability == durability
