@@ -3,7 +3,8 @@
 **Lie.** None. There are no traitors at the start. Each party that becomes leader turns into a traitor, until the number
 of traitors reaches the model's parameter `traitors`. A traitor crashes `at` rounds after its term or view begins. With
 ``at=0``, it crashes in the same step in which it becomes leader. If `recover` is set, it restarts `recover` rounds
-later, and crashes again if it leads another term or view. `loses` has the same meaning as in the conduct `crash`.
+later, and crashes again if it wins another election or leads another view. `loses` has the same meaning as in the
+conduct `crash`.
 **Effect.** Each crash causes an election or a view change, and interrupts the commands in progress. With ``at=0`` the
 leader crashes before any party hears from it. Only the protocols of ledgers have such leaders. With other protocols,
 use the conduct `crash`. The times of the crashes are unknown in advance, so the proven bounds assume that all traitors
@@ -23,7 +24,7 @@ from typing import Any
 from pydantic import Field
 
 from ..messages.faulty_machine import Puppet, Role
-from ..messages.machine import Effect, Lead, Step
+from ..messages.machine import Effect, Elected, Lead, Step
 from ..messages.outage import Falling, Life, Outage
 from . import Conduct
 
@@ -62,10 +63,10 @@ class _Hunted(Falling):
         self.at = conduct.at
 
     def rewrite(self, memory: Life, effects: Sequence[Effect]) -> Step:
-        # after a loss of data, a party can announce a reign that has long ended
-        reigns = {effect.reign for effect in effects if isinstance(effect, Lead)}.difference(memory.reigns)
+        reigns = [effect.reign for effect in effects if isinstance(effect, Lead) and _is_new(effect, memory)]
         if not reigns:
             return super().rewrite(memory, effects)
+
         memory = memory._replace(reigns=(*memory.reigns, *reigns))
         life, later = (memory, (self.plan_fault("crash", self.at),)) if self.at else self.struck(memory)
         life, left = super().rewrite(life, effects)
@@ -73,3 +74,8 @@ class _Hunted(Falling):
 
     def rang(self, memory: Life, name: Any) -> Step:
         return self.struck(memory)
+
+
+def _is_new(lead: Lead, life: Life) -> bool:
+    """Return whether a party really becomes leader. After a loss of data, it can announce a reign that has ended."""
+    return isinstance(lead, Elected) or lead.reign not in life.reigns

@@ -3,8 +3,8 @@
 **Lie.** The party is honest for `at` rounds, and then stores a copy of its state. It answers each later message of an
 honest party as if it were still in this old state. After each answer, it returns to the old state. It no longer reacts
 to the protocol's timers. With `service`, messages still wait in its queue before it answers them. A joined
-conduct keeps its own timers and memory, so `delaying + stale` gives the old answers late. Under PBFT, the party
-ignores the batches that others send to let it catch up with a checkpoint.
+conduct keeps its own timers and memory, so `delaying + stale` gives the old answers late. The party ignores state
+transfers, with which the other servers of PBFT would let it catch up with a checkpoint.
 **Effect.** Each single answer could come from an honest party, and has valid signatures. But the answers may contradict
 each other. For example, the party votes for every candidate, acknowledges data that it does not store, and returns old
 data. Most protocols of `generals` end within five rounds, so they need a smaller `at` than the default.
@@ -27,7 +27,6 @@ from ..messages.faulty_machine import FaultyState, Puppet, Role, belongs_to_cond
 from ..messages.machine import Effect, Message, State, Step, Timer
 from ..messages.queueing_server import ends_service
 from ..messages.relay import open_packet
-from ..stores.pbft.certificates import Transfer
 from . import Conduct
 
 __all__ = ["Stale"]
@@ -77,9 +76,9 @@ class _Stale(Puppet):
         # do not answer traitors or itself, because the answers could go on forever
         if message.author(sender) in self.role.coalition:
             return state, ()
-        # PBFT would forget the transferred batches, and ask all servers for them again and again
+        # the party would forget the transferred state, and ask all servers for it again and again
         _, content = open_packet(self.seat.node, sender, message)
-        if isinstance(content, Transfer):
+        if content.is_state_transfer:
             return state, ()
         # keep the new state until the next message, because coin flips may be pending
         return super().receive(_return_to_past(state), sender, message)

@@ -30,6 +30,7 @@ __all__ = [
     "Commit",
     "Decide",
     "Effect",
+    "Elected",
     "Flip",
     "Invoke",
     "Lead",
@@ -80,10 +81,13 @@ class Message:
     is_vote : bool
         True if the message is its sender's vote for the value. A party that does not approve the value does not send
         such a message. A report of the votes of others is not a vote.
+    is_state_transfer : bool
+        True if the message brings a lagging party up to date, which then asks for what it may still lack.
     """
 
     __slots__ = ()
     is_vote: ClassVar[bool] = False
+    is_state_transfer: ClassVar[bool] = False
 
     @property
     def about(self) -> Any:
@@ -244,6 +248,11 @@ class Lead:
     """Announce that the party leads from now on. `reign` is the number of its term or view."""
 
     reign: int
+
+
+@dataclass(frozen=True, slots=True)
+class Elected(Lead):
+    """Announce that the party has just won an election, even if it has led this reign before and has forgotten it."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,7 @@ another kind. This module also checks the signed data from other parties, becaus
 from collections.abc import Iterable
 from dataclasses import dataclass
 from hashlib import blake2b
-from typing import Any, NamedTuple
+from typing import Any, ClassVar, NamedTuple
 
 from ...messages.keys import Signature
 from ...messages.machine import Message, Seat, is_count, is_value
@@ -135,6 +135,8 @@ class Fetch(Message):
 @dataclass(frozen=True, slots=True)
 class Transfer(Message):
     """The batches after the first `after` ones, up to a stable checkpoint, for a server that has missed them."""
+
+    is_state_transfer: ClassVar[bool] = True
 
     stable: Stable
     after: int

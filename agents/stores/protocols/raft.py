@@ -58,6 +58,7 @@ from ...messages.base import Faults, Problem, Protocol, Timing, at_least
 from ...messages.machine import (
     Commit,
     Effect,
+    Elected,
     Flip,
     Lead,
     Machine,
@@ -427,7 +428,9 @@ class _Server(Machine):
         state = state._replace(role=_Role.LEADER, leader=self.seat.node, sent=sent, match=(0,) * self.servers)
 
         state, effects = self._append_command(state, None)
-        return state, (Lead(state.kept.term), *effects)
+        # a server that has lost its disk can win the same term a second time
+        announcement = Elected if state.kept.has_lost_disk else Lead
+        return state, (announcement(state.kept.term), *effects)
 
     # Replication ----------------------------------------------------------------------------------------------
 

@@ -81,6 +81,13 @@ def test_a_party_that_forgets_the_end_of_its_reign_does_not_crash_again(protocol
     assert 1 <= model.simulation.states[0].memory.number <= reigns
 
 
+def test_a_party_that_wins_the_same_term_again_crashes_again() -> None:
+    settings: dict[str, Any] = {"channel": "uniform(low=0.5, high=1.5)", "commands": 3, "rng": 11}
+    model = Servers(traitors=1, conduct="hunting(recover=1, loses=disk)", **settings).run()
+    assert [(node, term) for _, node, term in model.simulation.led] == [(1, 1), (4, 2)]
+    assert model.simulation.states[1].memory.number == 2
+
+
 def test_it_keeps_to_its_budget() -> None:
     for traitors in range(3):
         model = Servers(traitors=traitors, f=2, conduct="hunting", **BUSY).run()
