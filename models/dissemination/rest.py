@@ -8,6 +8,9 @@ A run waits for all honest messages that are under way, unless they only repeat 
 decided. It also waits for delayed lies that can change an entry, and up to `patience` rounds for lost ones. Under a
 faulty channel, `patience` ends the runs of servers that keep repeating themselves, and averaging over a link that
 delivers nothing. It also ends trimmed averaging if the lies change for ever, but can no longer make an entry false.
+
+Lies that only quote honest opinions need no such wait. They change in their last digits long after the opinions have
+converged, so the run ends with the opinions.
 """
 
 from collections.abc import Collection
@@ -16,6 +19,9 @@ from math import inf, isnan
 from ...agents.conducts import Conduct
 from ...agents.conducts.colluding import Colluding
 from ...agents.conducts.drift import Drift
+from ...agents.conducts.equivocating import Equivocating
+from ...agents.conducts.honest import Honest
+from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.plausible import Plausible
 from ...agents.conducts.random import Random
 from ...agents.conducts.replaying import Replaying
@@ -41,7 +47,7 @@ class Rest:
     """The rule that ends one run. `lies` has those of all traitors."""
 
     _recent_entries: tuple[Values, ...] = ()  # after each of the last three rounds
-    _do_lies_follow_opinions = False
+    _do_lies_follow_opinions = False  # whether some lies change, but only with the honest opinions
 
     def __init__(
         self, task: Task, history: History, post: Post | ArrayPost, lies: Collection[Quotes]
@@ -56,7 +62,11 @@ class Rest:
         parts: list[Mechanism | Conduct] = [task.mechanism, *singles]
         self._is_predictable = all(map(has_no_plan_for_later_rounds, parts))
         self._has_own_code = any(map(has_own_code, parts))
-        self._do_lies_follow_opinions = self._converges and _follow_opinions(task.conducts.values())
+
+        conducts = (coalition.conduct for coalition in free_coalitions)
+        changing = [conduct for conduct in conducts if not _has_fixed_prices(conduct)]
+        if self._converges and changing:
+            self._do_lies_follow_opinions = all(map(_quotes_honest_opinions, changing))
 
         # unlike a decision, a median or an entry of the user's `Mechanism` can change, for example after a late lie
         is_own_mechanism = has_own_code(task.mechanism) and not isinstance(task.mechanism, Agents)
@@ -109,7 +119,7 @@ class Rest:
         if movement > noticeable:
             self._changed_at = history.clock
             self._delivered_at = self._post.busy_until
-            if self._do_lies_follow_opinions:
+            if self._do_lies_follow_opinions:  # the lies that have followed must arrive, too
                 self._delivered_at = max(self._delivered_at, self._post.changed_lies_until)
             self._ledgers_then = history.audit
 
@@ -220,11 +230,19 @@ def _find_channel_recovery_time(task: Task) -> float:
     return max((end for end in (channel.stable_from(), *ends) if end < inf), default=0.0)
 
 
-def _follow_opinions(conducts: Collection[Conduct]) -> bool:
-    """Return whether some lies change, but only by quoting honest opinions, so that they come to rest with these."""
-    singles = [single for conduct in conducts for single in list_price_changing_conducts(conduct)]
-    kinds = {type(single) for single in singles if not single._has_constant_quotes()}
-    return bool(kinds) and kinds <= {Colluding, Plausible}
+def _quotes_honest_opinions(conduct: Conduct) -> bool:
+    """Return whether a traitor's price is an honest opinion, so that it comes to rest with these opinions."""
+    distortions = [single for single in list_price_changing_conducts(conduct) if single.lies]
+    # these conducts ignore the price of those before them, but a later one could amplify their movements
+    return bool(distortions) and type(distortions[-1]) in (Colluding, Plausible)
+
+
+def _has_fixed_prices(conduct: Conduct) -> bool:
+    """Return whether a traitor is known to tell each listener the same price in all rounds."""
+    return all(
+        type(single) in (Equivocating, Honest, Misreport) or single._has_constant_quotes()
+        for single in list_price_changing_conducts(conduct)
+    )
 
 
 def has_no_plan_for_later_rounds(part: Mechanism | Conduct) -> bool:

@@ -74,22 +74,30 @@ def test_a_changing_lie_keeps_a_run_going_with_too_many_traitors_or_false_entrie
 
 
 @pytest.mark.parametrize("mechanism", ["averaging", "trimmed-averaging"])
-@pytest.mark.parametrize("conduct", ["plausible", "colluding", "plausible + forging"])
+@pytest.mark.parametrize(
+    "conduct", ["plausible", "colluding", "plausible + forging", "drift + plausible", "colluding + honest"]
+)
 def test_lies_that_follow_the_opinions_come_to_rest_with_them(mechanism, conduct):
     model = PriceLedger(mechanism=mechanism, traitors=1, conduct=conduct, rng=0).run()
     assert model.clock < 60  # the last digits of the lies change for more than 100 rounds
     assert model.verdict.validity == "held"
 
 
+@pytest.mark.parametrize(
+    ("other", "does_rest"),
+    [("honest", True), ("misreport(factor=1.2)", True), ("equivocating", True), ("drift", False)],
+)
+def test_lies_that_follow_the_opinions_rest_only_if_those_of_the_other_traitors_do(other, does_rest):
+    conduct = {0: "plausible", 1: other}
+    model = PriceLedger(mechanism="averaging", conduct=conduct, pairs=1, max_steps=100, rng=0).run()
+    assert (model.clock < 100) == does_rest
+
+
 def test_a_lie_that_exaggerates_the_opinions_keeps_a_run_going():
     settings = {"network": "path(n=6)", "witnesses": [0, 1], "placement": "given(nodes=[3])", "max_steps": 60}
     conduct = "plausible + misreport(factor=1.00003)"
-    assert (
-        PriceLedger(mechanism="averaging", traitors=1, conduct=conduct, pairs=1, rng=0, **settings)
-        .run()
-        .clock
-        == 60
-    )
+    model = PriceLedger(mechanism="averaging", traitors=1, conduct=conduct, pairs=1, rng=0, **settings)
+    assert model.run().clock == 60
 
 
 def test_a_cycle_in_the_last_digits_of_a_lie_does_not_hide_a_violation():
