@@ -12,6 +12,7 @@ votes somebody never gets `size` votes. If the run stalls even without traitors,
 **Limit.** If the network is complete and has no witnesses, or if somebody is cut off anyway, the nodes are random.
 Under `quorum`, they try all sets of nodes, but only if there are at most 300 nodes, and the number of nodes times the
 number of sets is at most a million. This allows two traitors among 126 nodes, three among 50, and four among 31.
+If silent witnesses stall a signed mechanism without any cut, use the placement `witnesses`.
 **Cost.** Runs with the same network and witnesses share the search for the smallest cuts. It takes less than a second
 on a small world of 1,000 nodes, and on ``erdos-renyi(n=300, p=0.3)``.
 **Names.** Minimum vertex cut, separator.
