@@ -80,9 +80,10 @@ class Lying(Tactic):
     """The tactic of a traitor: a conduct changes the bids of an honest tactic.
 
     If the conduct chooses silence, the party leaves. If the honest tactic speaks or has no `bid`, the conduct changes
-    only its offers. Its texts, its acceptances and its decisions to leave stay as they are. Until a crash, the honest
-    tactic makes all moves. An answer comes one step before the counteroffer, so a party can still accept an offer in
-    the last step before its crash, but it leaves instead of making a counteroffer.
+    only its offers. Its texts, its acceptances and its decisions to leave stay as they are, except that `fair` also
+    accepts what is as good as its changed offer. Until a crash, the honest tactic makes all moves. An answer comes one
+    step before the counteroffer, so a party can still accept an offer in the last step before its crash, but it leaves
+    instead of making a counteroffer.
     """
 
     honest: Tactic = Field(description="tactic that the party would use if it were honest")
@@ -192,12 +193,7 @@ class Lying(Tactic):
         if self._is_honest(view):
             return self.honest.respond(view, offer)
         if self.speaks or self.honest.only_responds:
-            honest_act, text = self.honest.say(view, offer)
-            act, _ = self.changed(view, offer, honest_act, text)
-            is_fair = type(self.honest).respond is Fair.respond
-            if is_fair and act != honest_act and not isinstance(act, Answer):
-                return self.answer(view, offer, act)  # it refuses nothing as good as what it asks for
-            return act
+            return self._change_response(view, offer)
         if not view.profile.acceptable.size:  # there is no bid, but the offer can still be good enough
             act, _ = self.changed(view, offer, super().respond(view, offer))
             return act
@@ -206,6 +202,17 @@ class Lying(Tactic):
         if np.isnan(demand):
             return Answer.LEAVE
         return self.answer(view, offer, _find_offer_above(view.profile, demand))
+
+    def _change_response(self, view: View, offer: int | None) -> Act:
+        """Return the response of a tactic without a `bid`, after the conduct has changed its offer."""
+        honest_act, text = self.honest.say(view, offer)
+        act, _ = self.changed(view, offer, honest_act, text)
+        if isinstance(act, Answer) or act == honest_act:
+            return act
+
+        # `fair` has compared the rival's offer with a counteroffer that it will not make
+        is_fair = type(self.honest).respond is Fair.respond
+        return self.answer(view, offer, act) if is_fair else act
 
 
 def _is_counteroffer(view: View, act: Act) -> bool:

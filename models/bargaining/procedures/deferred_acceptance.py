@@ -3,6 +3,7 @@
 **Procedure.** The nodes need `roles` that form two sides. For each free place of its `capacity`, a proposer makes its
 best offer that has not been rejected. A receiver holds its best offers, up to its capacity, and rejects the others.
 When nobody offers, the held offers become deals. Offers follow the claimed preferences, so tactics have no effect.
+As in haggling, the other sessions of a full party end as outbid, unless a silent traitor has left them.
 **Guarantee.** By the claimed preferences, no two neighbours could both gain from another deal. Lots break ties between
 partners. Stable deals need not have the greatest total gain. A receiver can gain by a false claim.
 **Cost.** One step, with at most one offer for each link and outcome. Only the signed offers are recorded.
@@ -107,7 +108,7 @@ class DeferredAcceptance(Stepwise):
 
         proposer = 0 if self.proposers == "first" else 1
         deals = find_stable_deals([table.nodes for table in tables], gains, capacities, lots, proposer)
-        signed = Counter(node for link in deals for node in tables[link].nodes)
+        deal_counts = Counter(node for link in deals for node in tables[link].nodes)
 
         for link, table in enumerate(tables):
             if link in deals:
@@ -115,8 +116,9 @@ class DeferredAcceptance(Stepwise):
                 table.offered(0, proposer, outcome)
                 table.answered(1 - proposer, "accept", outcome)
                 table.closed(Ending.AGREED, 0, outcome)
-            else:
-                # as in haggling, a full party ends all its other sessions, even those without a possible deal
-                has_full_party = any(signed[node] >= capacities[node] for node in table.nodes)
-                is_outbid = gains[link].size or (has_full_party and link not in silent_links)
-                table.closed(Ending.OUTBID if is_outbid else Ending.LEFT, 0)
+                continue
+
+            # as in haggling, a full party ends all its other sessions, even those without a possible deal
+            has_full_party = any(deal_counts[node] >= capacities[node] for node in table.nodes)
+            is_outbid = has_full_party and link not in silent_links
+            table.closed(Ending.OUTBID if is_outbid else Ending.LEFT, 0)
