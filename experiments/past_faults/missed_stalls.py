@@ -76,9 +76,11 @@ def _take_levels_from_plan(design: Design, layout: Layout, plan: Plan) -> Design
     """Return a restored design in which the levels of the plan replace those with the same labels."""
     levels = dict(design.levels)
     for factor in levels.keys() & plan.design.levels.keys():
-        planned = dict(zip(plan.layout.design.levels[factor], plan.design.levels[factor], strict=True))
+        # a label can be a list, such as that of the witnesses, which is no key of a dict
+        planned_labels = map(repr, plan.layout.design.levels[factor])
+        planned = dict(zip(planned_labels, plan.design.levels[factor], strict=True))
         restored = zip(layout.design.levels[factor], levels[factor], strict=True)
-        levels[factor] = tuple(planned.get(label, level) for label, level in restored)
+        levels[factor] = tuple(planned.get(repr(label), level) for label, level in restored)
     return replace(design, levels=levels)
 
 
