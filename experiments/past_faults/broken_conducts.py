@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING, Any
 
 from ...agents.conducts import Conduct
 from ...agents.conducts._recipients import may_distinguish_recipients
+from ...agents.conducts.colluding import Colluding
 from ...agents.conducts.equivocating import Equivocating
+from ...agents.conducts.plausible import Plausible
 from ...agents.conducts.random import Random
 from ...agents.conducts.stale import Stale
 from ...agents.messages.base import Faults
@@ -21,11 +23,15 @@ from .stored_parts import may_lack_links, may_mention_conduct
 if TYPE_CHECKING:
     from ...models.messages.scenario import MessageScenario
     from ...models.opinions.scenario import AveragingScenario
+    from ...models.price_ledger.scenario import PriceLedgerScenario
     from ...models.stores.scenario import StoreScenario
 
 __all__ = [
+    "averages_with_following_lies",
     "can_flood_pbft",
     "equivocates_on_switching_links",
+    "has_reached_event_limit",
+    "has_stale_pbft_server",
     "has_stale_queues",
     "may_relay_lies",
     "relays_lies",
@@ -69,6 +75,23 @@ def can_flood_pbft(scenario: "StoreScenario") -> bool:
     """Return whether several servers of PBFT can answer each other with random messages."""
     is_pbft = get_public_name(type(scenario.protocol)) == "pbft"
     return is_pbft and scenario.traitors > 1 and _has_part(scenario.conduct, Random)
+
+
+def has_stale_pbft_server(scenario: "StoreScenario") -> bool:
+    """Return whether some server of PBFT is stale."""
+    is_pbft = get_public_name(type(scenario.protocol)) == "pbft"
+    return is_pbft and scenario.traitors > 0 and _has_part(scenario.conduct, Stale)
+
+
+def has_reached_event_limit(runs: Any) -> bool:
+    """Return whether some run has ended at its limit of events."""
+    return bool(runs["ended"].eq("event-limit").any())
+
+
+def averages_with_following_lies(scenario: "PriceLedgerScenario") -> bool:
+    """Return whether servers average their opinions, and traitors quote honest ones."""
+    follows = any(type(single) in (Colluding, Plausible) for single in scenario.conduct.singles)
+    return scenario.mechanism.converges and scenario.traitors > 0 and follows
 
 
 def has_stale_queues(scenario: "StoreScenario") -> bool:

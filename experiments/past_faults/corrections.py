@@ -37,6 +37,7 @@ from . import (
     broken_conducts,
     early_endings,
     late_faults,
+    misjudged_ledgers,
     stored_parts,
     truthful_traitors,
     worst_placements,
@@ -866,7 +867,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "servers",
         "under PBFT, random traitors no longer flood each other until the event limit",
         broken_conducts.can_flood_pbft,
-        symptom=lambda runs: bool(runs["ended"].eq("event-limit").any()),
+        symptom=broken_conducts.has_reached_event_limit,
         fits_levels=partial(stored_parts.may_mention_conduct, word="random"),
     ),
     "switching-lies": Correction(
@@ -979,9 +980,61 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "negotiation",
         "in deferred acceptance, a full party's sessions without a possible deal count as outbid",
         wrong_economics.defers_with_capacity,
-        symptom=wrong_economics.has_left_beside_deals,
+        symptom=wrong_economics.has_failure_beside_deals,
         fits_levels=lambda factors: "capacity" in factors and "deferred-acceptance" in repr(factors),
         ignores_conduct=True,
+    ),
+    "logged-answers": Correction(
+        "servers",
+        "under Raft, the last answers of a lying leader are durable if honest servers have logged them",
+        misjudged_ledgers.has_raft_liars,
+        symptom=misjudged_ledgers.has_loss_without_fork,
+    ),
+    "truthful-ledgers": Correction(
+        "servers",
+        "the ledgers of traitors that act honestly or only crash count for durability",
+        misjudged_ledgers.ignored_truthful_ledgers,
+        symptom=lambda runs: bool(runs["durability"].eq("violated").any()),
+        fits_levels=misjudged_ledgers.may_have_truthful_traitors,
+    ),
+    "hidden-forks": Correction(
+        "servers",
+        "the ledgers of traitors with the conduct honest must agree with all others",
+        misjudged_ledgers.could_hide_fork,
+        fits_levels=lambda factors: (
+            {"protocol", "channel"} <= factors.keys() and stored_parts.may_mention_conduct(factors, "honest")
+        ),
+    ),
+    "hunted-again": Correction(
+        "servers",
+        "hunting no longer crashes a server again for a reign that it has forgotten",
+        late_faults.hunts_forgetful_leader,
+        other_models=("settlement",),
+        fits_levels=partial(stored_parts.may_mention_conduct, word="hunting"),
+    ),
+    "stale-floods": Correction(
+        "servers",
+        "under PBFT, a stale server no longer floods the others after a view change",
+        broken_conducts.has_stale_pbft_server,
+        symptom=broken_conducts.has_reached_event_limit,
+        fits_levels=partial(stored_parts.may_mention_conduct, word="stale"),
+    ),
+    "following-lies": Correction(
+        "price-ledger",
+        "under plausible and colluding, averaging ends when the opinions have converged",
+        broken_conducts.averages_with_following_lies,
+        symptom=lambda runs: bool(runs["validity"].eq("inconclusive").any()),
+        fits_levels=lambda factors: any(
+            stored_parts.may_mention_conduct(factors, word) for word in ("plausible", "colluding")
+        ),
+    ),
+    "cut-signed-median": Correction(
+        "price-ledger",
+        "under signed-median, the placement cut also hides the votes that a server needs",
+        looks_for_stalls,
+        folder_symptom=partial(
+            has_missed_stall, mechanism="signed-median", concerns_count=lambda count: count > 0
+        ),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

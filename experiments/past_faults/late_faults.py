@@ -15,9 +15,12 @@ from ...agents.conducts._crashes import changes_quotes, has_begun
 from ...agents.conducts._several import Several
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.delaying import Delaying
+from ...agents.conducts.hunting import Hunting
 from ...agents.conducts.stale import Stale
 from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.messages.outage import Outage
+from ...agents.stores.protocols.hotstuff import HotStuff
+from ...agents.stores.protocols.pbft import PBFT
 from ...agents.stores.protocols.raft import Raft
 from ...core.parameters import has_own_code
 from ...models.bargaining.procedures.single_text import SingleText
@@ -45,6 +48,7 @@ __all__ = [
     "changed_the_settlement",
     "delays_by_zero",
     "has_cut_runs",
+    "hunts_forgetful_leader",
     "joins_a_later_crash",
     "loses_a_disk_of_raft",
     "may_choose_events",
@@ -101,6 +105,25 @@ def loses_a_disk_of_raft(scenario: Any) -> bool:
     servers = getattr(scenario, "voting", scenario)
     outages = (single for single in servers.conduct.singles if isinstance(single, Outage))
     return servers.traitors > 0 and any(outage.loses == "disk" for outage in outages)
+
+
+def hunts_forgetful_leader(scenario: Any) -> bool:
+    """Return whether a hunted server of PBFT or HotStuff can forget that it has announced a reign."""
+    servers = getattr(scenario, "voting", scenario)
+    if not (_uses_messages(scenario) and servers.traitors):
+        return False
+    hunts = [single for single in servers.conduct.singles if isinstance(single, Hunting)]
+    return any(_can_forget_reign(servers, hunt) for hunt in hunts)
+
+
+def _can_forget_reign(servers: "MessageScenario", hunt: Hunting) -> bool:
+    if isinstance(servers.protocol, PBFT):
+        return hunt.loses != "nothing"
+    if not isinstance(servers.protocol, HotStuff):
+        return False
+    if hunt.loses == "memory":  # a later leader that crashes at once has not persisted its proposal
+        return servers.traitors > 1 and hunt.at == 0
+    return hunt.loses == "disk"
 
 
 def _uses_messages(scenario: Any) -> bool:

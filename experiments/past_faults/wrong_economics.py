@@ -37,7 +37,7 @@ __all__ = [
     "defers_with_capacity",
     "gossips_on_incomplete_network",
     "has_belief_traders",
-    "has_left_beside_deals",
+    "has_failure_beside_deals",
     "has_zip_in_call_auction",
     "imitates_several_rivals",
     "learns_beside_public_bans",
@@ -105,12 +105,11 @@ def defers_with_capacity(scenario: "NegotiationScenario") -> bool:
     return isinstance(scenario.procedure, DeferredAcceptance) and can_capacity_bind(scenario)
 
 
-def has_left_beside_deals(runs: "pd.DataFrame") -> bool:
-    """Return whether a run with deals has a session that ended as `left`, for another reason than a silent traitor."""
-    is_suspect = runs["ended"].astype(str).str.contains(" left|left ")
-    if "conduct" in runs.columns:
-        is_suspect &= runs["conduct"].astype(str).ne("silent") | runs["zone"].lt(1)
-    return bool(is_suspect.any())
+def has_failure_beside_deals(runs: "pd.DataFrame") -> bool:
+    """Return whether a run with deals also counts a failed session, unless a caught traitor can explain it."""
+    has_both = runs["deals"].gt(0) & runs["deals"].lt(runs["tables"])
+    is_unexplained = runs["zone"].lt(1) | runs["caught"].eq(0)
+    return bool((has_both & is_unexplained).any())
 
 
 def imitates_several_rivals(scenario: "NegotiationScenario") -> bool:

@@ -4,28 +4,15 @@ import json
 from pathlib import Path
 from typing import Any
 
-import pandas as pd
 import pytest
 from accord.core.errors import InputError
 from accord.experiments import Result, merge, resume, sweep
 from accord.experiments.past_faults.corrections import CORRECTIONS
-from accord.experiments.past_faults.wrong_economics import has_left_beside_deals
 from accord.models import Averaging
 
 HEAVY = [("a", "b", 5), ("b", "c", 1)]
 EQUILIBRIUM = {"domain": "pie", "tactic": "equilibrium", "information": "complete", "deadline": 3}
-DEFERRED = {
-    "domain": "trade(value=attribute(name=limit), cost=attribute(name=limit))",
-    "network": "complete(n=4)",
-    "roles": "{A: buyer, C: buyer, '*': seller}",
-    "capacity": 1,
-    "procedure": "deferred-acceptance",
-}
 TRUST = [[[0, 0.99, 0.01], [0.5, 0.5, 0], [0.5, 0, 0.5]]]
-
-
-def with_limits(*limits: int) -> pd.DataFrame:
-    return pd.DataFrame({"name": [*"ABCD"], "limit": limits})
 
 
 def aged(folder: Path) -> None:
@@ -55,10 +42,6 @@ def aged(folder: Path) -> None:
         ("negotiation", {"discounting": "deals"}, "one-answer"),
         ("negotiation", {"domain": "trade", "network": [[("seller", "buyer")]]}, "named-roles"),
         ("negotiation", {"domain": "trade", "network": [[("buyer", "seller")]]}, None),
-        ("negotiation", {**DEFERRED, "parties": with_limits(70, 20, 10, 80)}, "outbid-sessions"),
-        ("negotiation", {**DEFERRED, "parties": with_limits(70, 20, 10, 80), "capacity": 3}, None),
-        ("negotiation", {**DEFERRED, "parties": with_limits(70, 20, 60, 30)}, None),
-        ("negotiation", {**DEFERRED, "parties": with_limits(20, 70, 30, 60)}, None),
         ("locks", {"lock": "quorum"}, "requests"),
         ("ledgers", {"ledger": "proof-of-work"}, "one-attack"),
         ("ledgers", {"ledger": "pbft"}, None),
@@ -113,10 +96,3 @@ def test_new_runs_remove_the_corrections_of_a_later_version(
 
     result = sweep(Averaging, {"max_steps": 3}, replicates=replicates, out=tmp_path)
     assert result.manifest["corrections"] == ([*CORRECTIONS, "later"] if is_kept else [*CORRECTIONS])
-
-
-def test_sessions_that_a_silent_traitor_left_are_no_sign_of_outbid_sessions() -> None:
-    factors = {**DEFERRED, "parties": with_limits(70, 20, 60, 30), "traitors": 1, "conduct": "silent"}
-    runs = sweep("negotiation", factors, seed=1).runs
-    assert "left" in runs["ended"][0]
-    assert not has_left_beside_deals(runs)

@@ -372,8 +372,11 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     newer.add("matrix-diagonal")
     assert "0.12.0" in versions["sized-conditions"]  # see test_sized_conditions.py
     newer.add("sized-conditions")
-    assert "0.13.0" in versions["outbid-sessions"]  # see test_corrections.py
-    newer.add("outbid-sessions")
+    after_0130 = ["outbid-sessions", "logged-answers", "truthful-ledgers", "hidden-forks", "hunted-again"]
+    after_0130 += ["stale-floods", "following-lies", "cut-signed-median"]
+    for name in after_0130:  # see test_folders_of_0130.py
+        assert "0.13.0" in versions[name]
+        newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
