@@ -45,7 +45,7 @@ def read_minor_version(manifest: dict[str, Any]) -> int:
 
 
 def test_the_folders_of_all_releases_have_the_declared_keys(released) -> None:
-    assert set(map(read_minor_version, released)) >= set(range(1, 13))
+    assert set(map(read_minor_version, released)) >= set(range(1, 14))
     assert set().union(*map(list_wrong_keys, released)) == set()
 
 
