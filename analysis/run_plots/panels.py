@@ -271,11 +271,15 @@ def _find_collection_times(
 
 
 def read_reporters(model: "mesa.Model") -> dict[str, Any]:
-    """Return the values of the model reporters that have collected numbers."""
+    """Return the values of the model reporters that have collected numbers. None becomes NaN."""
     recorded = getattr(getattr(model, "datacollector", None), "model_vars", {})
-    # only single numbers have a curve; lists of different lengths would not even form an array
-    numeric = {name: values for name, values in recorded.items() if all(map(_is_number, values))}
-    return {name: np.array(values) for name, values in numeric.items() if len(values)}
+    numeric = {}
+    for name, values in recorded.items():
+        present = [value for value in values if value is not None]
+        # only single numbers have a curve; lists of different lengths would not even form an array
+        if present and all(map(_is_number, present)):
+            numeric[name] = np.array([np.nan if value is None else value for value in values])
+    return numeric
 
 
 def _is_number(value: Any) -> bool:

@@ -1,5 +1,7 @@
 """The picture of a run has the panels that fit its model."""
 
+import mesa
+import numpy as np
 import pytest
 from accord.analysis.run_plots.picture import picture
 from accord.analysis.styles.style import VERMILION
@@ -61,3 +63,13 @@ def test_a_picture_names_the_conduct_of_its_traitors() -> None:
     assert not picture(Market(rng=1)).get_suptitle()
     generals = picture(Generals(traitors=1, conduct="forging", rng=1).run())
     assert generals.get_suptitle() == "Traitors: forging."
+
+
+def test_a_reporter_that_returns_none_has_a_curve_with_a_gap() -> None:
+    model = mesa.Model()
+    model.datacollector = mesa.DataCollector({"profit": "profit", "text": lambda _: None})
+    for profit in (None, 3, 7):
+        model.profit = profit
+        model.datacollector.collect(model)
+    (line,) = picture(model).axes[0].lines
+    np.testing.assert_equal(line.get_ydata(), [np.nan, 3, 7])
