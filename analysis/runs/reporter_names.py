@@ -16,7 +16,7 @@ from ...experiments.result import Result
 from ...models.records import Column, choose_unused_column_names
 from .quantities import quantities
 
-__all__ = ["find_reporters", "is_user_column"]
+__all__ = ["find_reporters", "is_user_column", "list_model_reporters"]
 
 
 def find_reporters(result: Result) -> dict[str, str]:
@@ -42,6 +42,14 @@ def is_user_column(columns: Mapping[str, Column], name: str) -> bool:
     """Return whether a column exists and comes from the user's code."""
     # accord describes each of its own columns, whereas the `meaning` of a user's column only repeats its name
     return name in columns and columns[name].meaning == name
+
+
+def list_model_reporters(result: Result) -> list[str]:
+    """Return the user's columns in the frame of steps."""
+    columns = result.columns.get("steps", {})
+    names = [name for name in columns if is_user_column(columns, name)]
+    clock = _find_clock_column(result, names)
+    return [name for name in names if name != clock]
 
 
 def _list_numeric_reporters(result: Result) -> list[str]:

@@ -5,42 +5,35 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...experiments.result import Result
+from ..runs.reporter_names import list_model_reporters
+from ..statistics.step_values import read_values_at_steps
 
-__all__ = ["drop_uncollected_steps", "mark_skipped_steps"]
-
-_CLOCKS = ("time", "mesa_time")  # they have a value in every step
+__all__ = ["list_collections", "mark_skipped_steps"]
 
 
-def drop_uncollected_steps(result: Result, steps: pd.DataFrame, name: str) -> pd.DataFrame:
-    """Return the rows of a model reporter without the steps in which no reporter has a value.
+def list_collections(result: Result, steps: pd.DataFrame, name: str) -> pd.DataFrame:
+    """Return the run and the step of each collection of a reporter, whose values are in `steps`.
 
-    If other reporters have one, the step remains as a gap, because this reporter has returned None.
+    The means of agents have rows only for their collections, whereas a model reporter has a row for each step. If it
+    has no value there but another reporter has one, it has returned None, and the step counts as a collection.
     """
-    columns = result.columns.get("steps", {})
-    undeclared = [key for key, column in columns.items() if column.meaning == key]
-    reporters = [key for key in undeclared if key not in _CLOCKS]
+    reporters = list_model_reporters(result)
     if name not in reporters or not steps[name].hasnans:
-        return steps
-    has_data = result.steps_with(reporters)[reporters].notna().any(axis=1)
-    return steps[has_data.to_numpy()]
+        return steps[["run", "step"]]
+    reports = result.steps_with(reporters)
+    return reports.loc[reports[reporters].notna().any(axis=1), ["run", "step"]]
 
 
 def mark_skipped_steps(
-    steps: pd.DataFrame, group_by_run: "pd.Series[int]", curve_steps: NDArray[np.int64]
+    collections: pd.DataFrame, runs: pd.DataFrame, curve_steps: NDArray[np.int64]
 ) -> NDArray[np.bool_]:
-    """Mark the steps that lie between two collections of a group of runs, and so would only repeat an older value.
+    """Mark the steps in which a run has not collected data, although it did later. The shape is (runs, curve_steps).
 
-    The result has a row for each group, and a column for each of the `curve_steps`.
-
-    >>> steps = pd.DataFrame({"run": [7, 7], "step": [0, 2]})
-    >>> mark_skipped_steps(steps, pd.Series({7: 0}), np.arange(4)).tolist()
+    >>> collections = pd.DataFrame({"run": [7, 7], "step": [0, 2]})
+    >>> mark_skipped_steps(collections, pd.DataFrame({"run": [7]}), np.arange(4)).tolist()
     [[False, True, False, False]]
     """
-    is_skipped = np.zeros((group_by_run.nunique(), len(curve_steps)), dtype=bool)
-    steps_by_group = steps["step"].groupby(steps["run"].map(group_by_run)).unique()
-    for group, recorded in zip(steps_by_group.index, steps_by_group, strict=True):
-        collections = np.sort(recorded)
-        counts = collections.searchsorted(curve_steps, side="right")  # of the collections up to each step
-        has_no_news = np.diff(counts, prepend=0) == 0
-        is_skipped[int(group)] = has_no_news & (counts > 0) & (counts < len(collections))
+    latest = read_values_at_steps(collections, runs, "step", curve_steps).to_numpy()
+    last = runs["run"].map(collections.groupby("run")["step"].max()).to_numpy(dtype=float)
+    is_skipped: NDArray[np.bool_] = (latest != curve_steps) & (curve_steps < last[:, np.newaxis])
     return is_skipped

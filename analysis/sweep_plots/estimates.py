@@ -43,7 +43,7 @@ from ..statistics.result_titles import find_result_title
 from ..statistics.step_values import read_values_at_steps
 from ..statistics.summary import summarise
 from ..statistics.tallies import count_gaps
-from .collection_steps import drop_uncollected_steps, mark_skipped_steps
+from .collection_steps import list_collections, mark_skipped_steps
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
@@ -171,13 +171,19 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     if steps[name].isna().all():
         raise InputError(f"no run has a value of {name}; draw another result")
 
-    all_steps = np.sort(steps[STEP].unique())
+    collections = list_collections(result, steps, name)
+    all_steps = np.sort(collections[STEP].unique())
     max_steps = int(np.clip(_MAX_VALUES // len(runs), 20, _MAX_STEPS))
     curve_steps = all_steps[_choose_indices(len(all_steps), max_steps)]
     values = read_values_at_steps(steps, runs, name, curve_steps)
 
-    # Each step becomes an outcome of its own, which has the step's index as its name.
     column = _find_step_declaration(result, name)
+    is_skipped = np.zeros(values.shape, dtype=bool)
+    if column is None or column.meaning == name:  # a reporter need not collect data in each step
+        is_skipped = mark_skipped_steps(collections, runs, curve_steps)
+        values = values.mask(is_skipped)
+
+    # Each step becomes an outcome of its own, which has the step's index as its name.
     is_share = _reports_truth_values(result, steps, name)
     bounds = (0, 1) if is_share else find_bounds(steps, name, column)
     case = None
@@ -193,6 +199,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     if pairs is not None:  # only the treated runs remain, each minus its partner in the baseline
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
+        is_skipped = is_skipped[pairs.treated] | is_skipped[pairs.partners]
         is_share = False
     groups = number_groups(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
@@ -209,11 +216,11 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
 
     last_steps = runs["run"].map(steps.groupby("run")[STEP].max())
     curve_ends = _find_curve_ends(runs, groups, last_steps)
-    is_shown = curve_steps[np.newaxis] <= curve_ends[:, np.newaxis]
-    if column is None or column.meaning == name:  # a reporter need not collect data in each step
-        is_shown &= ~mark_skipped_steps(steps, groups.set_axis(runs["run"]), curve_steps)
-    levels = levels[is_shown.ravel()].reset_index(drop=True)
-    numbers = numbers[is_shown.ravel()].reset_index(drop=True)
+    is_shown = (curve_steps[np.newaxis] <= curve_ends[:, np.newaxis]).ravel()
+    has_skipping_run = pd.DataFrame(is_skipped).groupby(groups.to_numpy()).any().to_numpy().ravel()
+    is_shown &= ~has_skipping_run | numbers["mean"].notna().to_numpy()  # the curve joins the collections
+    levels = levels[is_shown].reset_index(drop=True)
+    numbers = numbers[is_shown].reset_index(drop=True)
 
     sentences = [describe_endings(table)]
     if (last_steps[is_cut(runs)] < all_steps[-1]).any():
@@ -245,7 +252,7 @@ def _read_steps(result: Result, name: str) -> pd.DataFrame:
         return average_reporters(result)
     if name not in result.columns.get("steps", ()) and name in find_honest_reporters(result):
         return average_honest_reporters(result)
-    return drop_uncollected_steps(result, result.steps_with([name]), name)
+    return result.steps_with([name])
 
 
 def _find_step_declaration(result: Result, name: str) -> Column | None:
