@@ -47,7 +47,8 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
             cautions.append(_describe_stuck_tactics())
 
     if "procedure" in chosen and any(map(_has_sealed_hagglers, _find_sealed_deadlocks(runs, factors))):
-        cautions.append(_describe_sealed_hagglers())
+        has_other_procedures = not runs["procedure"].astype(str).str.startswith("sealed-offers").all()
+        cautions.append(_describe_sealed_hagglers(has_other_procedures=has_other_procedures))
     return cautions
 
 
@@ -147,8 +148,10 @@ def _describe_stuck_tactics() -> Caution:
     )
 
 
-def _describe_sealed_hagglers() -> Caution:
+def _describe_sealed_hagglers(*, has_other_procedures: bool) -> Caution:
     fix = 'tactic="chatterjee-samuelson" and rivals="chatterjee-samuelson"'
+    if has_other_procedures:  # with these tactics, they would no longer haggle
+        fix += " only for this procedure, in a separate sweep or with nested"
     return Caution(
         "sealed offers led to no deal, because a tactic that haggles, like the default, opens with its highest demand "
         f"and gets no second round; use {fix}",

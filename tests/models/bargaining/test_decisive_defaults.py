@@ -152,3 +152,13 @@ def test_other_failures_of_sealed_offers_get_no_caution(factors: dict) -> None:
     result = accord.sweep("negotiation", SEALED | factors, seed=1)
     assert not result.runs["deals"].any()
     assert not result.cautions
+
+
+def test_the_advised_tactics_do_not_replace_those_of_other_procedures() -> None:
+    factors = SEALED | {"procedure": ["alternating-offers", "sealed-offers"]}
+    with pytest.warns(SettingWarning, match="only for this procedure, in a separate sweep or with nested"):
+        accord.sweep("negotiation", factors, seed=1)
+    nested = {"procedure == 'sealed-offers'": {name: [tactic] for name, tactic in BIDDERS.items()}}
+    result = accord.sweep("negotiation", factors, nested=nested, seed=1)
+    assert result.runs["deals"].all()
+    assert not result.cautions
