@@ -3,7 +3,7 @@
 import math
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from inspect import cleandoc
@@ -16,6 +16,7 @@ __all__ = [
     "find_name",
     "heading",
     "headings",
+    "join_names",
     "level_labels",
     "number",
     "panel_title",
@@ -229,6 +230,16 @@ def party_name(label: str, role: str = "party") -> str:
     ('party 3', 'traitor 3', 'client 0')
     """
     return f"{role} {label}" if label.isdecimal() else label
+
+
+def join_names(names: Sequence[str]) -> str:
+    """Return some names as a part of a sentence.
+
+    >>> join_names(["price"]), join_names(["price", "round", "share"])
+    ('price', 'price, round and share')
+    """
+    *others, last = names
+    return f"{', '.join(others)} and {last}" if others else last
 
 
 def plural(count: int, noun: str) -> str:

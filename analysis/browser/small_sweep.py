@@ -46,7 +46,7 @@ from ..statistics.first_election import list_election_cautions
 from ..statistics.missing_values import (
     describe_missing_values,
     list_selection_cautions,
-    read_checked_outcomes,
+    read_incomplete_outcomes,
 )
 from ..statistics.population_notes import describe_population
 from ..statistics.result_titles import find_result_title
@@ -360,7 +360,7 @@ class SmallSweep:
             return []
         scenarios = map(self._get_scenario, range(len(self._plan.design)))
         return [
-            *list_selection_cautions(runs, read_checked_outcomes(runs, [shown]), [*self.levels]),
+            *list_selection_cautions(runs, read_incomplete_outcomes(runs, [shown]), [*self.levels]),
             *list_election_cautions(runs, scenarios, [shown]),
         ]
 

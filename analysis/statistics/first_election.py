@@ -1,6 +1,7 @@
 """A caution about latencies that include Raft's first election, for which the first commands of a run have to wait."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
+from math import inf
 
 import pandas as pd
 
@@ -8,6 +9,7 @@ from ...agents.stores.protocols.raft import Raft
 from ...core.cautions import Caution, CautionKind
 from ...models.scenario import Scenario
 from ...models.stores.scenario import StoreScenario
+from ..labels import join_names
 
 __all__ = ["list_election_cautions"]
 
@@ -16,6 +18,7 @@ _SHARE_BY_PERCENTILE = {"latency_median": 0.4, "latency_p95": 0.05, "latency_p99
 _MEANS = ("latency", "throughput")
 _MIN_PART_OF_MEAN = 0.1  # the election distorts a mean latency if it makes up at least this part of it
 _USUAL_WARMUP = 100
+_STEPS_PER_WARMUP = 10  # with a lower limit, a run can miss the steps that the warm-up takes
 
 
 def list_election_cautions(
@@ -29,25 +32,40 @@ def list_election_cautions(
     if not candidates:
         return []
     stores = [scenario for scenario in scenarios if isinstance(scenario, StoreScenario)]
-    early = [store for store in stores if store.warmup < _read_patience(store)]
-    if not early or _has_chosen_cold_start(runs):
+    is_typed = "warmup" in runs.columns  # whoever types warmup=0 wants to measure the election
+    early = [
+        store for store in stores if store.warmup < _read_patience(store) and (store.warmup or not is_typed)
+    ]
+    if not early:
         return []
 
     waiting_share = max(map(_estimate_waiting_share, early))
     affected = [name for name in candidates if waiting_share > _SHARE_BY_PERCENTILE.get(name, 1)]
 
     # The same election in all settings would only shift the means.
-    elections = {(str(store.protocol), str(store.network), store.commands, store.rate) for store in stores}
-    mean_wait = max(_estimate_waiting_share(store) * _read_patience(store) for store in early)
-    if len(elections) > 1 and mean_wait >= _MIN_PART_OF_MEAN * runs["latency"].median():
+    elections = {(str(store.protocol), str(store.network), _estimate_mean_wait(store)) for store in stores}
+    is_noticeable = max(map(_estimate_mean_wait, early)) >= _MIN_PART_OF_MEAN * runs["latency"].median()
+    if len(elections) > 1 and is_noticeable:
         affected += [name for name in candidates if name in _MEANS]
     if not affected:
         return []
 
-    finding = f"the wait for Raft's first election counts in {' and '.join(affected)}"
-    warmup = max(_USUAL_WARMUP, 3 * max(map(_read_patience, early)))
+    finding = f"the wait for Raft's first election distorts {join_names(affected)}"
+    text = f"{finding}; {_suggest_warmup(early)}"
+    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=affected, caption=finding)]
+
+
+def _suggest_warmup(stores: Sequence[StoreScenario]) -> str:
+    """Return the advice to delay the clients, together with the limits and faults that would then come too early."""
+    warmup = max(_USUAL_WARMUP, 3 * max(map(_read_patience, stores)))
+    delayed = []
+    if any((store.max_steps or inf) < _STEPS_PER_WARMUP * warmup for store in stores):
+        delayed.append("max_steps")
+    if any(store.traitors for store in stores):
+        delayed.append("the times of any faults")
+
     fix = f"to start the clients after it, set warmup={warmup}"
-    return [Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=affected, caption=finding)]
+    return f"{fix}, and add as much to {join_names(delayed)}" if delayed else fix
 
 
 def _read_patience(scenario: StoreScenario) -> int:
@@ -63,6 +81,7 @@ def _estimate_waiting_share(scenario: StoreScenario) -> float:
     return min(1, sent / (scenario.clients * scenario.commands))
 
 
-def _has_chosen_cold_start(runs: pd.DataFrame) -> bool:
-    """Return whether the user has typed ``warmup=0``, and so evidently wants to measure the election."""
-    return "warmup" in runs.columns and bool(pd.to_numeric(runs["warmup"], errors="coerce").eq(0).any())
+def _estimate_mean_wait(scenario: StoreScenario) -> float:
+    """Return roughly how many rounds the election adds to the mean latency."""
+    wait = max(0, _read_patience(scenario) - scenario.warmup)
+    return _estimate_waiting_share(scenario) * wait

@@ -5,6 +5,7 @@ keenest buyers, their means differ even if the setting changes no price. This is
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from math import inf
 from typing import NamedTuple
 
 import pandas as pd
@@ -14,17 +15,21 @@ from ...core.errors import InputError
 from ...experiments.frames.gain_changes import list_group_changes
 from ...experiments.frames.outcomes import is_ok, is_property, marks
 from ...experiments.frames.populations import list_gains
-from ..labels import share
+from ..labels import join_names, plural, share
 from ..runs.frames import number_groups
 from .endings import Outcome, read_outcome
 
-__all__ = ["describe_missing_values", "list_selection_cautions", "read_checked_outcomes"]
+__all__ = ["describe_missing_values", "list_selection_cautions", "read_incomplete_outcomes"]
 
 # Two settings are not comparable if their shares of runs with a value differ by at least this much, and this many runs.
 _MIN_GAP = 0.2
 _MIN_RUNS = 2
+_MIN_PAIRS = 5  # fewer pairs say little about a difference
 # the columns that count the events on which other results depend
 _EVENT_BY_COUNT = {"deals": "a deal", "trades": "a deal", "answered": "an answer", "decided": "a decision"}
+
+LevelNames = Mapping[str, Mapping[str, str]]
+"""For each factor, the names that the user has given to its levels, by their text."""
 
 
 class _Coverage(NamedTuple):
@@ -33,9 +38,10 @@ class _Coverage(NamedTuple):
     least: float
     most: float
     sparsest_run: int  # the position of a run of the setting with the least share
+    sparsest_count: int  # the number of values of this setting
 
 
-def read_checked_outcomes(runs: pd.DataFrame, names: Iterable[str]) -> dict[str, Outcome]:
+def read_incomplete_outcomes(runs: pd.DataFrame, names: Iterable[str]) -> dict[str, Outcome]:
     """Return the outcomes of the results among `names` that some runs lack.
 
     The changes of a role are left out. They are missing if the placement has left the role without members, which is
@@ -61,21 +67,24 @@ def describe_missing_values(runs: pd.DataFrame, names: Iterable[str]) -> list[st
     ['The means of price omit runs without a deal.']
     """
     names_by_event: dict[str, list[str]] = {}
-    for name, outcome in read_checked_outcomes(runs, names).items():
-        if name in list_gains(
-            runs
-        ):  # it goes without saying that runs without traitors have no traitors' gain
+    for name, outcome in read_incomplete_outcomes(runs, names).items():
+        if name in list_gains(runs):  # a group without members has no gain, which needs no note
             continue
         if event := _find_lacking_event(runs, name, outcome):
             names_by_event.setdefault(event, []).append(name)
     return [
-        f"The means of {' and '.join(affected)} omit runs without {event}."
+        f"The means of {join_names(affected)} omit runs without {event}."
         for event, affected in names_by_event.items()
     ]
 
 
 def list_selection_cautions(
-    runs: pd.DataFrame, outcomes: Mapping[str, Outcome], factors: Sequence[str], *, are_changes: bool = False
+    runs: pd.DataFrame,
+    outcomes: Mapping[str, Outcome],
+    factors: Sequence[str],
+    *,
+    are_changes: bool = False,
+    level_names: LevelNames | None = None,
 ) -> list[Caution]:
     """Return cautions if the means of some settings cover far fewer runs than those of others.
 
@@ -90,17 +99,17 @@ def list_selection_cautions(
         shares = f"{share(coverage.least, short=True)} to {share(coverage.most, short=True)}"
         if are_changes:
             scope = f"the pairs with both values ({shares} of a setting's pairs)"
-            fix = "to compare two settings in the same replicates, make one of them the baseline"
+            fix = "each change compares the same replicates, but to compare two rows, make one of them the baseline"
         else:
             event = _find_lacking_event(runs, name, outcome) or "a value"
             scope = f"the runs with {event} ({shares} of a setting's runs)"
-            fix = _suggest_baseline(runs, factors, coverage.sparsest_run)
+            fix = _suggest_baseline(runs, factors, coverage, level_names or {})
         names_by_finding.setdefault((scope, fix), []).append(name)
 
     cautions = []
     statistics = "changes" if are_changes else "means"
     for (scope, fix), names in names_by_finding.items():
-        finding = f"the {statistics} of {' and '.join(names)} cover only {scope}, so a trend could be due to selection"
+        finding = f"the {statistics} of {join_names(names)} cover only {scope}, so a trend could be due to selection"
         cautions.append(
             Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=names, caption=finding)
         )
@@ -114,7 +123,7 @@ def _find_uneven_coverage(
     has_value = ~_mark_missing(runs, outcome)
     finished = is_ok(runs)
     by_setting = has_value[finished].groupby(settings[finished])
-    shares = by_setting.mean()
+    shares = by_setting.mean().astype(float)
     shares = shares[shares > 0]  # the other settings have no mean that could mislead
 
     gaps = shares.max() - shares
@@ -122,18 +131,35 @@ def _find_uneven_coverage(
     is_sparse = (gaps.round(9) >= _MIN_GAP) & (lacking_runs.round(9) >= _MIN_RUNS)
     if not is_sparse.any():
         return None
-    sparsest_run = int((settings == shares.idxmin()).argmax())
-    return _Coverage(shares.min(), shares.max(), sparsest_run)
+    is_in_sparsest = settings == shares.idxmin()
+    value_count = int((is_in_sparsest & finished & has_value).sum())
+    return _Coverage(shares.min(), shares.max(), int(is_in_sparsest.argmax()), value_count)
 
 
-def _suggest_baseline(runs: pd.DataFrame, factors: Sequence[str], sparsest_run: int) -> str:
+def _suggest_baseline(
+    runs: pd.DataFrame, factors: Sequence[str], coverage: _Coverage, level_names: LevelNames
+) -> str:
     """Return the advice to pair all runs with the setting that has the fewest values.
 
     Its replicates usually have a value in the other settings too, so that all differences cover the same replicates.
     """
+    has_own_seeds = "seed" in runs and not runs.filter(["seed", "replicate"]).duplicated().any()
+    if has_own_seeds:  # as the points of a sample do
+        return "to compare the same replicates, repeat some settings as a grid, and use against"
+
     varied = [factor for factor in factors if runs[factor].nunique(dropna=False) > 1]
-    (levels,) = runs[varied].iloc[[sparsest_run]].to_dict("records")
-    return f"to compare the same replicates, use against={levels!r}"
+    (stored_levels,) = runs[varied].iloc[[coverage.sparsest_run]].to_dict("records")
+    levels = {}
+    for factor, level in stored_levels.items():
+        typed = str(level) if level in (inf, -inf) else level  # Python has no literal for these
+        levels[factor] = level_names.get(str(factor), {}).get(str(level), typed)
+
+    fix = f"to compare the same replicates, give summary or plot against={levels!r}"
+    if coverage.sparsest_count < _MIN_PAIRS:
+        fix += (
+            f", and add replicates, because that setting has only {plural(coverage.sparsest_count, 'value')}"
+        )
+    return fix
 
 
 def _mark_missing(runs: pd.DataFrame, outcome: Outcome) -> "pd.Series[bool]":

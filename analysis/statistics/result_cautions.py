@@ -15,7 +15,7 @@ from ..runs.reporters import add_reporter_means
 from ..runs.setting_columns import find_model_class
 from ..runs.stored_scenarios import sample_scenarios
 from .first_election import list_election_cautions
-from .missing_values import list_selection_cautions, read_checked_outcomes
+from .missing_values import list_selection_cautions, read_incomplete_outcomes
 from .of_result import compute_changes
 from .pairs import list_varied_factors, pair_with_baseline
 
@@ -34,13 +34,16 @@ def list_result_cautions(
     runs = result.runs
 
     compared_runs = runs
-    outcomes = read_checked_outcomes(runs, names)
+    outcomes = read_incomplete_outcomes(runs, names)
     if against and outcomes:
         pairs = pair_with_baseline(result, against)
         second = pair_with_baseline(result, versus, option="versus") if versus else None
         compared_runs, outcomes = compute_changes(result, outcomes, pairs, second)
     factors = list_varied_factors(result)
-    cautions = list_selection_cautions(compared_runs, outcomes, factors, are_changes=bool(against))
+    level_names = {factor: result._levels.get_names(factor) for factor in factors if outcomes}
+    cautions = list_selection_cautions(
+        compared_runs, outcomes, factors, are_changes=bool(against), level_names=level_names
+    )
 
     if model := find_model_class(runs):
         cautions += list_election_cautions(runs, sample_scenarios(model, runs), names)

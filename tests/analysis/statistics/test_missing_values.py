@@ -11,7 +11,7 @@ from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.statistics.missing_values import (
     describe_missing_values,
     list_selection_cautions,
-    read_checked_outcomes,
+    read_incomplete_outcomes,
 )
 from accord.analysis.statistics.result_cautions import list_result_cautions
 
@@ -41,13 +41,14 @@ def check_counts(*counts):
     for level, (valued, total) in enumerate(counts):
         rows += [(level, 1, 5.0)] * valued + [(level, 0, None)] * (total - valued)
     runs = pd.DataFrame(rows, columns=["tax", "deals", "price"])
-    return list_selection_cautions(runs, read_checked_outcomes(runs, ["price"]), ["tax"])
+    return list_selection_cautions(runs, read_incomplete_outcomes(runs, ["price"]), ["tax"])
 
 
 def test_the_caution_states_the_shares_and_the_sparsest_setting():
     assert check_counts((9, 10), (3, 10), (6, 10), (0, 10)) == [
         "the means of price cover only the runs with a deal (30 % to 90 % of a setting's runs), so a trend could be "
-        "due to selection; to compare the same replicates, use against={'tax': 1}"
+        "due to selection; to compare the same replicates, give summary or plot against={'tax': 1}, and add "
+        "replicates, because that setting has only 3 values"
     ]
 
 
@@ -71,7 +72,7 @@ def test_the_shares_must_differ_by_20_points_and_two_runs(counts, is_cautioned):
 def test_failed_runs_are_not_missing_values():
     runs = pd.DataFrame({"tax": [0] * 4 + [1] * 4, "price": [5.0] * 5 + [None] * 3})
     runs["status"] = ["ok"] * 5 + ["failed"] * 3
-    assert read_checked_outcomes(runs, ["price"]) == {}
+    assert read_incomplete_outcomes(runs, ["price"]) == {}
 
 
 @pytest.mark.parametrize(
@@ -97,7 +98,7 @@ def test_the_fix_removes_the_false_trend_and_keeps_the_true_effect(firms):
     assert means.iloc[2] > means.iloc[0] + 0.2
 
     (caution,) = list_result_cautions(firms, ["profit"])
-    against = ast.literal_eval(re.search("against=(.*)", caution)[1])
+    against = ast.literal_eval(re.search(r"against=(\{.*\})", caution)[1])
     changes = firms.summary("profit", against=against)
     assert changes["profit"].tolist() == pytest.approx((-changes["tax"]).tolist())
     assert "Caution" not in repr(changes)
@@ -169,3 +170,19 @@ def test_a_summary_and_a_table_give_the_reason_only_for_the_results_that_they_sh
     assert reason in " ".join(repr(summary).split())
     assert reason in result.latex("price")
     assert "omit" not in repr(summary[["total_gain"]])
+
+
+def test_the_fix_uses_the_names_of_levels():
+    factors = {"hurdle": accord.named({"easy": 0.0, "tough": 0.7}), "max_steps": 1}
+    result = accord.sweep(Firm, factors, replicates=10, seed=1, workers=1)
+    assert "against={'hurdle': 'tough'}" in list_result_cautions(result, ["profit"])[0]
+    assert result.summary("profit", against={"hurdle": "tough"})["profit"].tolist() == [0]
+
+
+@pytest.mark.slow
+def test_the_fix_for_a_sample_is_a_grid():
+    factors = {"hurdle": "0..0.9", "max_steps": 1}
+    result = accord.sweep(Firm, factors, design="latin-hypercube", points=3, replicates=8, seed=1, workers=1)
+    assert list_result_cautions(result, ["profit"])[0].endswith(
+        "repeat some settings as a grid, and use against"
+    )

@@ -27,6 +27,8 @@ def sweep_servers(factors):
         ({"protocol.patience": [10, 20]}, (*TAILS, "latency")),
         ({"reads": [0.2, 0.9]}, TAILS),  # the election shifts both means alike
         ({"warmup": 3}, TAILS),
+        ({"warmup": [0, 3]}, (*TAILS, "latency")),
+        ({"clients": [1, 8], "rate": 1}, ("latency_median", *TAILS, "latency")),
         ({"warmup": 40}, None),
         ({"warmup": [0, 40]}, None),
         ({"protocol": "pbft"}, None),
@@ -47,6 +49,13 @@ def test_the_advised_warmup_removes_the_election_from_the_latency():
     warm = sweep_servers({**factors, "warmup": warmup})
     assert warm.runs["latency_max"].max() < 10
     assert "Caution" not in repr(warm.summary("latency_max"))
+
+
+@pytest.mark.slow
+def test_the_advice_also_moves_a_low_limit_and_timed_faults():
+    result = sweep_servers({"max_steps": 60, "traitors": 1, "conduct": "crash(at=5)"})
+    (caution,) = list_result_cautions(result, ["latency_max"])
+    assert caution.endswith("set warmup=100, and add as much to max_steps and the times of any faults")
 
 
 def list_quorum_cautions(result):
