@@ -14,17 +14,16 @@ The data are a matrix (FULLMATRIX, which is the default), a list of edges (EDGEL
 is read, whereas lists are joined. A list is undirected by default, although UCINET reads each pair as an arc. Notes
 report both, and say how to get the other reading.
 
-The header can be abbreviated, as in ``dl n 3 format el1``.
-
 References
 ----------
 .. [1] S. P. Borgatti, M. G. Everett and L. C. Freeman, "UCINET for Windows: Software for social network analysis",
    Analytic Technologies, 2002.
 """
 
+import json
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -35,87 +34,13 @@ from scipy.sparse import block_array, csr_array
 from ....core.errors import InputError
 from ....core.text_form import written
 from ... import files
-from ..network import Network, require_room
+from ..network import Network
+from .dl_header import Header, parse_header, split_entries
 from .edges import Edges, as_numbers, lists_both_ways, of_matrix
 
 __all__ = ["read"]
 
-_FORMATS: Final = ("fullmatrix", "edgelist1", "edgelist2", "nodelist1", "nodelist2")
-_FORMAT_OF_ABBREVIATION: Final = {
-    **dict.fromkeys(("fm", "full"), "fullmatrix"),
-    **dict.fromkeys(("el1", "el", "edgelist"), "edgelist1"),
-    **dict.fromkeys(("nl1", "nl", "nodelist"), "nodelist1"),
-    "el2": "edgelist2",
-    "nl2": "nodelist2",
-}
-_KEY_OF_SYNONYM: Final = {
-    **dict.fromkeys(("nrow", "nrows"), "nr"),
-    **dict.fromkeys(("ncol", "ncols"), "nc"),
-    **dict.fromkeys(("nmat", "nrel", "nl"), "nm"),
-}
-_SIZE_KEYS: Final = "|".join(["n", "nr", "nc", "nm", *_KEY_OF_SYNONYM])
-_FORMAT_NAMES: Final = "|".join([*_FORMATS, *_FORMAT_OF_ABBREVIATION])
-# A setting is N=5, NR=5, NC=5, NM=2, FORMAT=EDGELIST1 or DIAGONAL ABSENT. NR, NC and NM count the rows, the columns
-# and the matrices, and N stands for both NR and NC. Settings can also follow a list of labels.
-_SETTING: Final = re.compile(
-    rf"\b({_SIZE_KEYS}|format|diagonal)"  # group 1: the key
-    rf"(?:\s*=\s*|(?<=diagonal)[\s,]+|(?<=format)[\s,]+(?=(?:{_FORMAT_NAMES})\b))"
-    r"(\w+)",  # group 2: the value
-    re.IGNORECASE,
-)
-# Above the labels, any setting can omit its equals sign. Among them, "n 5" could be two names.
-_SHORT_SETTING: Final = re.compile(rf"\b((?:{_SIZE_KEYS})(?=[\s,]+\d)|format)[\s,]+(\w+)", re.IGNORECASE)
-_REMARK: Final = re.compile(r'\b(?:title|comment)\s*=\s*(?:"[^"]*"|.*)', re.IGNORECASE)
-# The heading of a list of labels, such as ROW LABELS:, MATRIX LABEL: or LABELS EMBEDDED.
-_LABELS: Final = re.compile(
-    r"\b(?:(row|col|level|matrix)\w*\s+)?"  # group 1: the axis, if there is one
-    r"(?:labels\b|(?<=matrix )label(?=\s*:))\s*"
-    r"(embedded)?\s*:?",  # group 2: this word, if the labels stand among the data
-    re.IGNORECASE,
-)
 _MATRIX_ENDS: Final = (["!"], ["|"])  # the entries of a line between two matrices of a list
-_ENTRY: Final = re.compile(r'"([^"]*)"|([^\s,"]+)')  # group 1 is an entry in quotes, group 2 one without
-
-
-def read(file: Path, weight: str | None, directed: bool | None) -> Network:
-    """Read a network. `Edges.network` explains the parameters.
-
-    Raises InputError if the text is no valid DL file, or its data have another format than the five above.
-    """
-    text = files.text(file)
-    data_heading = re.search(r"\bdata\s*:", text, re.IGNORECASE)
-    if data_heading is None:
-        raise InputError(f"{file}: this DL file has no data; write them below a line DATA:")
-    header = _parse_header(file, text[: data_heading.start()])
-    data = text[data_heading.end() :]
-    if header.format == "fullmatrix":
-        return _read_matrix(file, header, data, weight, directed)
-    first_line = text.count("\n", 0, data_heading.end()) + 1
-    return _read_list(file, header, _split_links(header, data, first_line), weight, directed)
-
-
-@dataclass(frozen=True)
-class _Header:
-    """The text above the data.
-
-    The data have the axes "row", "col" and "level", where a level is one of several matrices. `labels` has the labels
-    that the header lists, by axis. `embedded` has the axes whose labels stand among the data.
-    """
-
-    format: str
-    rows: int
-    columns: int
-    levels: int
-    has_diagonal: bool
-    labels: dict[str, list[str]]
-    embedded: frozenset[str]
-
-    @property
-    def has_two_modes(self) -> bool:
-        """Whether the rows and the columns of the matrix are different nodes."""
-        row_labels, column_labels = self.labels.get("row"), self.labels.get("col")
-        have_different_labels = bool(row_labels and column_labels) and row_labels != column_labels
-        return self.format.endswith("2") or self.rows != self.columns or have_different_labels
 
 
 class _Link(NamedTuple):
@@ -128,71 +53,46 @@ class _Link(NamedTuple):
     matrix: int
 
 
-def _parse_header(file: Path, text: str) -> _Header:
-    settings = _parse_settings(text)
-    data_format = settings.get("format", "fullmatrix")
-    data_format = _FORMAT_OF_ABBREVIATION.get(data_format, data_format)
-    if data_format not in _FORMATS:
-        raise InputError(
-            f"{file}: accord does not read the DL format {data_format:.40}; save the data as a fullmatrix"
-        )
+def read(file: Path, weight: str | None, directed: bool | None) -> Network:
+    """Read a network. `Edges.network` explains the parameters.
 
-    n = settings.get("n", "")
-    sizes = [settings.get("nr", n), settings.get("nc", n), settings.get("nm", "1")]
-    if not all(size.isdecimal() and int(size) > 0 for size in sizes):
-        raise InputError(f"{file}: this DL file has no number of nodes; write N=5 in the first line")
-    rows, columns, levels = map(int, sizes)
-    require_room(str(file), rows + columns, 0)  # refuses a network with too many nodes
-
-    labels: dict[str, list[str]] = {}
-    embedded: set[str] = set()
-    # After the text before the first heading, `split` gives three items for each heading: its axis, the word
-    # "embedded", and the text below it. A heading without an axis applies to rows and columns.
-    sections = _LABELS.split(_SETTING.sub("", text))[1:]
-    for axis_word, is_embedded, content in zip(sections[::3], sections[1::3], sections[2::3], strict=True):
-        named_axis = (axis_word or "").lower()
-        if named_axis == "matrix":  # another word for a level
-            named_axis = "level"
-        axes = [named_axis] if named_axis else ["row", "col"]
-        for axis in axes:
-            if is_embedded:
-                embedded.add(axis)
-            else:
-                size = {"row": rows, "col": columns, "level": levels}[axis]
-                labels[axis] = _split_labels(file, _REMARK.sub("", content), size)
-
-    has_diagonal = settings.get("diagonal") != "absent"
-    return _Header(data_format, rows, columns, levels, has_diagonal, labels, frozenset(embedded))
+    Raises InputError if the text is no valid DL file, or its data have another format than the five above.
+    """
+    text = files.text(file)
+    data_heading = re.search(r"\bdata\s*:", text, re.IGNORECASE)
+    if data_heading is None:
+        raise InputError(f"{file}: this DL file has no data; write them below a line DATA:")
+    header = parse_header(file, text[: data_heading.start()])
+    data = text[data_heading.end() :]
+    if header.format == "fullmatrix":
+        return _read_matrix(file, header, data, weight, directed)
+    first_line = text.count("\n", 0, data_heading.end()) + 1
+    return _read_list(file, header, _split_links(header, data, first_line), weight, directed)
 
 
-def _parse_settings(header_text: str) -> dict[str, str]:
-    """Return the settings of a header, in lower case. A setting with an equals sign overrides one without."""
-    text = header_text.lower()
-    list_starts = [heading.start() for heading in _LABELS.finditer(text) if not heading[2]]
-    above_labels = text[: min(list_starts, default=len(text))]
-    pairs = [*_SHORT_SETTING.findall(_REMARK.sub("", above_labels)), *_SETTING.findall(text)]
-    return {_KEY_OF_SYNONYM.get(key, key): value for key, value in pairs}
+def _name_matrices(header: Header, count: int) -> list[str]:
+    """Return the labels of the matrices, or their numbers from 1 if the header has no label for each."""
+    labels = header.labels.get("level", [])
+    return labels if len(labels) == count else [str(level + 1) for level in range(count)]
 
 
-def _split_labels(file: Path, text: str, size: int) -> list[str]:
-    """Return the labels in a text. They have one line each if they contain blanks."""
-    by_line = [line.strip(' ,"') for line in text.split("\n") if line.strip(" ,")]
-    for labels in (_split_entries(text), by_line):
-        if len(labels) == size:
-            return labels
-    raise InputError(
-        f"{file}: {len(_split_entries(text))} labels for {size} rows or columns; write one label for each"
-    )
+def _choose_matrix(file: Path, names: list[str], weight: str | None) -> int | None:
+    """Return the index of the matrix that `weight` names by its label or its number from 1; None if it names none."""
+    if (
+        len(names) == 1 or weight is None or weight == "weight"
+    ):  # "weight" is the default, even if it is a label
+        return None
+    if weight in names:
+        return names.index(weight)
+    if weight.lower() == "weight":
+        return None
+    index = _to_index(weight)
+    if not 0 <= index < len(names):
+        raise InputError(f"{file}: there is no matrix {weight!r:.80}; use one of {', '.join(names):.200}")
+    return index
 
 
-def _split_entries(text: str) -> list[str]:
-    """Return the entries of a text, which blanks, commas or line breaks separate."""
-    return [quoted or plain for quoted, plain in _ENTRY.findall(text)]
-
-
-def _read_matrix(
-    file: Path, header: _Header, data: str, weight: str | None, directed: bool | None
-) -> Network:
+def _read_matrix(file: Path, header: Header, data: str, weight: str | None, directed: bool | None) -> Network:
     # Unless the file has labels, rows and columns are named by their numbers from 1.
     labels = {
         "row": [str(row + 1) for row in range(header.rows)],
@@ -203,7 +103,7 @@ def _read_matrix(
     entries = data.replace(",", " ").split()
 
     if header.embedded:
-        entries = _split_entries(data)
+        entries = split_entries(data)
         if "col" in header.embedded:
             labels["col"], entries = entries[: header.columns], entries[header.columns :]
         if "row" in header.embedded:  # each row begins with its label
@@ -217,7 +117,13 @@ def _read_matrix(
             "but the data differ; correct one of them"
         ) from None
 
-    level, notes = _choose_matrix(file, header, weight)
+    names = _name_matrices(header, header.levels)
+    level = _choose_matrix(file, names, weight)
+    notes: tuple[str, ...] = ()
+    if level is None:
+        level = 0
+        if len(names) > 1:
+            notes = (f"read the first of {len(names)} matrices: {', '.join(names):.80}",)
     matrix = matrices[level]
     # The user's name has only chosen the matrix. Now ask for the default, which takes the entries as weights.
     if weight:
@@ -236,34 +142,12 @@ def _read_matrix(
     return of_matrix(file, adjacency, weight, directed, labels=(*labels["row"], *labels["col"]), notes=notes)
 
 
-def _name_matrices(header: _Header, count: int) -> list[str]:
-    """Return the labels of the matrices, or their numbers from 1 if the header has no label for each."""
-    labels = header.labels.get("level", [])
-    return labels if len(labels) == count else [str(level + 1) for level in range(count)]
-
-
-def _choose_matrix(file: Path, header: _Header, weight: str | None) -> tuple[int, tuple[str, ...]]:
-    """Return the number of the matrix that the user chose, and a note about the others."""
-    names = _name_matrices(header, header.levels)
-    if header.levels == 1:
-        return 0, ()
-    if weight is None or weight == "weight":  # the user has named no matrix, because "weight" is the default
-        return 0, (f"read the first of {header.levels} matrices: {', '.join(names):.80}",)
-    return _find_matrix(file, names, weight), ()
-
-
-def _find_matrix(file: Path, names: list[str], name: str) -> int:
-    if name not in names:
-        raise InputError(f"{file}: there is no matrix {name!r:.80}; use one of {', '.join(names):.200}")
-    return names.index(name)
-
-
-def _split_links(header: _Header, data: str, first_line: int) -> list[_Link]:
+def _split_links(header: Header, data: str, first_line: int) -> list[_Link]:
     """Return the links of a list of edges or neighbours. A line with a single node has none."""
     links = []
     matrix = 0
     for line, text in enumerate(data.split("\n"), first_line):
-        entries = _split_entries(text)
+        entries = split_entries(text)
         if entries in _MATRIX_ENDS:
             matrix += 1
         elif header.format.startswith("node"):  # a node and all its neighbours
@@ -275,10 +159,10 @@ def _split_links(header: _Header, data: str, first_line: int) -> list[_Link]:
 
 
 def _read_list(
-    file: Path, header: _Header, links: Sequence[_Link], weight: str | None, directed: bool | None
+    file: Path, header: Header, links: Sequence[_Link], weight: str | None, directed: bool | None
 ) -> Network:
     """Return the network of a list, with notes that say how to keep its matrices apart and its directions."""
-    is_chosen, notes = _choose_links(file, header, links, weight, directed)
+    is_chosen, notes = _select_links(file, header, links, weight, directed)
     edges = _build_edges(file, header, links, np.flatnonzero(is_chosen))
     if header.has_two_modes:
         notes.append(f"two modes with {header.rows} and {header.columns} nodes")
@@ -290,13 +174,13 @@ def _read_list(
     return replace(edges, notes=tuple(notes)).network(weight, directed)
 
 
-def _count_matrices(header: _Header, links: Sequence[_Link]) -> int:
+def _count_matrices(header: Header, links: Sequence[_Link]) -> int:
     """Return the number of matrices in a list, which can have more than its header says."""
     return max(header.levels, links[-1].matrix + 1) if links else header.levels
 
 
-def _choose_links(
-    file: Path, header: _Header, links: Sequence[_Link], weight: str | None, directed: bool | None
+def _select_links(
+    file: Path, header: Header, links: Sequence[_Link], weight: str | None, directed: bool | None
 ) -> tuple[NDArray[np.bool_], list[str]]:
     """Return which links belong to the matrix that the user chose. Without a choice, all do, and a note says so."""
     names = _name_matrices(header, _count_matrices(header, links))
@@ -305,18 +189,30 @@ def _choose_links(
     if len(names) == 1:
         return all_links, []
 
+    level = _choose_matrix(file, names, weight)
     are_separated = matrices.any()
     how_to_separate = "write a line with ! between them"
-    if weight is None or weight.lower() == "weight":  # the default
-        advice = f"{_write_network(file, names[0], directed=directed)} reads only the first"
-        joined = f"joined {len(names)} matrices: {', '.join(names):.80}"
-        return all_links, [f"{joined} ({advice if are_separated else f'to choose one, {how_to_separate}'})"]
+    if level is None:
+        advice = f"to choose one, {how_to_separate}"
+        if are_separated:
+            advice = _advise_first_matrix(file, names, weight, directed)
+        return all_links, [f"joined {len(names)} matrices: {', '.join(names):.80} ({advice})"]
     if not are_separated:
         raise InputError(f"{file}: this list does not separate its {len(names)} matrices; {how_to_separate}")
-    return matrices == _find_matrix(file, names, weight), []
+    return matrices == level, []
 
 
-def _build_edges(file: Path, header: _Header, links: Sequence[_Link], chosen: NDArray[np.intp]) -> Edges:
+def _advise_first_matrix(file: Path, names: list[str], weight: str | None, directed: bool | None) -> str:
+    """Return the advice on how to read only the first matrix of a list."""
+    # The label "weight" would join the matrices again, and the number 1 could be the label of another matrix.
+    name = "1" if names[0] == "weight" else names[0]
+    if _choose_matrix(file, names, name) != 0:
+        return "to choose the first, give it another label"
+    advice = f"{_write_network(file, name, directed=directed)} reads only the first"
+    return f"{advice}, but with its weights" if weight is None else advice
+
+
+def _build_edges(file: Path, header: Header, links: Sequence[_Link], chosen: NDArray[np.intp]) -> Edges:
     """Return the links with the `chosen` indices. The nodes have the same numbers for every choice."""
     lines = [link.line for link in links]
     if header.has_two_modes:
@@ -360,11 +256,12 @@ def _write_network(file: Path, weight: str | None, *, directed: bool | None) -> 
         parameters.append(f"weight={'none' if weight is None else written(weight)}")
     if directed is not None:
         parameters.append(f"directed={str(directed).lower()}")
-    return f'network="file({", ".join(parameters)})"'
+    text_form = f"file({', '.join(parameters)})"
+    return f"network={json.dumps(text_form, ensure_ascii=False)}"  # this escapes inner quotes and backslashes
 
 
 def _number_ends(
-    file: Path, header: _Header, axis: str, ends: Sequence[str], lines: Sequence[int]
+    file: Path, header: Header, axis: str, ends: Sequence[str], lines: Sequence[int]
 ) -> tuple[NDArray[np.int64], list[str]]:
     """Return the number of each end of a link, and the names of all nodes of an axis."""
     size = header.rows if axis == "row" else header.columns
@@ -377,7 +274,7 @@ def _number_ends(
         nodes = [node_of_label[end] for end in ends]
         labels = [*node_of_label]
     else:
-        nodes = [_to_node(end) for end in ends]
+        nodes = [_to_index(end) for end in ends]
 
     invalid = next((index for index, number in enumerate(nodes) if not 0 <= number < size), None)
     if invalid is not None:
@@ -389,6 +286,6 @@ def _number_ends(
     return np.array(nodes, dtype=np.int64), [*labels, *numbers_as_names]
 
 
-def _to_node(end: str) -> int:
-    """Return the node that a file means by a number from 1; -1 if the text is no such number."""
-    return int(end) - 1 if end.isdecimal() and len(end) < 18 else -1  # such a number fits into 64 bits
+def _to_index(text: str) -> int:
+    """Return the index of the node or matrix with a number from 1; -1 if the text is no such number."""
+    return int(text) - 1 if text.isdecimal() and len(text) < 18 else -1  # such a number fits into 64 bits

@@ -1,5 +1,6 @@
 """DL files as UCINET, Gephi and igraph write them."""
 
+import ast
 import re
 from pathlib import Path
 from typing import Any
@@ -27,8 +28,8 @@ def edges(network: Network) -> list[tuple[str, str, float]]:
 def follow_advice(network: Network, beginning: str) -> Network:
     """Return the network that the advice in a note gives, typed as shown."""
     (note,) = [note for note in network.notes if note.startswith(beginning)]
-    (typed,) = re.findall(r'network="(.*)"', note)
-    return Averaging(network=typed, rng=1).network
+    (typed,) = re.findall(r'network=(".*")', note)
+    return Averaging(network=ast.literal_eval(typed), rng=1).network
 
 
 NAMED = [("ann", "bob", 2.0), ("bob", "cy", 1.0)]
@@ -58,6 +59,9 @@ def test_all_forms_have_the_same_network(tmp_path: Path, text: str) -> None:
     ("header", "data"),
     [
         ("dl n 3 format = el1 labels embedded", "ann bob 2\nbob cy"),
+        ("dl n 3 el1 labels embedded", "ann bob 2\nbob cy"),
+        ("DL,N=3,EDGELIST\nLABELS: ann bob cy", "1 2 2\n2 3"),
+        ("dl n 3\nlabels embedded\nnl", "ann bob\nbob ann cy"),
         ("DL,N,3,FORMAT,EL1,LABELS EMBEDDED", "ann bob 2\nbob cy"),
         ("dl\nformat edgelist\nlabels embedded\nn\t3", "ann bob 2\nbob cy"),
         ("dl labels embedded n 3 format nl1", "ann bob\nbob ann cy"),
@@ -78,6 +82,29 @@ def test_short_headers(tmp_path: Path, header: str, data: str, suffix: str) -> N
     file = tmp_path / f"a{suffix}"
     file.write_text(f"{header}\ndata:\n{data}\n")
     assert sorted(edges(read(str(file)))) == NAMED
+
+
+@pytest.mark.parametrize("header", ["dl n 3 el1", "dl n=3 edgelist1", "dl el1 n 3", "dl n 3 el1 of wave 2"])
+def test_a_list_with_a_bare_format_is_no_matrix(tmp_path: Path, header: str) -> None:
+    network = dl(tmp_path, f"{header}\ndata:\n1 2 4\n2 3 5\n3 1 6\n")
+    assert sorted(edges(network)) == [("1", "2", 4), ("1", "3", 6), ("2", "3", 5)]
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "title = el1",
+        'title "el1"',
+        "El Salvador",
+        "\nconverted from edgelist1",
+        "nl 1",
+        "format=fullmatrix el1",
+        "labels:\nel1\nel2\nnl",
+    ],
+)
+def test_other_words_are_no_bare_format(tmp_path: Path, words: str) -> None:
+    network = dl(tmp_path, f"dl n=3 {words}\ndata:\n0 2 0\n2 0 1\n0 1 0\n")
+    assert [weight for _, _, weight in edges(network)] == [2, 1]
 
 
 def test_names_are_no_short_settings(tmp_path: Path) -> None:
@@ -128,9 +155,10 @@ def test_a_note_reports_dropped_directions(tmp_path: Path, data: str, options: A
     assert ("directions dropped" in network.summary) == is_noted
 
 
-def test_the_advice_on_directions_gives_the_network_of_the_matrix(tmp_path: Path) -> None:
+@pytest.mark.parametrize("name", ["wave 1, (new)", "a,b's", "Zoë's class"])
+def test_the_advice_on_directions_gives_the_network_of_the_matrix(tmp_path: Path, name: str) -> None:
     arcs = edges(dl(tmp_path, "DL N=3 DATA:\n0 3 0\n2 0 1\n1 0 0\n"))
-    folder = tmp_path / "wave 1, (new)"
+    folder = tmp_path / name
     folder.mkdir()
     network = dl(folder, "DL N=3 FORMAT=EDGELIST1 DATA:\n1 2 3\n2 1 2\n2 3\n3 1\n")
     assert sorted(edges(network)) == [("1", "2", 5), ("1", "3", 1), ("2", "3", 1)]
@@ -167,6 +195,9 @@ def test_several_matrices(tmp_path: Path) -> None:
     [
         ("NM=2 LEVEL LABELS: advice trust", "!", ("advice", "trust")),
         ('nm 2 matrix labels: "asks, often" 1990', "|", ("asks, often", "1990")),
+        ("NM=2 LEVEL LABELS: weight trust", "!", ("weight", "trust")),
+        ("NM=2 LEVEL LABELS: WEIGHT trust", "!", ("WEIGHT", "trust")),
+        ('NM=2 LEVEL LABELS: "Ann\'s, old" new', "!", ("Ann's, old", "new")),
         ("NM=2", "!", ("1", "2")),
         ("", "!", ("1", "2")),
     ],
@@ -186,6 +217,23 @@ def test_the_advice_on_joined_matrices_reads_one(tmp_path: Path, header: str, en
         follow_advice(follow_advice(joined, "directions"), "joined"),
     ):
         assert (edges(network), network.directed) == (edges(first), True)
+
+
+def test_the_advice_on_joined_matrices_states_its_limits(tmp_path: Path) -> None:
+    text = "DL N=3 NM=2 FORMAT=EDGELIST1 LEVEL LABELS: {} DATA:\n1 2 4\n2 3\n!\n1 3\n"
+    assert dl(tmp_path, text.format("a b")).notes[0].endswith("reads only the first)")
+    assert dl(tmp_path, text.format("a b"), weight=None).notes[0].endswith("first, but with its weights)")
+    assert dl(tmp_path, text.format("weight 1")).notes[0].endswith("give it another label)")
+
+
+@pytest.mark.parametrize("data", ["DATA:\n0 2 2 0\n0 3 3 0", "FORMAT=EL1 DATA:\n1 2 2\n!\n1 2 3"])
+def test_matrices_and_lists_are_chosen_alike(tmp_path: Path, data: str) -> None:
+    def choose(labels: str, weight: str) -> float:
+        return edges(dl(tmp_path, f"DL N=2 NM=2 LEVEL LABELS: {labels} {data}", weight=weight))[0][2]
+
+    assert choose("a b", "Weight") == choose("a weight", "weight") == choose("a b", "weight")
+    assert choose("a Weight", "Weight") == choose("a weight", "2") == 3
+    assert choose("2 1", "2") == 2  # a label overrides a number
 
 
 def test_a_list_must_separate_the_matrix_that_is_chosen(tmp_path: Path) -> None:
