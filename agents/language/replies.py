@@ -27,6 +27,9 @@ _OUTCOMES = {
 }
 _UNFINISHED = ("error", "abort", "network_error", "insufficient_system_resource")
 _RETRY_DELAY = re.compile(r"retryDelay\W+([\d.]+)s")  # Gemini names its pause in the body
+# The field failed_generation has the model's rejected output. Errors in the request can name it, or leave it empty.
+# If a gateway quotes the error of its provider, backslashes precede the quotation marks.
+_FAILED_GENERATION = r"""failed_generation\\*["']:\s*+(?!null|None|(\\*["'])\1|\{\}|\[\])"""
 # Each key is a pattern for the words with which a server refuses a request. The first match gives the advice.
 _ADVICE = {
     r"context.(size|length|window)|prompt is too long": "give the server a larger context, or shorten the runs",
@@ -80,7 +83,8 @@ _MEANINGS = (
     # These errors can quote the model's output, so their rows precede those whose words could occur in it.
     ("200|400|422", r"could not finish the message because max_tokens", _CUT),  # OpenAI
     ("200|400|422", r"max completion tokens reached before", _CUT),  # Groq
-    ("200|400|422", r"failed_generation(?!\W+null)|failed to generate JSON", _REJECTED),  # Groq, Cerebras
+    ("200|400|422", _FAILED_GENERATION, _REJECTED),  # Groq, Cerebras
+    ("200|400|422", r"failed to (generate|validate) JSON(?! schema)", _REJECTED),
     ("200|400|422", r"(json_validate|output_parse|tool_use)_failed|incomplete_json_output", _REJECTED),
     ("200|400|422", r"model produced invalid content", _REJECTED),  # OpenAI
     ("200|400|422", r"JSON mode couldn't be met", _REJECTED),  # Cloudflare
@@ -93,11 +97,8 @@ _MEANINGS = (
     (".*", r"(spend|usage|billing_hard)_limit", _LIMIT_SPENT),  # OpenAI, Anthropic
     (".*", r"your specified (workspace )?API usage", _LIMIT_SPENT),  # Anthropic
     ("40[23]", r"openrouter_(key_limit|guardrail|workspace)|(key|budget) limit exceeded", _LIMIT_SPENT),
-    (
-        "429",
-        r"quotaId\W+\w+PerDay|code\W+quota_exceeded",
-        _LIMIT_SPENT,
-    ),  # Gemini's daily quota, even with a pause
+    # Gemini's daily quota, even with a pause
+    ("429", r"quotaId\W+\w+PerDay|code\W+quota_exceeded", _LIMIT_SPENT),
     # OpenRouter, OpenAI, Groq
     ("429", r"openrouter_\w+_daily|free-models-per-day|(requests|tokens) per day", _LIMIT_SPENT),
     ("4..", r"type\W+budget_exceeded", _LIMIT_SPENT),  # LiteLLM
@@ -106,7 +107,8 @@ _MEANINGS = (
     (".*", r"insufficient[_ ](quota|credit|balance)|credit[_ ]balance", _NO_CREDIT),  # OpenAI, Anthropic
     ("408|429|[5-9]..", "", _BUSY),
     ("40[13]", "", _NO_ACCESS),
-    # A server that dies after it has sent the status leaves an empty or incomplete reply, which names no error.
+    # This row fits any malformed reply that names no error. The server may have died after it sent the status, or a
+    # wrong address may have returned a complete HTML page.
     (200, "^$", Meaning(_NO_COMPLETION_MESSAGE, may_be_restart=True)),
     ("[12]..", "", Meaning(_NO_COMPLETION_MESSAGE)),
     ("3..", "", _MOVED),

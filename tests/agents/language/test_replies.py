@@ -48,6 +48,26 @@ def test_answers_and_faults_are_told_apart(status, body, expected):
     )
 
 
+@pytest.mark.parametrize("is_quoted_by_gateway", [False, True])
+@pytest.mark.parametrize(
+    ("error", "is_answer"),
+    [
+        ({"message": "invalid schema for response_format", "failed_generation": ""}, False),
+        ({"message": "invalid schema", "failed_generation": None}, False),
+        ({"message": "Unknown parameter: failed_generation"}, False),
+        ({"message": "Failed to validate JSON schema. See 'failed_generation'."}, False),
+        ({"message": "Failed to validate JSON. See 'failed_generation'."}, True),
+        ({"code": "json_validate_failed", "failed_generation": ""}, True),
+        ({"failed_generation": '"Forty"'}, True),
+        ({"failed_generation": "null"}, True),
+    ],
+)
+def test_only_rejected_output_counts_as_an_answer(error, is_answer, is_quoted_by_gateway):
+    if is_quoted_by_gateway:
+        error = {"message": "Provider returned error", "metadata": {"raw": json.dumps({"error": error})}}
+    assert isinstance(read(400, json.dumps({"error": error})), dict) == is_answer
+
+
 @pytest.mark.parametrize(
     ("cause", "words"),
     [
