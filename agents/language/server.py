@@ -62,7 +62,7 @@ _MIN_SECRET_LENGTH = 8  # shorter values in the query of an address are settings
 _MIN_HIDDEN_LENGTH = 4
 # Users give these keys to servers that need none. Any other word could be a password.
 _PLACEHOLDER = re.compile(
-    r"anything|something|nothing|whatever|placeholder|empty|blank|none|null|unused|ignored|local"
+    r"anything|something|nothing|whatever|placeholder|empty|blank|none|null|unused|ignored|local|1234"
     r"|(dummy|fake|test)(-key)?|not-(needed|required|used)|(sk-)?no-key(-required)?"
     r"|lm-?studio|o?llama|llama[-.]cpp|localai|openai|vllm"
 )
@@ -272,6 +272,10 @@ class Server:
         """Return a text without the secrets that have at least this length, also in the forms of JSON and URLs."""
         for secret in self._secrets:
             if len(secret) < shortest:
+                continue
+            if secret.isdecimal() and len(secret) < _MIN_SECRET_LENGTH:
+                # A longer number, such as the move 0.54711, contains these few digits by chance.
+                text = re.sub(rf"(?<!\d)(?<!\d\.){secret}(?!\.?\d)", "[hidden]", text)
                 continue
             # The slice removes the quotation marks. Some servers also escape slashes in JSON.
             escaped = json.dumps(secret)[1:-1]

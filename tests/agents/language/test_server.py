@@ -182,7 +182,7 @@ def test_bad_settings_are_refused_without_secrets(
     assert caught.value.__context__ is None
 
 
-@pytest.mark.parametrize("key", ["x", "EMPTY", "anything", "lm-studio", "not_needed"])
+@pytest.mark.parametrize("key", ["x", "EMPTY", "anything", "lm-studio", "not_needed", "1234"])
 def test_a_placeholder_for_the_key_stays_in_answers(
     site: Any, monkeypatch: pytest.MonkeyPatch, key: str
 ) -> None:
@@ -193,7 +193,26 @@ def test_a_placeholder_for_the_key_stays_in_answers(
 
 
 @pytest.mark.parametrize(
-    "key", ["4711", "hunter2", "password", "anything1", "any-thing", "correct-horse-battery"]
+    ("key", "text", "expected"),
+    [
+        ("1234", "0.51234", "0.51234"),
+        ("4711", "0.54711 0.4711 47110 4711.5", "0.54711 0.4711 47110 4711.5"),
+        ("4711", "It is 4711. key4711 [1,4711]", "It is [hidden]. key[hidden] [1,[hidden]]"),
+        ("4711471", "0.54711471", "0.54711471"),
+        ("47114711", "0.547114711", "0.5[hidden]"),
+        ("a4711", "5a47110", "5[hidden]0"),
+    ],
+)
+def test_a_key_of_few_digits_stays_inside_a_longer_number(
+    site: Any, monkeypatch: pytest.MonkeyPatch, key: str, text: str, expected: str
+) -> None:
+    monkeypatch.setenv("ACCORD_LLM_KEY", key)
+    site.replies = [(200, {"choices": [{"message": {"content": text}}]}, {})]
+    assert Server().answer(REQUEST)["text"] == expected
+
+
+@pytest.mark.parametrize(
+    "key", ["4711", "sk-1234", "hunter2", "password", "anything1", "any-thing", "correct-horse-battery"]
 )
 def test_every_other_key_is_hidden_everywhere(site: Any, monkeypatch: pytest.MonkeyPatch, key: str) -> None:
     monkeypatch.setenv("ACCORD_LLM_KEY", key)
