@@ -19,9 +19,8 @@ class Progress:
     """
 
     def __init__(self, url: str, meter: "Meter | None") -> None:
-        self._server = sha256(
-            url.encode()
-        ).hexdigest()  # the meter has a file, and the address can contain a key
+        # The meter has a file, and the address can contain a key.
+        self._server = sha256(url.encode()).hexdigest()
         self._meter = meter
 
     def count_answers(self) -> int:

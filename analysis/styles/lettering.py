@@ -88,9 +88,8 @@ def formulas_in(drawn: Artist) -> set[str]:
     """Return the texts of a drawing that matplotlib may read as formulas, or passes to LaTeX."""
     formulas: set[str] = set()
     for _, texts, artists in _walk_texts(drawn):
-        for text, artist in zip(
-            texts, artists, strict=False
-        ):  # the artists of a group have the same settings
+        # The artists of a group have the same settings.
+        for text, artist in zip(texts, artists, strict=False):
             if artist.get_usetex() or ("$" in text and artist.get_parse_math()):
                 formulas.add(text)
     return formulas
