@@ -78,14 +78,11 @@ def _name_matrices(header: Header, count: int) -> list[str]:
 
 def _choose_matrix(file: Path, names: list[str], weight: str | None) -> int | None:
     """Return the index of the matrix that `weight` names by its label or its number from 1; None if it names none."""
-    if (
-        len(names) == 1 or weight is None or weight == "weight"
-    ):  # "weight" is the default, even if it is a label
+    # "weight" is the default, even if it is a label
+    if len(names) == 1 or weight is None or weight == "weight":
         return None
     if weight in names:
         return names.index(weight)
-    if weight.lower() == "weight":
-        return None
     index = _to_index(weight)
     if not 0 <= index < len(names):
         raise InputError(f"{file}: there is no matrix {weight!r:.80}; use one of {', '.join(names):.200}")
@@ -162,6 +159,8 @@ def _read_list(
     file: Path, header: Header, links: Sequence[_Link], weight: str | None, directed: bool | None
 ) -> Network:
     """Return the network of a list, with notes that say how to keep its matrices apart and its directions."""
+    if weight and weight.lower() == "weight":  # in any spelling, this is the third column of a list
+        weight = "weight"
     is_chosen, notes = _select_links(file, header, links, weight, directed)
     edges = _build_edges(file, header, links, np.flatnonzero(is_chosen))
     if header.has_two_modes:
@@ -205,7 +204,7 @@ def _select_links(
 def _advise_first_matrix(file: Path, names: list[str], weight: str | None, directed: bool | None) -> str:
     """Return the advice on how to read only the first matrix of a list."""
     # The label "weight" would join the matrices again, and the number 1 could be the label of another matrix.
-    name = "1" if names[0] == "weight" else names[0]
+    name = "1" if names[0].lower() == "weight" else names[0]
     if _choose_matrix(file, names, name) != 0:
         return "to choose the first, give it another label"
     advice = f"{_write_network(file, name, directed=directed)} reads only the first"

@@ -231,9 +231,16 @@ def test_matrices_and_lists_are_chosen_alike(tmp_path: Path, data: str) -> None:
     def choose(labels: str, weight: str) -> float:
         return edges(dl(tmp_path, f"DL N=2 NM=2 LEVEL LABELS: {labels} {data}", weight=weight))[0][2]
 
-    assert choose("a b", "Weight") == choose("a weight", "weight") == choose("a b", "weight")
-    assert choose("a Weight", "Weight") == choose("a weight", "2") == 3
+    assert choose("a weight", "weight") == choose("a b", "weight")
+    assert choose("a b", "b") == choose("a weight", "2") == 3
     assert choose("2 1", "2") == 2  # a label overrides a number
+
+
+def test_any_spelling_of_weight_joins_the_matrices_of_a_list(tmp_path: Path) -> None:
+    text = "DL N=2 NM=2 LEVEL LABELS: Weight b FORMAT=EL1 DATA:\n1 2 2\n!\n1 2 3"
+    network = dl(tmp_path, text, weight="Weight")
+    assert edges(network)[0][2] == 5
+    assert "weight='1'" in network.notes[0]
 
 
 def test_a_list_must_separate_the_matrix_that_is_chosen(tmp_path: Path) -> None:
