@@ -38,7 +38,7 @@ def test_the_summaries_and_tables_are_equal(selections):
     assert in_two_steps.latex() == at_once.latex()
 
 
-@pytest.mark.slow
+@pytest.mark.heavy
 def test_the_figures_are_equal(selections):
     def read_figure(selection):
         figure = selection.plot().figure
