@@ -28,14 +28,13 @@ def list_election_cautions(
 
     `scenarios` has the settings of the runs. It is read only if a result could be affected.
     """
-    candidates = [name for name in names if name in _SHARE_BY_PERCENTILE or name in _MEANS]
+    candidates = [name for name in names if name in (*_SHARE_BY_PERCENTILE, *_MEANS)]
     if not candidates:
         return []
     stores = [scenario for scenario in scenarios if isinstance(scenario, StoreScenario)]
-    is_typed = "warmup" in runs.columns  # whoever types warmup=0 wants to measure the election
-    early = [
-        store for store in stores if store.warmup < _read_patience(store) and (store.warmup or not is_typed)
-    ]
+    early = [store for store in stores if store.warmup < _read_patience(store)]
+    if "warmup" in runs.columns:  # whoever types warmup=0 wants to measure the election
+        early = [store for store in early if store.warmup > 0]
     if not early:
         return []
 
