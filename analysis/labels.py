@@ -10,6 +10,9 @@ from inspect import cleandoc
 from numbers import Integral
 from typing import Any
 
+from ..core.errors import InputError
+from ..core.text_form import split_outside_brackets
+
 __all__ = [
     "axis_label",
     "caption",
@@ -28,6 +31,7 @@ __all__ = [
     "show_names",
     "span",
     "stacked",
+    "write_text_form",
 ]
 
 _PROPER = {
@@ -74,6 +78,8 @@ _PROPER = {
     "wait-die": "Wait-die",
     "wound-wait": "Wound-wait",
 }
+_GREEK = {"alpha": "α", "beta": "β", "gamma": "γ", "delta": "δ", "epsilon": "ε", "mu": "μ", "omega": "ω"}
+_TRUTH_VALUES = {"True": "yes", "False": "no", "None": "none"}
 # a user's result can have the same name, so a term applies only beside another column of accord's own table
 _TERMS = {
     ("cut", "runs"): "Stopped at limit",
@@ -191,6 +197,44 @@ def level_labels(levels: Iterable[Any]) -> dict[Any, str]:
         level: repr(level) if isinstance(level, str) and counts[label.strip()] > 1 else label
         for level, label in full.items()
     }
+
+
+def write_text_form(text: str, built_in: Collection[str]) -> str:
+    """Return the text form of a level as a paper writes it. Parts whose names are not `built_in` stay as they are.
+
+    >>> names = ["time-dependent", "bluff", "file", "given"]
+    >>> write_text_form("time-dependent(beta=0.2)", names), write_text_form("bluff(share=0.4) + my-trick(x=1)", names)
+    ('Time-dependent (β = 0.2)', 'Bluff (share = 0.4) + my-trick(x=1)')
+    >>> write_text_form("file(path=road_map.csv, directed=True)", names), write_text_form("given(kite#a73ac29c)", names)
+    ('road_map.csv (directed = yes)', 'kite')
+    """
+    try:
+        calls = [call.strip() for call in split_outside_brackets(text, "+")]
+        if not any(call.partition("(")[0] in built_in for call in calls):
+            return text
+        return " + ".join(_write_call(call) if call.partition("(")[0] in built_in else call for call in calls)
+    except InputError:  # a free text can have single brackets and quotes
+        return text
+
+
+def _write_call(call: str) -> str:
+    name, _, arguments = call.partition("(")
+    settings = [setting.strip() for setting in split_outside_brackets(arguments.removesuffix(")"), ",")]
+    words = heading(name)
+    # the user's file or graph is known by its own name
+    if name == "file" and settings and settings[0].startswith("path="):
+        words = settings.pop(0).removeprefix("path=").strip("'\"")
+    elif name == "given" and (given := _GIVEN.match(call)):
+        words = given[1]
+        del settings[0]
+    return f"{words} ({', '.join(map(_write_setting, settings))})" if settings else words
+
+
+def _write_setting(setting: str) -> str:
+    parameter, equals, value = setting.partition("=")
+    if not (equals and parameter.isidentifier()):
+        return setting
+    return f"{_GREEK.get(parameter, parameter.replace('_', ' '))} = {_TRUTH_VALUES.get(value, value)}"
 
 
 def panel_title(column: str, label: str) -> str:

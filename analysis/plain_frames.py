@@ -15,7 +15,7 @@ from .runs.level_names import name_levels
 from .runs.nodes import build_nodes_frame, has_nodes_table
 from .runs.traitor_effects import list_effect_columns
 from .statistics.carried_steps import carry_steps
-from .sweep_plots.factor_labels import factor_labels
+from .vocabulary.factor_labels import factor_labels
 
 __all__ = ["build_frame", "build_summary_frame", "describe_plain_factor", "label_factor"]
 

@@ -378,12 +378,12 @@ class Catalogue(Mapping[str, T], Generic[T]):
             return self._choose(entry)
         return entry(*values, **parameters)
 
-    def option(self, default: str, description: str) -> Any:
+    def option(self, default: str, description: str, title: str | None = None) -> Any:
         """Return a field whose value is an entry of this catalogue.
 
-        `default` is the text form of the default entry.
+        `default` is the text form of the default entry. `title` names the field in figures and tables.
         """
-        return Field(default, description=description)
+        return Field(default, title=title, description=description)
 
     @property
     def choice(self) -> tuple[BeforeValidator, PlainSerializer, WithJsonSchema]:

@@ -149,6 +149,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     party_outcomes: ClassVar[dict[str, Column]] = {}
     witness_column: ClassVar[str] = "witnesses"
     """The column of `runs` that names the parties behind each violation; `affected` if a parameter has this name."""
+    step_noun: ClassVar[str] = "step"
+    """What figures call a step, such as "round"."""
     party_nouns: ClassVar[tuple[str, str]] = ("party", "parties")
     """What verdicts call one party and several parties that have no names."""
     uncovered: str = ""

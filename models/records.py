@@ -78,13 +78,15 @@ def _parse_detail(name: str) -> Detail:
 class Column:
     """A column of a frame: its dtype in pandas, its unit ("1" if it has none) and its meaning.
 
-    `can_be_bit` marks a final opinion, which is a yes or no in runs that have only the opinions 0 and 1.
+    `can_be_bit` marks a final opinion, which is a yes or no in runs that have only the opinions 0 and 1. `title` names
+    the column in figures and tables, with its unit, as in "Median latency (rounds)". Results folders store neither.
     """
 
     dtype: str
     unit: str
     meaning: str
-    can_be_bit: bool = field(default=False, compare=False, repr=False)  # results folders do not store it
+    can_be_bit: bool = field(default=False, compare=False, repr=False)
+    title: str = field(default="", compare=False, repr=False)
 
 
 PARTY_POSITION = Column(

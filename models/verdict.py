@@ -59,6 +59,8 @@ class Property:
     violation, success
         What happened when the property was violated, and when it began to hold. Both are clauses with a subject, such
         as "one general attacked alone". Pages add the step. They can be empty.
+    title
+        The name in figures and tables, if `name` would not be clear, such as "Budget balance".
     """
 
     name: str
@@ -68,6 +70,7 @@ class Property:
     failure: str = "violated"
     violation: str = field(default="", kw_only=True)
     success: str = field(default="", kw_only=True)
+    title: str = field(default="", kw_only=True)
 
     def in_words(self, status: "Status", *, vacuous: bool = False) -> str:
         """Return a status in the words of this property. A property that was not tested is not shown as held.

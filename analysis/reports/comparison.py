@@ -24,7 +24,7 @@ from ..statistics.directions import compute_directions
 from ..statistics.endings import has_converged, read_outcome
 from ..statistics.pairs import Pairs, list_varied_factors
 from ..statistics.result_titles import find_result_title
-from ..sweep_plots.factor_labels import run_labels, setting_name
+from ..vocabulary.factor_labels import run_labels, setting_name
 from .escaping import format_code
 
 __all__ = ["Comparison"]

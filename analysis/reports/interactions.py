@@ -23,7 +23,7 @@ from ..statistics.endings import read_outcome
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.of_result import describe_versus, summarise_changes
 from ..statistics.pairs import Pairs, list_varied_factors, pair_runs
-from ..sweep_plots.factor_labels import run_labels
+from ..vocabulary.factor_labels import run_labels
 from .escaping import escape_markdown, format_code
 from .line_kinds import Heading
 from .summary_labels import label_summary

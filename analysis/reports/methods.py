@@ -21,7 +21,7 @@ from ...experiments.user_code.provenance import fingerprint_accord_code
 from ..labels import number, plural, range_of
 from ..runs.stored_scenarios import list_price_ranges
 from ..statistics import by_factor
-from ..sweep_plots.factor_labels import define_named_levels, factor_labels
+from ..vocabulary.factor_labels import define_named_levels, factor_labels
 from .escaping import escape_markdown, format_code
 from .repeat_commands import describe_commands
 from .tables import format_markdown_table

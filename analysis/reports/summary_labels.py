@@ -21,7 +21,7 @@ from ..runs.level_names import name_levels
 from ..statistics.by_factor import list_drawn_factors
 from ..statistics.pairs import list_varied_factors
 from ..statistics.result_titles import find_result_title
-from ..sweep_plots.factor_labels import factor_labels
+from ..vocabulary.factor_labels import factor_labels
 
 __all__ = [
     "apply_labels",

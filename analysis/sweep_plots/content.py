@@ -24,8 +24,8 @@ from ..statistics.endings import read_outcome
 from ..statistics.pairs import Pairs, pair_with_baseline
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_titles import find_result_title
+from ..vocabulary.factor_labels import run_labels, setting_name
 from .estimates import STEP, Estimates, by_setting, over_time
-from .factor_labels import run_labels, setting_name
 from .roles import (
     Choice,
     Roles,

@@ -17,7 +17,7 @@ from ..labels import heading
 from ..styles.fitting import NARROWEST, fit, panels_across
 from ..styles.lettering import keep_as_text
 from ..styles.style import COLUMN, PAGE, colour_map, font_size, palette
-from .factor_labels import factor_labels, find_level_label
+from ..vocabulary.factor_labels import factor_labels, find_level_label
 
 __all__ = ["GRID_OPTIONS", "RESULT", "Factor", "Panels", "colours"]
 

@@ -49,6 +49,8 @@ class Quantity(NamedTuple):
         The definition that `accord show` and the reference give.
     total
         For a fraction, the column with its denominator. The fraction is a yes or no in a run whose total is 1.
+    mean_title
+        The name of the mean over runs, with its unit, if `title` does not suit it.
 
     See Also
     --------
@@ -68,6 +70,7 @@ class Quantity(NamedTuple):
     is_distance: bool = False
     meaning: str = ""
     total: str | None = None
+    mean_title: str = ""
 
     @property
     def is_fraction(self) -> bool:
@@ -133,6 +136,7 @@ COMBINED: dict[str, Quantity] = {
         meaning="share of the commands that were answered before the run ended; 0 if a safety property was "
         "violated",
         total="asked",
+        mean_title="Share of commands served",
     ),
     "succeeded": Quantity(
         "Succeeded within the limit",
@@ -140,6 +144,7 @@ COMBINED: dict[str, Quantity] = {
         _has_succeeded,
         meaning="whether the run was `solved` before it ended; outside the proven bounds, some party must also "
         "have decided",
+        mean_title="Share of successful runs",
     ),
     "final_error": Quantity(
         "Distance from the honest mean",

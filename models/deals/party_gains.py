@@ -52,12 +52,14 @@ CHANGES = {
         "float64",
         "value",
         f"mean change of the honest parties' own gains, against the run without traitors; {_MISSING}",
+        title="Change in gain per honest party",
     ),
     "traitor_change": Column(
         "float64",
         "value",
         f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, "
         "and without traitors",
+        title="Change in gain per traitor",
     ),
 }
 """The changes of all honest parties and of all traitors."""

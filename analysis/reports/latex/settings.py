@@ -4,7 +4,7 @@ import re
 
 from ....experiments.result import Result
 from ...labels import number
-from ...sweep_plots.factor_labels import factor_labels
+from ...vocabulary.factor_labels import factor_labels
 from ..choices import find_paper_choices
 from ..circumstances import describe_runs_outside_bounds
 from ..escaping import format_code

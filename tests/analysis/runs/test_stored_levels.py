@@ -11,7 +11,7 @@ from accord.analysis.labels import level_labels
 from accord.analysis.runs.rebuilding import rebuild_model
 from accord.analysis.runs.scenarios import described
 from accord.analysis.subjects.language import spoken
-from accord.analysis.sweep_plots.factor_labels import factor_labels
+from accord.analysis.vocabulary.factor_labels import factor_labels
 from accord.experiments import resume
 
 TEXTS = [

@@ -7,7 +7,7 @@ from typing import NamedTuple
 import mesa
 import pytest
 from accord import InputError, Result, sweep
-from accord.analysis.sweep_plots.factor_labels import factor_labels
+from accord.analysis.vocabulary.factor_labels import factor_labels
 from accord.core.errors import SettingWarning
 from accord.core.settings_objects import replace_entries
 from accord.experiments.designs.design import grid

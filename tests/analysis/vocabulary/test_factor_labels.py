@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 from accord import sweep
-from accord.analysis.sweep_plots.factor_labels import factor_labels
+from accord.analysis.vocabulary.factor_labels import factor_labels
 from accord.core.errors import InputError
 
 

@@ -1,6 +1,7 @@
 """The labels of a factor's levels. They show what differs between the levels, in the same form for all of them."""
 
-from collections.abc import Hashable, Iterable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Mapping, Sequence
+from itertools import chain
 from typing import Any
 
 import pandas as pd
@@ -18,12 +19,13 @@ from ..runs.spelling import find_changed_parameters
 __all__ = ["define_named_levels", "factor_labels", "find_level_label", "run_labels", "setting_name"]
 
 
-def factor_labels(result: Result, factor: str) -> dict[Any, str]:
+def factor_labels(result: Result, factor: str, *, keeps_typed: bool = False) -> dict[Any, str]:
     """Return a label for each level of a factor. The keys are the levels as the frame of runs has them.
 
     The text of a level omits parameters that have their default. Its label has each parameter that the text of any
     level of the same class has, and the size `n` if any level has it. Different levels have different labels, and a
-    named level has its name. An unknown factor raises InputError.
+    named level has its name. With `keeps_typed`, the labels also have the defaults that the user has typed. An unknown
+    factor raises InputError.
 
     >>> from accord import sweep
     >>> result = sweep("averaging", {"network": ["complete(n=10)", "ring(n=10)", "petersen"]})
@@ -34,7 +36,7 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
         raise UnknownNameError("factor", factor, list(result.factors))
     levels = [level if isinstance(level, Hashable) else str(level) for level in result.factors[factor]]
     objects = _build_level_objects(result, factor)
-    shown_parameters = _list_shown_parameters(result, factor, objects.values())
+    shown_parameters = _list_shown_parameters(result, factor, objects.values(), keeps_typed=keeps_typed)
     # `spelled` writes an object as a text such as "ring(n=10)". It writes the shown parameters even at their defaults.
     texts = {
         level: spelled(objects[level], shown_parameters) if level in objects else level for level in levels
@@ -101,9 +103,14 @@ def setting_name(levels: Mapping[Any, str]) -> str:
     return ", ".join(f"{factor} = {label}" for factor, label in levels.items())
 
 
-def _list_shown_parameters(result: Result, factor: str, levels: Iterable[Parameters]) -> dict[str, set[str]]:
+def _list_shown_parameters(
+    result: Result, factor: str, levels: Collection[Parameters], *, keeps_typed: bool
+) -> dict[str, set[str]]:
     """Return the parameters that the labels of each class show, by its name. Those that are factors are left out."""
     shown = find_changed_parameters(levels)
+    if keeps_typed:
+        for component in chain.from_iterable(level.joined for level in levels):
+            shown[get_public_name(type(component))] |= component.model_fields_set
     # If one class shows the size `n`, all do. Other parameters are not shared like this, because their meaning depends
     # on the class: the `share` of a bluff is not that of a breach.
     if any("n" in names for names in shown.values()):
@@ -128,6 +135,8 @@ def _build_level_objects(result: Result, factor: str) -> dict[Any, Parameters]:
     if field is None or not list_entry_names(field):
         return {}
 
+    # The stored text omits defaults. The typed one tells the object which parameters the user has given.
+    typed_texts = {row.cell: row.label for row in result._levels.get_rows(factor) if row.name is None}
     objects = {}
     for level in result.factors[factor]:
         if not isinstance(level, str):
@@ -136,7 +145,7 @@ def _build_level_objects(result: Result, factor: str) -> dict[Any, Parameters]:
         if needs_user_file:
             continue
         try:
-            level_object = build_part(field, level)
+            level_object = build_part(field, typed_texts.get(level, level))
         except InputError:  # a later version can have other parameters
             continue
         if isinstance(level_object, Parameters):

@@ -1,0 +1,8 @@
+"""The vocabulary: the words in which figures, tables, reports and pages name results, factors and levels.
+
+A title is declared beside its definition: as the `title` of a parameter's `Field`, of a `Column` or of a `Property`. It
+has at most six words, followed by its unit in brackets, as in "Median latency (rounds)". `results` and `factors` look
+the titles up, and `levels` writes the values of a factor.
+
+The console speaks to the programmer instead, and shows what can be typed. `factor_labels` has these forms.
+"""

@@ -1,0 +1,58 @@
+"""The titles of factors: the parameters of a model, such as `traitors`, and those of its parts, such as `channel.p`."""
+
+import pandas as pd
+from pydantic.fields import FieldInfo
+
+from ...core.parameters import Parameters, is_of_accord
+from ...experiments.frames.outcomes import find_model_of_runs
+from ..labels import heading
+from ..runs.stored_fields import read_field_values
+from .title import Title, read_title, write_own_name
+
+__all__ = ["find_built_in_fields", "name_factor"]
+
+
+def name_factor(runs: pd.DataFrame, factor: str) -> Title:
+    """Return the title of a factor. If the parts of a sweep give a parameter different meanings, it keeps its name.
+
+    >>> from accord import sweep
+    >>> runs = sweep("servers", {"channel": "loss", "channel.p": [0, 0.1], "commands": 1}).runs
+    >>> str(name_factor(runs, "channel.p"))
+    'Probability that a message is lost'
+    """
+    declarations = _find_declarations(runs, factor)
+    titles = {kind.model_fields[name].title for kind, name in declarations}
+    if len(titles) == 1 and (declared := titles.pop()):
+        return read_title(declared)
+
+    owner, _, parameter = factor.partition(".")
+    if parameter and declarations:
+        return Title(f"{name_factor(runs, owner).words} parameter {parameter.replace('_', ' ')}")
+    return Title(heading(factor)) if find_built_in_fields(runs, factor) else write_own_name(factor)
+
+
+def find_built_in_fields(runs: pd.DataFrame, factor: str) -> list[FieldInfo]:
+    """Return accord's own declarations of a factor; none if the parameter is the user's."""
+    fields = []
+    for kind, name in _find_declarations(runs, factor):
+        built_in_bases = [
+            base for base in kind.__mro__ if issubclass(base, Parameters) and is_of_accord(base)
+        ]
+        if any(name in base.model_fields for base in built_in_bases):
+            fields.append(kind.model_fields[name])
+    return fields
+
+
+def _find_declarations(runs: pd.DataFrame, factor: str) -> list[tuple[type[Parameters], str]]:
+    """Return each class that has the factor as a parameter, with the parameter's name in it."""
+    model = find_model_of_runs(runs)
+    if model is None:
+        return []
+    if factor in model.Scenario.model_fields:
+        return [(model.Scenario, factor)]
+
+    owner, _, name = factor.partition(".")
+    settings = runs.drop_duplicates([owner]) if owner in runs else runs.head(1)
+    parts = [part for part in read_field_values(settings, owner) if isinstance(part, Parameters)]
+    kinds = dict.fromkeys(type(component) for part in parts for component in part.joined)
+    return [(kind, name) for kind in kinds if name in kind.model_fields]

@@ -1,0 +1,55 @@
+"""The words for the levels of a factor, such as "Trimmed averaging (f = 2)". Users' own names stay as typed."""
+
+from collections.abc import Collection
+from numbers import Real
+from typing import Any, Literal, get_args, get_origin
+
+from pydantic.fields import FieldInfo
+
+from ...core.fields import list_entry_names
+from ...experiments.result import Result
+from ..labels import write_text_form
+from .factor_labels import factor_labels
+from .factors import find_built_in_fields
+
+__all__ = ["name_levels_in_words"]
+
+_MAX_EXACT_LENGTH = 8  # a longer number is rounded
+
+
+def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
+    """Return the words for each level of a factor. The keys are the levels as the frame of runs has them.
+
+    A label has every parameter that the user has typed, and different levels have different labels.
+
+    >>> from accord import sweep
+    >>> name_levels_in_words(sweep("price-ledger", mechanism=["quorum(size=2)", "signed-quorum"]), "mechanism")
+    {'quorum': 'Quorum (size = 2)', 'signed-quorum': 'Signed quorum'}
+    """
+    labels = factor_labels(result, factor, keeps_typed=True)
+    named = result._levels.get_names(factor) | result._levels.get_differences(factor)
+    fields = find_built_in_fields(result.runs, factor)
+    choices = {choice for field in fields for choice in _list_choices(field)}
+    words = {
+        level: label if str(level) in named else _write_level(level, label, choices)
+        for level, label in labels.items()
+    }
+    return words if len(set(words.values())) == len(words) else labels
+
+
+def _write_level(level: Any, label: str, choices: Collection[str]) -> str:
+    if isinstance(level, bool):
+        return "Yes" if level else "No"
+    if level is None or (level == "None" and label == "none"):
+        return "None"
+    if isinstance(level, Real):  # a level such as 0.99999 must not read as 1
+        exact = f"{float(level):.10g}"
+        return exact if len(exact) <= _MAX_EXACT_LENGTH and "e" not in exact else label
+    return write_text_form(label, choices)
+
+
+def _list_choices(field: FieldInfo) -> list[str]:
+    """Return accord's names for the values of a field: the entries of its catalogue, or its fixed words."""
+    members = [field.annotation, *get_args(field.annotation)]  # the members of a union
+    words = [word for member in members if get_origin(member) is Literal for word in get_args(member)]
+    return [*list_entry_names(field), *map(str, words)]
