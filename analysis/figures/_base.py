@@ -270,8 +270,8 @@ class Figure:
     ) -> None:
         """Draw a single panel with its legend. `selection_note` names the runs that are shown."""
         from ..styles.lettering import formulas_in, keep_as_text
-        from ..styles.pages import SMALL, add_legend, wrap_text
-        from ..styles.style import COLUMN, font_size, recolour, style
+        from ..styles.pages import add_legend, wrap_text
+        from ..styles.style import COLUMN, SMALL, font_size, recolour, style
 
         page = cast("Page", ax.figure)
         # The page can be the user's own figure. What it already contains keeps its colours and its formulas.

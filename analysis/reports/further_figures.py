@@ -14,9 +14,9 @@ from typing import NamedTuple
 
 from ...experiments.result import Result
 from ..figures import figures as figure_catalogue
+from ..runs.replicates import describe_replicates
 from .exhibits import SavedFigure
 from .line_kinds import Heading
-from .methods import describe_replicates
 from .sections import FigureSection
 
 __all__ = ["FurtherFigures", "choose_further_figures", "explain_figures"]

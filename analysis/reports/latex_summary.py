@@ -35,8 +35,8 @@ from ..statistics.of_result import (
 from ..statistics.pairs import list_varied_factors
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
+from ..vocabulary.definitions import define_result
 from .latex.content import Table
-from .latex.definitions import define_result
 from .latex.floats import typeset_floats
 from .latex.grid import build_grid
 from .latex.listing import build_listing

@@ -19,6 +19,7 @@ from ...experiments.user_code.file_paths import without_folders
 from ...experiments.user_code.origins import DECISIVE, describe_differing_versions
 from ...experiments.user_code.provenance import fingerprint_accord_code
 from ..labels import number, plural, range_of
+from ..runs.replicates import describe_replicates
 from ..runs.stored_scenarios import list_price_ranges
 from ..statistics import by_factor
 from ..vocabulary.factor_labels import define_named_levels, factor_labels
@@ -34,7 +35,6 @@ __all__ = [
     "describe_design",
     "describe_provenance",
     "describe_random_numbers",
-    "describe_replicates",
     "tabulate_factors",
 ]
 
@@ -132,14 +132,6 @@ def describe_random_numbers(result: "Result") -> str:
     if result.design.own_seeds:
         return "Each point of the sample has its own random numbers."
     return "Replicate k uses the same random numbers at every setting."
-
-
-def describe_replicates(result: "Result") -> str:
-    """Return the number of replicates at a point, in words. Points can have different numbers of them."""
-    # if replicates were added until the intervals were narrow, "needed" has their number at each point
-    counts = result.manifest.get("needed") or [result.manifest["plan"]["replicates"]]
-    range_start = f"{min(counts):,} to " if min(counts) < max(counts) else ""
-    return range_start + plural(max(counts), "replicate")
 
 
 def _has_few_matched_points(result: "Result") -> bool:

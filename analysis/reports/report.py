@@ -23,6 +23,7 @@ from ...experiments.study import Study
 from ...experiments.user_code.file_paths import without_folders
 from ..labels import heading, number, plural
 from ..runs.cautions import format_caution
+from ..runs.replicates import describe_replicates
 from ..statistics.excerpts import select_excerpt
 from .document import Report, write_document
 from .escaping import escape_markdown, format_code
@@ -34,7 +35,6 @@ from .methods import (
     describe_changed_code,
     describe_design,
     describe_provenance,
-    describe_replicates,
     tabulate_factors,
 )
 from .prompts import describe_prompts

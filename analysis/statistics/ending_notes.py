@@ -18,6 +18,7 @@ __all__ = [
     "describe_gaps",
     "describe_misleading_times",
     "describe_violation_steps",
+    "separate_endings",
 ]
 
 RANGE_NOTE = "A range counts inconclusive runs first as failures, and then as successes."
@@ -34,6 +35,11 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     'Of 60 runs, 1 failed, and 22 hit the step or event limit.
     Means with unfinished durations (22 runs) are lower bounds.'
     """
+    return " ".join(filter(None, separate_endings(table, name)))
+
+
+def separate_endings(table: pd.DataFrame, name: str = "") -> tuple[str, str, str]:
+    """Return the sentences of `describe_endings`: the counts, how a share treats undecided runs, and the lower bounds."""
     # drop the settings, which precede `runs`, so that a setting called `cut` is not taken for the count
     results = table.loc[:, "runs":]
     counts = _count_endings(results, name)
@@ -48,18 +54,19 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     }
     parts = [f"{counts[ending]:,} {verb}" for ending, verb in verbs.items() if counts.get(ending)]
     listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
-    sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
+    count_sentence = f"Of {plural(total, 'run')}, {listed}." if parts else ""
 
+    method = ""
     is_shown_as_range = f"{name}_upper" in results.columns
     if counts.get("inconclusive") and is_shown_as_range:
-        sentences.append(RANGE_NOTE)
+        method = RANGE_NOTE
     elif counts.get("untested") or counts.get("inconclusive"):
-        sentences.append("Only the runs that decided it count.")
+        method = "Only the runs that decided it count."
+
+    bounds = ""
     if counts.get("unfinished"):
-        sentences.append(
-            f"Means with unfinished durations ({plural(counts['unfinished'], 'run')}) are lower bounds."
-        )
-    return " ".join(sentences)
+        bounds = f"Means with unfinished durations ({plural(counts['unfinished'], 'run')}) are lower bounds."
+    return count_sentence, method, bounds
 
 
 def _count_endings(results: pd.DataFrame, name: str) -> dict[str, int]:
@@ -81,15 +88,18 @@ def describe_gaps(table: pd.DataFrame, name: str) -> str:
     return describe_endings(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
 
 
-def describe_misleading_times(runs: pd.DataFrame, name: str) -> str:
-    """Return a warning if the mean of a result reads as a time to success, but includes failures; usually empty."""
+def describe_misleading_times(runs: pd.DataFrame, name: str, words: str = "") -> str:
+    """Return a warning if the mean of a result reads as a time to success, but includes failures; usually empty.
+
+    A figure calls the result by some `words` in place of its name.
+    """
     count = int(mark_ends_without_agreement(runs, name).sum())
     if not count:
-        return describe_violation_steps(runs, name)
-    return f"The means of {name} include {plural(count, 'run')} that ended without agreement."
+        return describe_violation_steps(runs, name, words)
+    return f"The means of {words or name} include {plural(count, 'run')} that ended without agreement."
 
 
-def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:
+def describe_violation_steps(runs: pd.DataFrame, name: str, words: str = "") -> str:
     """Return a warning if the mean of a result such as `agreement_step` includes violations; otherwise an empty text.
 
     Readers could take this column for the time until agreement. But in a run that violated agreement, it has the step
@@ -104,6 +114,6 @@ def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:
     if not violated:
         return ""
     return (
-        f"In {violated:,} of {plural(len(verdicts), 'run')} with a value, {name} is the step at which "
+        f"In {violated:,} of {plural(len(verdicts), 'run')} with a value, {words or name} is the step at which "
         f"{property_name} was violated, and the means include these steps."
     )

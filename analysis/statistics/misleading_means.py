@@ -17,14 +17,14 @@ from ..runs.stored_scenarios import sample_scenarios
 from ..runs.traitor_effects import advise_on_missing_change
 from .ending_notes import describe_misleading_times
 
-__all__ = ["describe_misleading_mean", "describe_misleading_means"]
+__all__ = ["describe_composition_effect", "describe_misleading_mean", "describe_misleading_means"]
 
 
 def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:
     """Return what a reader must know about the means of some results. No sentence is repeated."""
     names = list(names)
     sentences = [describe_misleading_times(runs, name) for name in names]
-    sentences.append(_describe_composition_effect(runs, names))
+    sentences.append(describe_composition_effect(runs, names))
     sentences += [_describe_missing_change(runs, name) for name in names]
     return [sentence for sentence in dict.fromkeys(sentences) if sentence]
 
@@ -39,7 +39,7 @@ def _describe_missing_change(runs: pd.DataFrame, name: str) -> str:
     return f"To get the changes, {advice}." if advice else ""
 
 
-def _describe_composition_effect(runs: pd.DataFrame, names: Sequence[str]) -> str:
+def describe_composition_effect(runs: pd.DataFrame, names: Sequence[str]) -> str:
     """Return a sentence if further traitors change an honest gain or an honest mean merely by leaving it."""
     has_gain = any(name == "honest_gain" or name in list_class_gains(runs) for name in names)
     honest_means = [name for name in names if name in list_honest_means(runs)]

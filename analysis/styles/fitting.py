@@ -27,7 +27,7 @@ from matplotlib.transforms import ScaledTranslation
 from ...core.errors import InputError, quote_value
 from .lettering import keep_as_text
 from .margins import EDGE, make_room, measure_with_texts
-from .style import font_size
+from .style import SMALL, font_size, use_print_settings
 from .usetex import join_markup
 
 __all__ = [
@@ -48,7 +48,8 @@ NARROWEST = 1.2
 
 _COMFORTABLE_WIDTH = 1.6  # width in inches that panels get if they can move to the next row
 _MARGIN = 0.6  # inches that the label and the numbers of a vertical axis need
-_AFTER_BLANK = re.compile("(?<= )")  # each word keeps the blank after it
+# Each word keeps the blank after it, and a setting such as "n = 10" counts as one word.
+_AFTER_BLANK = re.compile("(?<= )(?<!= )(?!= )")
 # the points at which a long word can be broken
 _BREAKS = re.compile(
     r"(?<=\w)(?=\()"  # before a bracket
@@ -196,7 +197,7 @@ def add_cautions(drawn: Figure | Axes, cautions: Sequence[str]) -> None:
         return
     earlier_note = drawn.get_title("left") if isinstance(drawn, Axes) else drawn.get_suptitle()
     words = "\n".join([*cautions, earlier_note.replace("\n", " ")]).strip()
-    font: dict[str, Any] = {"fontsize": font_size(6.5), "fontweight": "bold"}
+    font: dict[str, Any] = {"fontsize": font_size(SMALL), "fontweight": "bold"}
     if isinstance(drawn, Axes):
         keep_as_text(drawn.set_title(words, loc="left", **font))
         return
@@ -222,6 +223,7 @@ def fit_axes(ax: Axes) -> None:
 
     Call it outside `style()`, because the user's settings decide how many ticks these Axes get.
     """
+    use_print_settings(ax.figure.figure, keeps_resolution=True)
     originals = {text: text.get_text() for text in (*_find_titles(ax), ax.yaxis.label)}
     for _ in range(4):  # further lines make the Axes smaller, so that other texts may need further lines too
         earlier_size = ax.bbox.size

@@ -16,22 +16,20 @@ from ..labels import find_name, level_labels, panel_title
 from ..runs.frames import select_marked_rows
 from .fitting import NARROWEST, fit, panels_across, wrap_rows
 from .lettering import keep_as_text
-from .style import COLUMN, PAGE, Page, font_size, recolour, style
+from .style import COLUMN, PAGE, SMALL, Page, font_size, recolour, style
 
 __all__ = [
     "FOOTNOTE_HEIGHT",
-    "SMALL",
     "add_footnote",
     "add_legend",
     "draw_page",
+    "name_row",
     "panels_of",
     "split",
     "wrap_text",
 ]
 
 FOOTNOTE_HEIGHT = 0.25  # inches for each sentence
-SMALL = 6.5
-"""The font size of the text that names the runs that are shown."""
 _WRAP = 3  # largest number of panels side by side, if the panels differ in only one column of the frame
 
 
@@ -135,14 +133,7 @@ def draw_page(
                 drawn.append(ax)
             ax.set_title(panel.title)
             if panel.margin:
-                ax.annotate(
-                    panel.margin,
-                    (1.03, 0.5),
-                    xycoords="axes fraction",
-                    rotation=270,
-                    va="center",
-                    fontsize=font_size(8),
-                )
+                name_row(ax, panel.margin)
         _tidy(grid, drawn, shared)
         key(page, drawn)
         if choice:
@@ -155,6 +146,12 @@ def draw_page(
             for ax in drawn:
                 wrap_rows(ax, 0.45 * page.bbox.width)
     return page
+
+
+def name_row(ax: Axes, title: str) -> Artist:
+    """Write the title of a row to the right of its last panel."""
+    look: dict[str, Any] = {"rotation": 270, "va": "center", "ma": "center", "fontsize": font_size(8)}
+    return ax.annotate(title, (1.03, 0.5), xycoords="axes fraction", **look)
 
 
 def _tidy(grid: Any, drawn: Sequence[Axes], shared: str) -> None:

@@ -7,8 +7,9 @@ printed in grey.
 """
 
 import os
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
+from functools import partial
 from io import BytesIO
 from pathlib import Path
 from typing import Any, cast
@@ -37,6 +38,7 @@ __all__ = [
     "ORANGE",
     "PAGE",
     "PURPLE",
+    "SMALL",
     "VALUES",
     "VERMILION",
     "Page",
@@ -50,6 +52,7 @@ __all__ = [
     "recolour",
     "save",
     "style",
+    "use_print_settings",
 ]
 
 COLUMN = 3.5
@@ -67,6 +70,8 @@ GROUND = "#d9d9d9"
 VALUES = "viridis"
 """Colour map of opinions."""
 
+SMALL = 7
+"""The smallest font size in points. It stays above 6 if a figure of two columns shrinks to a width of 6.5 inches."""
 _FONT_SIZE = 8.0
 _SIZES = {
     "axes.titlesize": 8,
@@ -81,7 +86,7 @@ _SETTINGS: dict[str, Any] = {
     "font.sans-serif": ["DejaVu Sans"],  # part of matplotlib, so figures are the same on all machines
     "font.size": _FONT_SIZE,
     "legend.frameon": False,
-    "legend.handlelength": 1.8,
+    "legend.handlelength": 2.6,
     "axes.spines.top": False,
     "axes.spines.right": False,
     "axes.linewidth": 0.6,
@@ -94,9 +99,9 @@ _SETTINGS: dict[str, Any] = {
     "grid.linewidth": 0.4,
     "grid.color": "#dddddd",
     "figure.dpi": 100,
-    "savefig.dpi": 200,
-    "pdf.fonttype": 42,  # store letters as text, not as outlines
 }
+# matplotlib reads these when it saves a figure. Publishers ask for TrueType fonts (42) and 300 dots per inch.
+_PRINT_SETTINGS: dict[str, Any] = {"pdf.fonttype": 42, "ps.fonttype": 42, "savefig.dpi": 300}
 # for each class of artists, the properties that hold colours
 _COLOUR_PROPERTIES = {
     Line2D: ("color", "markerfacecolor", "markeredgecolor"),
@@ -114,6 +119,10 @@ class Page(Figure):
 
     is_drawing = False
 
+    def savefig(self, *args: Any, **options: Any) -> None:
+        """Save the figure with fonts and a resolution that publishers accept."""
+        _save_for_print(super().savefig, False, *args, **options)
+
     def _repr_png_(self) -> bytes | None:
         return None if self.is_drawing else self._render_image("png")
 
@@ -123,8 +132,31 @@ class Page(Figure):
     def _render_image(self, file_format: str) -> bytes:
         content = BytesIO()
         with style():
-            self.savefig(content, format=file_format, bbox_inches="tight")
+            self.savefig(content, format=file_format, dpi=2 * self.dpi, bbox_inches="tight")
         return content.getvalue()
+
+
+def use_print_settings(figure: Figure, *, keeps_resolution: bool = False) -> None:
+    """Let a figure of pyplot save its files as a `Page` does. With `keeps_resolution`, only its fonts change."""
+    if "savefig" not in vars(figure):
+        figure.savefig = partial(_save_for_print, figure.savefig, keeps_resolution)  # type: ignore[method-assign]
+
+
+def _save_for_print(
+    savefig: Callable[..., None], keeps_resolution: bool, /, fname: Any, **options: Any
+) -> None:
+    """Call a figure's `savefig` with the settings for print, except where the user has chosen otherwise."""
+    from matplotlib.backends.backend_pdf import PdfPages
+
+    applied = {name: value for name, value in _PRINT_SETTINGS.items() if not _is_set_by_user(name)}
+    if keeps_resolution or _is_set_by_user("figure.dpi"):
+        applied.pop("savefig.dpi", None)  # by default, a file has the resolution of its figure
+    if isinstance(
+        fname, PdfPages
+    ):  # it embeds the fonts when it closes, and their type must match that of the pages
+        applied.pop("pdf.fonttype", None)
+    with mpl.rc_context(cast(Any, applied)):
+        savefig(fname, **options)
 
 
 @contextmanager
@@ -133,7 +165,7 @@ def style() -> Iterator[None]:
 
     Settings that the user has made in matplotlib or seaborn stay as they are.
     """
-    settings = _SETTINGS | {name: font_size(points) for name, points in _SIZES.items()}
+    settings = _SETTINGS | _PRINT_SETTINGS | {name: font_size(points) for name, points in _SIZES.items()}
     applied = {name: value for name, value in settings.items() if not _is_set_by_user(name)}
     with mpl.rc_context(cast(Any, applied)):
         yield
@@ -214,7 +246,8 @@ def axes(width: float = COLUMN, aspect: float = 0.75) -> Axes:
     from matplotlib import pyplot as plt  # reports do not need it
 
     with style():
-        _, ax = plt.subplots(figsize=(width, width * aspect), layout="constrained")
+        figure, ax = plt.subplots(figsize=(width, width * aspect), layout="constrained")
+    use_print_settings(figure)
     return ax
 
 
@@ -247,7 +280,7 @@ def ink(background: ColorType) -> str:
 
 
 def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path]:
-    """Write a figure as PNG (200 dots per inch) and PDF. Equal figures give identical files.
+    """Write a figure as PNG (300 dots per inch) and PDF. Equal figures give identical files.
 
     `drawn` is a figure, or any of its Axes. A suffix .png or .pdf of `path` is ignored, and missing folders are
     created. The result has the paths of the PNG and the PDF file.

@@ -2,16 +2,19 @@
 
 from collections.abc import Mapping, Sequence
 from copy import copy
+from math import prod
 from typing import Any, NamedTuple
 
 from ...core.errors import InputError, UnknownNameError
 from ...experiments.frames.gain_changes import list_changes, list_group_changes
 from ...experiments.frames.honest_means import list_honest_means
-from ...experiments.frames.outcomes import issues
+from ...experiments.frames.interval_choice import watch_padding
+from ...experiments.frames.outcomes import find_model_of_runs, issues
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...experiments.result import Result
 from ...models.deals.party_gains import CHANGES
 from ...models.records import has_traitors
+from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
 from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_headlines, find_stable_headlines
@@ -21,10 +24,12 @@ from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_advice, add_reporter_means, find_honest_reporters
 from ..runs.traitor_effects import order_reporter_means
 from ..statistics.endings import read_outcome
-from ..statistics.pairs import Pairs, pair_with_baseline
-from ..statistics.population_notes import describe_populations
-from ..statistics.result_titles import find_result_title
-from ..vocabulary.factor_labels import run_labels, setting_name
+from ..statistics.misleading_means import describe_composition_effect
+from ..statistics.pairs import Pairs, list_varied_factors, pair_with_baseline
+from ..vocabulary.factor_labels import find_level_label
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import name_levels_in_words, write_setting
+from ..vocabulary.title import Title, lower_first_word, read_title
 from .estimates import STEP, Estimates, by_setting, over_time
 from .roles import (
     Choice,
@@ -36,9 +41,11 @@ from .roles import (
     rename_step_factor,
     require_one_panel,
 )
-from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means
+from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means, list_attack_factors
 
 __all__ = ["Picture", "list_step_columns", "name_setting", "plan_picture"]
+
+_FEW_PANELS = 6
 
 
 class Picture(NamedTuple):
@@ -49,7 +56,8 @@ class Picture(NamedTuple):
     estimates: dict[str, Estimates]  # by the name of the result
     worst_ends: dict[str, WorstEnd]  # of the results that show the worst attack
     baseline: str  # the setting to which differences refer; empty if the picture shows means
-    note: str  # about headline results that the runs lack, and changes that the picture leaves out
+    padding_note: str  # empty if no interval is padded
+    hints: list[str]  # for the user, and not for the readers of the picture
 
 
 def plan_picture(
@@ -74,12 +82,12 @@ def plan_picture(
         vars(shown).update(runs=result.runs.iloc[pairs.treated])
     factors = list_shown_factors(result, shown.runs, choice, pairs)
     names = list(given_names)
-    note = ""
+    hints = []
     if not names:
-        names, note = _choose_default_results(result, choice.x, against)
+        names, lacking_headlines = _choose_default_results(result, choice.x, against)
         if has_one_panel or wraps_columns:
             names = names[:1]
-        note = f"{note} {_refer_to_changes(result, names)}".strip()
+        hints += [lacking_headlines, _refer_to_changes(result, names)]
     if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
         _require_steps(result, names)
         choice = choice._replace(x=STEP)
@@ -89,19 +97,21 @@ def plan_picture(
         require_one_panel(shown.runs, roles)
     places = factors if roles.is_sample else list_separated_factors(roles)
 
-    is_over_time = roles.x == STEP
+    ends = {name: find_worst_end(result.runs, name) for name in names if roles.attacks}
+    worst_ends = {name: end for name, end in ends.items() if end is not None}
     estimates = {}
-    worst_ends = {}
-    for name in names:
-        end = find_worst_end(result.runs, name) if roles.attacks else None
-        if end is None:
-            estimates[name] = _estimate_means(result, name, places, pairs, is_over_time=is_over_time)
-            continue
-        by_attack = _estimate_means(result, name, [*places, *roles.attacks], pairs, is_over_time=is_over_time)
-        estimates[name] = keep_worst_means(by_attack, shown.runs, roles.attacks, end)
-        worst_ends[name] = end
-    note = " ".join([note, *describe_populations(result, names)]).strip()
-    return Picture(shown, roles, estimates, worst_ends, baseline, note)
+    with watch_padding() as padding:
+        for name in names:
+            separated = [*places, *roles.attacks] if name in worst_ends else places
+            estimates[name] = _estimate_means(result, name, separated, pairs, is_over_time=roles.x == STEP)
+    for name, end in worst_ends.items():
+        estimates[name] = keep_worst_means(estimates[name], shown.runs, roles.attacks, end)
+
+    hints += [
+        describe_composition_effect(result.runs, names).replace("`", ""),
+        _refer_to_tolerance(shown, roles),
+    ]
+    return Picture(shown, roles, estimates, worst_ends, baseline, padding.note, [*filter(None, hints)])
 
 
 def _choose_default_results(
@@ -134,7 +144,23 @@ def _refer_to_changes(result: Result, drawn: Sequence[str]) -> str:
     if not any(runs[name].fillna(0).any() for name in omitted):
         return ""
     listed = ", ".join(f'"{name}"' for name in changes)
-    return f"See also plot([{listed}])."
+    return f"To see who gains and who loses, use result.plot([{listed}])."
+
+
+def _refer_to_tolerance(result: Result, roles: Roles) -> str:
+    """Return a sentence with the call that combines the attacks, if these have many panels."""
+    runs = result.runs
+    model = find_model_of_runs(runs)
+    panel_count = prod(runs[factor].nunique() for factor in roles.panels)
+    has_attack_panels = bool(list_attack_factors(runs, roles.panels))
+    varies_traitors = not {"traitors", SHARE}.isdisjoint(list_varied_factors(result))
+    has_table = model is not None and bool(model.Scenario.standard_attacks) and varies_traitors
+    if panel_count <= _FEW_PANELS or not (has_attack_panels and has_table):
+        return ""
+    return (
+        f"These {panel_count} panels show each attack. To see how many traitors each setting withstands, use "
+        "accord.plot(result.tolerance())."
+    )
 
 
 def _choose_default_curve(result: Result) -> str:
@@ -163,20 +189,24 @@ def _estimate_means(
         estimates = by_setting(
             result.runs.iloc[pairs.treated], name, places, change, compared_runs=result.runs
         )
-    title = find_result_title(name, result.runs)
+    title = read_title(estimates.label)
     is_change = name in list_changes(result.runs) and not has_traitors(result.runs[pairs.is_baseline])
     # a difference of lower bounds is no lower bound
     note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
     note = note.replace("are lower bounds", "are uncertain in both directions")
-    label = title if is_change else f"Change: {title[:1].lower()}{title[1:]}"
+    label = str(title if is_change else Title(f"Difference in {title.phrase}", title.unit))
     return estimates._replace(
         numbers=estimates.numbers.assign(is_bound=False), label=label, note=note, span=(0,)
     )
 
 
 def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
-    """Return the levels of some factors in the run at a place, as text."""
-    return setting_name(run_labels(result, factors, [place]).iloc[0].to_dict())
+    """Return the levels of some factors in the run at a place, such as "traitors: 0; network: Ring"."""
+    settings = []
+    for factor in factors:
+        level = find_level_label(result.runs[factor].iloc[place], name_levels_in_words(result, factor))
+        settings.append(lower_first_word(write_setting(name_factor(result.runs, factor), level)))
+    return "; ".join(settings)
 
 
 def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:

@@ -3,26 +3,29 @@
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from math import ceil
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 import matplotlib.pyplot as plt
 import numpy as np
 import pandas as pd
 
-from ...core.errors import InputError, quote_value
+from ...core.errors import InputError
 from ...experiments.frames.gain_changes import list_changes
-from ..labels import heading, plural
-from ..runs.traitor_effects import explain_changes
-from ..styles.fitting import add_cautions
+from ..styles.fitting import add_cautions, fit_axes
 from ..styles.lettering import formulas_in, keep_as_text
-from ..styles.style import GREY, font_size
+from ..styles.style import GREY, SMALL, font_size, style
+from ..vocabulary.results import name_time
+from ..vocabulary.title import read_title
 from . import marks
+from .captions import write_caption
 from .content import Picture
 from .estimates import STEP, Estimates
-from .panels import GRID_OPTIONS, RESULT, Factor, Panels, colours
-from .roles import FACTOR_OPTIONS, MAX_LEVELS, Roles
-from .seaborn_marks import KINDS, can_draw_rings, observations, seaborn_marks
-from .worst_attacks import WorstEnd
+from .factors import Factor
+from .look import Look, choose_look
+from .panels import RESULT, Panels
+from .roles import MAX_LEVELS
+from .scales import LINEAR, set_scale
+from .seaborn_marks import observations, seaborn_marks
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -35,16 +38,6 @@ _MAX_BARS = 30  # largest number of levels whose intervals are bars
 _MIN_RANGE = 0.05  # smallest range of a vertical axis, as a share of the value in its middle
 
 
-class _Look(NamedTuple):
-    """How all panels of a picture show their estimates."""
-
-    along: Factor | None  # None stands for the steps
-    hue: Factor | None
-    shades: list[Any]
-    seaborn_options: dict[str, Any]  # if there are any, seaborn draws the marks
-    has_intervals: bool
-
-
 def draw_picture(
     picture: Picture,
     cautions: Sequence[str],
@@ -53,20 +46,38 @@ def draw_picture(
     width: float | None,
     options: Mapping[str, Any],
 ) -> "FacetGrid | Axes":
-    """Draw a picture on the user's Axes, or else on a new grid of panels."""
-    look = _choose_look(picture, options)
+    """Draw a picture on the user's Axes, or else on a new grid of panels. Either gets the attribute `caption`."""
+    with style():
+        look = choose_look(picture, options)
+        drawn = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
+    if ax is not None:
+        fit_axes(ax)
+        marks.drop_crowded_annotations([ax])
+    drawn.caption = write_caption(picture, look)
+    return drawn
+
+
+def _draw_panels(
+    picture: Picture,
+    look: Look,
+    cautions: Sequence[str],
+    *,
+    ax: "Axes | None",
+    width: float | None,
+    options: Mapping[str, Any],
+) -> Any:
     frames = {y: _tabulate_points(picture, y, look) for y in picture.estimates}
-    definition = explain_changes(picture.result.runs, picture.estimates)
-    note = " ".join(filter(None, [picture.note, definition, *_describe_estimates(picture, look)]))
+    note = _join_notes(picture)
     first = next(iter(frames))
-    x_label = heading(picture.roles.x)
+    x_label = str(name_time(picture.result.runs) if look.along is None else look.along.heading)
     y_label = picture.estimates[first].label if len(frames) == 1 else ""
+    key_title = "" if look.hue is None else str(look.hue.heading)
 
     if ax is None:
         grid = _build_grid(picture, look, frames, width, options)
         with _close_after_refusal(grid):
             key = _fill_grid(grid, picture, look, frames)
-        grid.finish(x_label, y_label, note, _choose_entries(key, look.hue, options), picture.roles.by)
+        grid.finish(x_label, y_label, note, _choose_entries(key, look.hue, options), key_title)
         add_cautions(grid.figure, cautions)
         marks.drop_crowded_annotations(grid.figure.axes)
         return grid
@@ -76,31 +87,15 @@ def draw_picture(
     key = _fill_panel(ax, picture, look, first, frames[first], all_rows)
     ax.set(xlabel=x_label, ylabel=y_label)
     if note:
-        ax.set_title(note, loc="left", fontsize=font_size(6.5))
+        ax.set_title(note, loc="left", fontsize=font_size(SMALL))
     if entries := _choose_entries(key, look.hue, options):
-        ax.legend(
-            entries.values(), entries.keys(), title=heading(picture.roles.by), columnspacing=1, borderpad=0
-        )
+        ax.legend(entries.values(), entries.keys(), title=key_title, columnspacing=1, borderpad=0)
     keep_as_text(ax, but=formulas)
     add_cautions(ax, cautions)
     return ax
 
 
-def _choose_look(picture: Picture, options: Mapping[str, Any]) -> _Look:
-    result, roles = picture.result, picture.roles
-    along = None if roles.x == STEP else Factor.of(result, roles.x, options.get("order"))
-    hue = Factor.of(result, roles.by, options.get("hue_order")) if roles.by else None
-    shades = colours(hue, options)
-
-    of_marks = {name: value for name, value in options.items() if name not in GRID_OPTIONS + FACTOR_OPTIONS}
-    if of_marks.get("kind", "line") not in KINDS:
-        raise InputError(f"kind={quote_value(of_marks['kind'])} is unknown; use one of {', '.join(KINDS)}")
-    if of_marks == {"errorbar": None}:
-        return _Look(along, hue, shades, {}, has_intervals=False)
-    return _Look(along, hue, shades, of_marks, has_intervals=True)
-
-
-def _tabulate_points(picture: Picture, y: str, look: _Look) -> pd.DataFrame:
+def _tabulate_points(picture: Picture, y: str, look: Look) -> pd.DataFrame:
     """Return the levels and the mean of each point, or for seaborn's marks those of each replicate."""
     estimates = picture.estimates[y]
     if look.seaborn_options:
@@ -112,7 +107,7 @@ def _tabulate_points(picture: Picture, y: str, look: _Look) -> pd.DataFrame:
 
 def _build_grid(
     picture: Picture,
-    look: _Look,
+    look: Look,
     frames: Mapping[str, pd.DataFrame],
     width: float | None,
     options: Mapping[str, Any],
@@ -142,7 +137,7 @@ def _close_after_refusal(grid: Panels) -> Iterator[None]:
 
 
 def _fill_grid(
-    grid: Panels, picture: Picture, look: _Look, frames: Mapping[str, pd.DataFrame]
+    grid: Panels, picture: Picture, look: Look, frames: Mapping[str, pd.DataFrame]
 ) -> dict[str, Any]:
     """Draw each result in its panels, and return the mark of each group by its label."""
     key: dict[str, Any] = {}
@@ -155,7 +150,7 @@ def _fill_grid(
 
 
 def _fill_panel(
-    ax: "Axes", picture: Picture, look: _Look, y: str, frame: pd.DataFrame, rows: Any
+    ax: "Axes", picture: Picture, look: Look, y: str, frame: pd.DataFrame, rows: Any
 ) -> dict[str, Any]:
     """Draw some rows of a result's frame, and return the mark of each group by its label."""
     estimates = picture.estimates[y]
@@ -163,11 +158,14 @@ def _fill_panel(
         key = seaborn_marks(
             ax, frame[rows], y, look.along, look.hue, look.shades, estimates, look.seaborn_options
         )
+        if look.along is not None and look.x_scale is not LINEAR:
+            look.along.label_axis(ax, look.x_scale)
     else:
         key = _draw_estimates(ax, estimates, rows, look, is_sample=picture.roles.is_sample)
-        _scale_axes(ax, estimates, look.along)
+        _scale_vertical_axis(ax, estimates)
+    set_scale(ax, "y", look.y_scales[y])
     if picture.baseline:
-        key[f"Baseline: {picture.baseline}"] = _draw_zero_line(ax)
+        key[f"Baseline ({picture.baseline})"] = _draw_zero_line(ax)
     elif y in list_changes(picture.result.runs):
         _draw_zero_line(ax)
     else:
@@ -201,59 +199,14 @@ def _choose_entries(key: Mapping[str, Any], hue: Factor | None, options: Mapping
     return {label: key[label] for label in hue.labels[::stride] + others if label in key}
 
 
-def _describe_estimates(picture: Picture, look: _Look) -> list[str]:
-    """Return the notes on the results. If they differ, each begins with the label of its result."""
-    notes = []
-    for name, estimates in picture.estimates.items():
-        sentences = [
-            estimates.note,
-            *_explain_marks(picture.roles, estimates, bool(look.seaborn_options)),
-            *_describe_combined_factors(picture.roles, picture.worst_ends.get(name)),
-        ]
-        is_uncovered = estimates.numbers["is_uncovered"]
-        if is_uncovered.any() and not can_draw_rings(look.seaborn_options):
-            sentences.append(
-                f"Outside the proven bounds: {is_uncovered.sum():,} of {plural(len(is_uncovered), 'point')}."
-            )
-        notes.append(" ".join(filter(None, sentences)))
-
-    if len(set(notes)) == 1:
-        return notes[:1]
-    labels = [estimates.label for estimates in picture.estimates.values()]
-    return [f"{label}: {note}" for label, note in zip(labels, notes, strict=True) if note]
-
-
-def _explain_marks(roles: Roles, estimates: Estimates, by_seaborn: bool) -> list[str]:
-    """Return sentences that explain unusual marks."""
-    means = estimates.numbers["mean"]
-    sentences = []
-    if (estimates.numbers.get("mean_upper", means) > means).any():
-        sentences.append(
-            "The marks show only the lower ends." if by_seaborn else "Broad bars show the ranges."
-        )
-    if not by_seaborn and roles.x != STEP:
-        if (estimates.numbers["is_bound"] & means.notna()).any():
-            sentences.append("They have open marks.")
-        if marks.find_missing_means(estimates.numbers).any():
-            sentences.append("A cross on the axis marks a setting without a value.")
-        run_counts = [text for text in estimates.numbers[means.notna()].get("among", ()) if text]
-        if len(run_counts) > 1:  # their labels may have no room
-            fewest = min(run_counts, key=lambda text: int(text.split()[0]))
-            sentences.append(f"One share rests on only {fewest}.")
-    return sentences
-
-
-def _describe_combined_factors(roles: Roles, worst_end: WorstEnd | None) -> Iterator[str]:
-    """Yield sentences that name the factors that the picture does not separate."""
-    averaged = roles.combined
-    if worst_end:
-        averaged = [factor for factor in roles.combined if factor not in roles.attacks]
-        attacks = " and ".join(roles.attacks)
-        yield f"Each point shows the worst {attacks}: the {worst_end} of their means, with its interval."
-    if averaged and roles.is_sample:
-        yield f"The points of the sample also differ in {', '.join(averaged)}."
-    elif averaged:
-        yield f"Means over all levels of {', '.join(averaged)}."
+def _join_notes(picture: Picture) -> str:
+    """Return the counts of unusual runs. If they differ between the results, each begins with the name of its result."""
+    all_estimates = picture.estimates.values()
+    notes = {estimates.note for estimates in all_estimates}
+    if len(notes) == 1:
+        return notes.pop()
+    noted = [estimates for estimates in all_estimates if estimates.note]
+    return " ".join(f"{read_title(estimates.label).words}: {estimates.note}" for estimates in noted)
 
 
 def _shows_runs(x: str, estimates: Estimates) -> bool:
@@ -267,18 +220,20 @@ def _shows_runs(x: str, estimates: Estimates) -> bool:
 
 
 def _draw_estimates(
-    ax: "Axes", estimates: Estimates, rows: Any, look: _Look, *, is_sample: bool
+    ax: "Axes", estimates: Estimates, rows: Any, look: Look, *, is_sample: bool
 ) -> dict[str, Any]:
     """Draw some rows of the estimates, and return the mark of each group by its label."""
     along, hue = look.along, look.hue
     levels = estimates.levels
-    numbers = estimates.numbers if look.has_intervals else estimates.numbers.assign(low=np.nan, high=np.nan)
-    if along is None or along.is_numeric:
-        x = levels[STEP if along is None else along.name].to_numpy(dtype=float)
+    numbers = estimates.numbers if look.shows_intervals else estimates.numbers.assign(low=np.nan, high=np.nan)
+    if along is None:
+        ax.locator_params(axis="x", integer=True, steps=[1, 2, 5, 10])
+        x = levels[STEP].to_numpy(dtype=float)
         is_shown = rows
     else:
-        x = along.places(levels)
-        is_shown = rows & (x >= 0)
+        places = along.places(levels)
+        x = along.label_axis(ax, look.x_scale)[places]
+        is_shown = rows & (places >= 0)
 
     key = {}
     groups = np.zeros(len(levels)) if hue is None else hue.places(levels)
@@ -293,20 +248,16 @@ def _draw_estimates(
         elif along is None or (along.is_numeric and len(along.levels) > _MAX_BARS and _is_plain(estimates)):
             mark = marks.curve(*shown)
         else:
-            mark = marks.points(*shown, joined=along.is_numeric)
+            mark = marks.points(*shown, joined_up_to=along.values[-1] if along.values else None)
         if hue is not None:
             key[hue.labels[place]] = mark
     if along is not None and _shows_runs(along.name, estimates):
         key["Single runs, in ascending order"] = marks.single_runs(ax, estimates.values.iloc[:, 0])
-    return key
+    return key if along is None else key | marks.explain_unusual_marks(numbers[is_shown])
 
 
-def _scale_axes(ax: "Axes", estimates: Estimates, along: Factor | None) -> None:
-    """Set the ranges and the ticks of a panel with accord's marks."""
-    if along is None:
-        ax.locator_params(axis="x", integer=True, steps=[1, 2, 5, 10])
-    else:
-        along.label_axis(ax)
+def _scale_vertical_axis(ax: "Axes", estimates: Estimates) -> None:
+    """Set the range and the ticks of a panel with accord's marks."""
     ax.update_datalim([(1, value) for value in estimates.span], updatex=False)
     if estimates.is_share:
         ax.update_datalim([(1, 0), (1, 1)], updatex=False)

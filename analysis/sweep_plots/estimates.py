@@ -20,12 +20,11 @@ from ...experiments.frames.outcomes import (
 from ...experiments.frames.padding import SHARE, mark_within
 from ...experiments.result import Result
 from ...models.records import Column
-from ..labels import heading
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import average_honest_reporters, average_reporters, find_honest_reporters
 from ..runs.traitor_effects import advise_on_missing_change
-from ..statistics.ending_notes import describe_endings
+from ..statistics.ending_notes import describe_endings, describe_misleading_times, separate_endings
 from ..statistics.endings import (
     MAX_CONVERGED_ERROR,
     Outcome,
@@ -35,15 +34,16 @@ from ..statistics.endings import (
     is_cut,
     read_outcome,
 )
-from ..statistics.misleading_means import describe_misleading_mean
 from ..statistics.missing_values import describe_missing_values
 from ..statistics.of_result import has_built_in_covered_column
 from ..statistics.pairs import Pairs
-from ..statistics.result_titles import find_result_title
 from ..statistics.step_values import read_values_at_steps
 from ..statistics.summary import summarise
 from ..statistics.tallies import count_gaps
+from ..vocabulary.results import SHARE_OF_RUNS, name_result, name_step_result
+from ..vocabulary.title import Title
 from .collection_steps import list_collections, mark_skipped_steps
+from .signs import can_be_negative
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
@@ -80,6 +80,10 @@ class Estimates(NamedTuple):
         Whether the means are shares of runs.
     span
         Values that the vertical axis must include, so that small differences do not look large.
+    remarks
+        Sentences on the method, for the caption.
+    is_magnitude
+        Whether the result cannot be negative and has no upper bound, so that a logarithmic axis could suit it.
     """
 
     levels: pd.DataFrame
@@ -89,6 +93,8 @@ class Estimates(NamedTuple):
     note: str
     is_share: bool = False
     span: tuple[float, ...] = ()
+    remarks: tuple[str, ...] = ()
+    is_magnitude: bool = False
 
 
 def by_setting(
@@ -105,6 +111,7 @@ def by_setting(
     baseline, which the note must take into account. Raises InputError if the runs have no such result, if it has
     texts, or if no run has a value.
     """
+    is_difference = outcome is not None
     outcome = outcome or read_outcome(runs, name)
     # `gaps` marks the runs that lack a value, by the reason, such as "inconclusive".
     has_explained_gaps = any(mask.any() for reason, mask in outcome.gaps.items() if reason != "missing")
@@ -131,30 +138,44 @@ def by_setting(
         counts = zip(tested_runs, table["runs"], strict=True)
         numbers["among"] = [f"{tested} of {total} runs" if tested < total else "" for tested, total in counts]
 
-    label = find_result_title(name, runs)
+    title = name_result(runs, name)
     quantity = find_quantity(runs, name)
     # A declared fraction is no share of runs, even if it happens to be 0 or 1 in all of them.
     if outcome.is_share and (quantity is None or quantity.is_share):
-        label = _label_share(label)
+        title = _name_share_of_runs(title)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     all_runs = runs if compared_runs is None else compared_runs
+    counts, method, bounds = separate_endings(table, _SHOWN)
     sentences = [
-        describe_endings(table, _SHOWN),
+        counts,
         *describe_missing_values(all_runs, [name]),
-        describe_misleading_mean(all_runs, name),
+        bounds,
+        describe_misleading_times(all_runs, name, f"the {title.phrase}"),
     ]
     note = " ".join(filter(None, sentences))
+    remarks = [method]
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span = (0, MAX_CONVERGED_ERROR)
-        note = f"All values are 0, apart from errors below {MAX_CONVERGED_ERROR:g}. {note}".strip()
+        remarks.append(f"All values are 0, apart from errors below {MAX_CONVERGED_ERROR:g}.")
     elif outcome.bounds == (0, 1) and outcome.is_share:
         span = (0, 1)
     elif outcome.bounds == (0, 1) and not _lacks_declared_scale(runs, name):
         span = (0,) if (outcome.values > 0).any() else (0, 1)
 
     values = outcome.compute_range().lower.to_frame()  # inconclusive runs have their smallest possible value
-    return Estimates(levels, numbers, values, label, note, outcome.is_share, span)
+    estimates = Estimates(levels, numbers, values, str(title), note, outcome.is_share, span, tuple(remarks))
+    if is_difference or can_be_negative(runs, name, find_declaration(runs, name), values):
+        return estimates
+    return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not span)
+
+
+def _cut_intervals_at_zero(estimates: Estimates) -> Estimates:
+    lows = estimates.numbers["low"]
+    if not (lows < 0).any():
+        return estimates
+    numbers = estimates.numbers.assign(low=lows.clip(lower=0))
+    return estimates._replace(numbers=numbers, remarks=(*estimates.remarks, "Intervals are cut off at 0."))
 
 
 def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
@@ -222,16 +243,21 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     levels = levels[is_shown].reset_index(drop=True)
     numbers = numbers[is_shown].reset_index(drop=True)
 
-    sentences = [describe_endings(table)]
+    remarks = []
     if (last_steps[is_cut(runs)] < all_steps[-1]).any():
-        sentences.append("A run that hit the step limit has no later values.")
+        remarks.append("A run that hit the step limit has no later values.")
     if len(curve_steps) < len(all_steps):
-        sentences.append(f"The curves have {len(curve_steps):,} of {len(all_steps):,} steps.")
-    note = " ".join(filter(None, sentences))
+        remarks.append(f"The curves have {len(curve_steps):,} of {len(all_steps):,} steps.")
+    title = name_step_result(runs, name)
     if is_share:
-        label = _label_share(heading(name))
-        return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1))
-    return Estimates(levels, numbers, values, heading(name), note)
+        title = _name_share_of_runs(title)
+
+    span = (0, 1) if is_share else ()
+    note = describe_endings(table)
+    estimates = Estimates(levels, numbers, values, str(title), note, is_share, span, tuple(remarks))
+    if pairs is not None or can_be_negative(runs, name, column, values):
+        return estimates
+    return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not is_share and case is None)
 
 
 def _find_curve_ends(
@@ -300,9 +326,9 @@ def _reports_truth_values(result: Result, steps: pd.DataFrame, name: str) -> boo
     return is_boolean and set(steps[name].dropna().unique()) <= {0, 1}
 
 
-def _label_share(title: str) -> str:
-    """Return the label of an axis with the share of runs that had a result."""
-    return title if title.startswith("Share") else f"Share of runs: {title[:1].lower()}{title[1:]}"
+def _name_share_of_runs(title: Title) -> Title:
+    """Return the title of the mean of a result that is true or false."""
+    return title if title.words.startswith("Share") else title._replace(unit=SHARE_OF_RUNS)
 
 
 def _choose_indices(count: int, most: int) -> list[int]:

@@ -4,15 +4,15 @@ from collections.abc import Iterable
 from itertools import chain, combinations
 from typing import Any, NamedTuple
 
+import matplotlib as mpl
 import numpy as np
 import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.lines import Line2D
 from matplotlib.text import Text
-from matplotlib.transforms import ScaledTranslation
 from numpy.typing import NDArray
 
-from ..styles.style import GREY, font_size, marker_of
+from ..styles.style import GREY, SMALL, font_size, marker_of
 from ..styles.undecided import mark_range
 
 __all__ = [
@@ -22,6 +22,7 @@ __all__ = [
     "draw_rings",
     "drop_crowded_annotations",
     "explain_rings",
+    "explain_unusual_marks",
     "find_missing_means",
     "points",
     "single_runs",
@@ -31,10 +32,12 @@ __all__ = [
 # the mean is only a lower bound, and `is_uncovered` if a run lies outside the proven bounds. Shares also have `among`,
 # a text such as "3 of 20 runs" if only some runs tested them. A point with `is_inapplicable` needs no mean.
 
-_DASHES = ("-", "--", "-.", ":")
+# The lengths of dashes and gaps, in line widths. They differ, so that a line shows through the gaps of another one.
+_DASHES = ((), (4, 2), (1, 1.6), (5.5, 1.5, 1, 1.5), (2, 2.6), (8, 2.5), (3, 1.2, 1, 1.2, 1, 1.2))
 _ANNOTATION = "runs that tested a share"  # the label by which annotations are found
+_CAP = "_cap"
 _RING = "_ring"  # the label by which rings are found
-_RING_SIZE = 9  # diameter in points
+_RING_SIZE = 10  # diameter in points
 _RINGS_ON_CURVE = 15  # more rings would merge
 _MAX_SINGLE_RUNS = 500  # largest number of single runs that are drawn
 _FEW_POINTS = 15  # more points get smaller marks and no annotations
@@ -47,47 +50,57 @@ class Group(NamedTuple):
     place: int = 0
     places: int = 1
 
+    @property
+    def line_look(self) -> dict[str, Any]:
+        """The dashes and the width of the group's line. Where lines coincide, the earlier and broader ones show."""
+        dashes = _DASHES[self.place % len(_DASHES)]
+        width = mpl.rcParams["lines.linewidth"] * self.grade(1.5, 0.85)
+        return {"linestyle": (0, dashes) if dashes else "-", "linewidth": width}
 
-def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: bool) -> Line2D:
-    """Draw means with their intervals as bars. Groups stand side by side, so that equal means stay visible.
+    def grade(self, first: float, last: float) -> float:
+        """Return a factor for the size of the group's marks, which falls from the first group to the last one."""
+        return 1 if self.places == 1 else first + (last - first) * self.place / (self.places - 1)
+
+
+def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined_up_to: float | None) -> Line2D:
+    """Draw means with their intervals as bars, so that equal means of several groups stay visible.
+
+    On an axis with names, the groups stand side by side. On an axis with numbers, a shift would falsify the levels, so
+    the marks of later groups are smaller instead. There, a line joins the points up to the last number.
 
     A lower bound has an open mark, and no upper end. A share that only some runs tested has their number next to it.
     Inconclusive runs give a broad bar up to the upper end. A setting without a mean has a cross on the horizontal axis.
     """
-    # Points are joined on an axis with numbers. There, a group moves only on the page, so that its line keeps the true
-    # levels. On an axis with names, the values of x move.
-    places_from_middle = group.place - (group.places - 1) / 2
     x = np.asarray(x, dtype=float)
-    shift_inches = 0.0
-    if joined:
-        shift_inches = places_from_middle * min(2.5, 12 / group.places) / 72  # an inch has 72 points
-    else:
-        x = x + places_from_middle * min(0.2, 0.7 / group.places)
-    shift = ScaledTranslation(shift_inches, 0, ax.figure.dpi_scale_trans)
-    transform = ax.transData + shift if shift_inches else ax.transData
-
     has_few_points = len(x) <= _FEW_POINTS
-    look: dict[str, Any] = {
-        "color": group.colour,
-        "transform": transform,
-        "marker": marker_of(group.place),
-        "markersize": 4 if has_few_points else 2.5,
-    }
+    size = 4.5 if has_few_points else 3
+    if joined_up_to is None:
+        places_from_middle = group.place - (group.places - 1) / 2
+        x = x + places_from_middle * min(0.2, 0.7 / group.places)
+    else:
+        size *= group.grade(1.6, 0.85)
+    look: dict[str, Any] = {"color": group.colour, "marker": marker_of(group.place), "markersize": size}
+    # a rim in the colour of the paper keeps overlapping marks apart
+    rim: dict[str, Any] = {"markeredgecolor": ax.get_facecolor(), "markeredgewidth": 0.4}
+
     mean, low, high = (numbers[name].fillna(numbers["mean"]).to_numpy() for name in ("mean", "low", "high"))
-    (line,) = ax.plot(x, mean, linestyle="-" if joined else "none", **look)
-    if shift_inches:
-        ax.set_xmargin(0.09)  # room for the shifted marks at the edges
+    if joined_up_to is None:
+        (line,) = ax.plot(x, mean, linestyle="none", **look, **rim)
+    else:
+        is_joined = x <= joined_up_to
+        (line,) = ax.plot(x[is_joined], mean[is_joined], **group.line_look, **look, **rim)
+        if not is_joined.all():
+            ax.plot(x[~is_joined], mean[~is_joined], linestyle="none", **look, **rim)
 
     has_mean = ~np.isnan(mean)
     is_bound = numbers["is_bound"].to_numpy()
     if numbers["low"].notna().any():
         high = np.where(is_bound, mean, high)
-        bars = ax.vlines(x[has_mean], low[has_mean], high[has_mean], color=group.colour, linewidth=0.8)
-        bars.set_transform(transform)
-    mark_range(ax, x, numbers, "mean", group.colour, transform=transform)  # for inconclusive runs
+        _draw_intervals(ax, x[has_mean], low[has_mean], high[has_mean], group.colour, cap_size=size)
+    mark_range(ax, x, numbers, "mean", group.colour)  # for inconclusive runs
     if (is_bound & has_mean).any():
         ax.plot(x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look)
-    draw_rings(ax, x, numbers, group.colour, transform=transform)
+    draw_rings(ax, x, numbers, group.colour)
 
     if "among" in numbers and has_few_points:
         for point_x, share, text in zip(x[has_mean], mean[has_mean], numbers["among"][has_mean], strict=True):
@@ -96,12 +109,20 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
                 _annotate_share(ax, text, point_x, share, group, is_last=is_last_of_several)
     lacks_mean = find_missing_means(numbers)
     if lacks_mean.any():
-        _draw_crosses(ax, x[lacks_mean], group, transform=ax.get_xaxis_transform() + shift, zorder=3)
+        _draw_crosses(ax, x[lacks_mean], group, markersize=size, zorder=3)
 
     # The axes must include all means, and the horizontal axis also the settings without one.
     ax.update_datalim(np.column_stack([x, mean])[has_mean])
     _extend_x_axis(ax, x)
     return line
+
+
+def _draw_intervals(ax: Axes, x: Any, low: Any, high: Any, colour: Any, *, cap_size: float) -> None:
+    """Draw light bars. Their caps show where each one ends if the bars of several groups overlap."""
+    ax.vlines(x, low, high, color=colour, linewidth=0.7, alpha=0.6, zorder=1.5)
+    has_length = np.tile(high > low, 2)
+    ends = np.tile(x, 2)[has_length], np.concatenate([low, high])[has_length]
+    ax.scatter(*ends, s=cap_size**2, marker="_", color=colour, linewidths=0.7, zorder=1.5, label=_CAP)
 
 
 def find_missing_means(numbers: pd.DataFrame) -> NDArray[np.bool_]:
@@ -114,7 +135,15 @@ def find_missing_means(numbers: pd.DataFrame) -> NDArray[np.bool_]:
 
 def _draw_crosses(ax: Axes, x: Any, group: Group, **look: Any) -> None:
     """Draw crosses on the horizontal axis for the points that have no mean."""
-    ax.plot(x, np.zeros(len(x)), "x", color=group.colour, markersize=4, clip_on=False, **look)
+    ax.plot(
+        x,
+        np.zeros(len(x)),
+        "x",
+        color=group.colour,
+        clip_on=False,
+        transform=ax.get_xaxis_transform(),
+        **look,
+    )
 
 
 def _extend_x_axis(ax: Axes, x: Any) -> None:
@@ -124,7 +153,7 @@ def _extend_x_axis(ax: Axes, x: Any) -> None:
 
 def _annotate_share(ax: Axes, text: str, x: float, share: float, group: Group, *, is_last: bool) -> None:
     """Write a text next to a mark, on the side where the panel has room. Each group has its own line."""
-    distance = 7 * (1 + group.place)  # in points; a line is 7 points high
+    distance = 8 * (1 + group.place)  # in points; a line is 8 points high
     x_offset = -4 if is_last else 4
     y_offset = distance if share < 0.5 else -distance
     ax.annotate(
@@ -135,7 +164,7 @@ def _annotate_share(ax: Axes, text: str, x: float, share: float, group: Group, *
         ha="right" if is_last else "left",
         va="center",
         color=group.colour,
-        fontsize=font_size(6),
+        fontsize=font_size(SMALL),
         label=_ANNOTATION,
     )
 
@@ -167,10 +196,7 @@ def _has_overlap(texts: Iterable[Text]) -> bool:
 
 def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
     """Draw means with their intervals as a band. Equal curves stay visible, because their marks alternate."""
-    look: dict[str, Any] = {
-        "linestyle": _DASHES[group.place % len(_DASHES)],
-        "marker": "o" if len(x) == 1 else "",
-    }
+    look = group.line_look | {"marker": "o" if len(x) == 1 else ""}
     if group.places > 1 and numbers["mean"].count() > 1:
         # The marks are a quarter of the panel's diagonal apart, and each group starts at another distance.
         start = 0.25 * group.place / group.places
@@ -178,7 +204,7 @@ def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
     (line,) = ax.plot(x, numbers["mean"], color=group.colour, markersize=3, **look)
     if numbers["low"].notna().any():
         low, high = (numbers[end].fillna(numbers["mean"]) for end in ("low", "high"))
-        ax.fill_between(x, low, high, color=group.colour, alpha=0.2, linewidth=0)
+        ax.fill_between(x, low, high, color=group.colour, alpha=0.15, linewidth=0)
     mark_range(ax, x, numbers, "mean", group.colour)
     draw_rings(ax, x, numbers, group.colour, is_curve=True)
     return line
@@ -197,15 +223,13 @@ def dots(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Any:
     if is_bound.any():
         ax.scatter(x[is_bound], mean[is_bound], facecolors="none", edgecolors=group.colour, **look)
     if lacks_mean.any():
-        _draw_crosses(ax, x[lacks_mean], group, transform=ax.get_xaxis_transform())
+        _draw_crosses(ax, x[lacks_mean], group, markersize=4)
         _extend_x_axis(ax, x)
     draw_rings(ax, x, numbers, group.colour)
     return drawn
 
 
-def draw_rings(
-    ax: Axes, x: Any, numbers: pd.DataFrame, colour: Any, *, is_curve: bool = False, **look: Any
-) -> None:
+def draw_rings(ax: Axes, x: Any, numbers: pd.DataFrame, colour: Any, *, is_curve: bool = False) -> None:
     """Draw a ring around each mean that has a run outside the proven bounds. A curve gets only some of these rings."""
     rows = np.flatnonzero(numbers["mean"].notna() & numbers.get("is_uncovered", False))
     if not len(rows):
@@ -216,14 +240,7 @@ def draw_rings(
     ax.margins(0.09, tight=None)  # room for the rings at the edges
     means = numbers["mean"].iloc[rows]
     ax.scatter(
-        x[rows],
-        means,
-        s=_RING_SIZE**2,
-        facecolors="none",
-        edgecolors=[colour],
-        linewidths=0.7,
-        label=_RING,
-        **look,
+        x[rows], means, s=_RING_SIZE**2, facecolors="none", edgecolors=[colour], linewidths=0.7, label=_RING
     )
 
 
@@ -234,6 +251,24 @@ def explain_rings(ax: Axes) -> dict[str, Line2D]:
     ring = Line2D([], [], linestyle="none", marker="o", markersize=_RING_SIZE, fillstyle="none")
     ring.set(color=ax.xaxis.label.get_color(), markeredgewidth=0.7)
     return {"Outside the proven bounds": ring}
+
+
+def explain_unusual_marks(numbers: pd.DataFrame) -> dict[str, Line2D]:
+    """Return the legend's entries for the open marks, the crosses and the broad bars of some points."""
+    mean = numbers["mean"]
+    looks: dict[str, dict[str, Any]] = {}
+    if (numbers["is_bound"] & mean.notna()).any():
+        looks["Lower bound"] = {"marker": "o", "markersize": 4, "fillstyle": "none"}
+    if find_missing_means(numbers).any():
+        looks["No value"] = {"marker": "x", "markersize": 4}
+    if (numbers.get("mean_upper", mean) > mean).any():
+        looks["Range with inconclusive runs"] = {
+            "marker": "|",
+            "markersize": 8,
+            "markeredgewidth": 5,
+            "alpha": 0.5,
+        }
+    return {label: Line2D([], [], linestyle="none", color=GREY, **look) for label, look in looks.items()}
 
 
 def single_runs(ax: Axes, values: "pd.Series[float]") -> Any:

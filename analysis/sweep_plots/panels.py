@@ -1,25 +1,22 @@
-"""Panels: the grid for the picture of a sweep, with its axes, colours and legend."""
+"""Panels: the grid for the picture of a sweep, with its titles and its legend."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
-from typing import Any, NamedTuple
+from math import ceil
+from typing import Any
 
 import numpy as np
 import pandas as pd
 import seaborn as sns
-from matplotlib import colormaps
 from matplotlib.axes import Axes
-from matplotlib.ticker import MaxNLocator
 
-from ...core.errors import InputError, quote_value
-from ...experiments.result import Result
-from ..labels import heading
 from ..styles.fitting import NARROWEST, fit, panels_across
 from ..styles.lettering import keep_as_text
-from ..styles.style import COLUMN, PAGE, colour_map, font_size, palette
-from ..vocabulary.factor_labels import factor_labels, find_level_label
+from ..styles.pages import name_row
+from ..styles.style import COLUMN, PAGE, SMALL, font_size, use_print_settings
+from .factors import Factor
 
-__all__ = ["GRID_OPTIONS", "RESULT", "Factor", "Panels", "colours"]
+__all__ = ["GRID_OPTIONS", "RESULT", "Panels"]
 
 GRID_OPTIONS = (
     *("height", "aspect", "col_wrap", "facet_kws", "sharex", "sharey", "margin_titles", "legend_out"),
@@ -30,98 +27,10 @@ GRID_OPTIONS = (
 RESULT = "(result)"
 """The name of the last factor of a picture with several results. Each result has its own vertical axis."""
 
-_MAX_TICKS = 13  # largest number of levels that each have a tick
-
-# A factor is a parameter that varies in a sweep, and its levels are its values. The place of a level is its index.
-
-
-class Factor(NamedTuple):
-    """The levels of a factor in a picture, in the order in which they are shown."""
-
-    name: str
-    levels: list[Any]
-    labels: list[str]
-    is_numeric: bool = False
-
-    @classmethod
-    def of(cls, result: Result, name: str, order: Sequence[Any] | None = None) -> "Factor":
-        """Return the levels that the runs have, or those in `order`. Numbers are sorted."""
-        column = result.runs[name]
-        levels = column.drop_duplicates()
-        # Levels count as numbers if they are integers or floats, and the user has given them no names.
-        has_numbers = column.dtype.kind in "iuf" and not result._levels.get_names(name)
-        levels = levels.sort_values() if has_numbers else levels
-        # Only finite numbers in their own order can stand on an axis with numbers.
-        is_numeric = has_numbers and bool(np.isfinite(levels.to_numpy(dtype=float, na_value=np.nan)).all())
-
-        label_by_level = factor_labels(result, name) if name in result.factors else {}
-        if order is None:
-            shown = levels.tolist()
-        else:  # `order` can have levels or their labels
-            level_by_label = {label: level for level, label in label_by_level.items()}
-            shown = [level_by_label.get(item, item) for item in order]
-        labels = [find_level_label(level, label_by_level) for level in shown]
-        return cls(name, shown, labels, is_numeric and order is None)
-
-    def places(self, frame: pd.DataFrame) -> Any:
-        """Return the place of each row's level; -1 if the level is not shown."""
-        # On both sides, "" stands for a missing value, so that missing values match each other.
-        shown_levels = pd.Index(["" if pd.isna(level) else level for level in self.levels], dtype=object)
-        column = frame[self.name].astype(object)
-        row_levels = pd.Index(column.where(column.notna(), ""), dtype=object)
-        return shown_levels.get_indexer(row_levels)
-
-    def title(self, place: int) -> str:
-        """Return the title of a level's panel."""
-        return f"{self.name} = {self.labels[place]}"
-
-    @property
-    def needed(self) -> float:
-        """The width in inches that a horizontal axis needs for the names of the levels."""
-        if self.is_numeric:
-            return 0
-        letter_width = font_size(0.06)  # 0.06 inches, or more if the user's font is larger
-        longest = max(map(len, self.labels))
-        return len(self.labels) * letter_width * min(longest, 10)  # at most 10 letters of a name count
-
-    def label_axis(self, ax: Axes) -> None:
-        """Give a horizontal axis the scale and the ticks of the levels."""
-        if not self.is_numeric:
-            ax.set_xticks(range(len(self.levels)), self.labels)
-            ax.set_xlim(-0.5, len(self.levels) - 0.5)
-            return
-
-        # Use a logarithmic scale if half of the levels would crowd into the first eighth of a linear axis.
-        if len(self.levels) > 2 and self.levels[0] > 0 and np.median(self.levels) < self.levels[-1] / 8:
-            ax.set_xscale("log")
-        if len(self.levels) <= _MAX_TICKS:
-            ax.set_xticks(self.levels, self.labels)
-            ax.set_xticks([], minor=True)
-        elif ax.get_xscale() == "linear":
-            whole = all(isinstance(level, int) for level in self.levels)
-            ax.xaxis.set_major_locator(MaxNLocator("auto", integer=whole, steps=[1, 2, 5, 10]))
-
-
-def colours(hue: Factor | None, options: Mapping[str, Any]) -> list[Any]:
-    """Return a different colour for each level: from the options, from the palette, or else from the colour map."""
-    user_palette = options.get("palette")
-    usual = palette()
-    if hue is None:
-        return [options.get("color") or usual[0]]
-    count = len(hue.levels)
-    if isinstance(user_palette, Mapping):
-        pairs = zip(hue.levels, hue.labels, strict=True)
-        shades = [user_palette.get(level, user_palette.get(label)) for level, label in pairs]
-        if any(shade is None for shade in shades):
-            raise InputError(
-                f"palette={quote_value(user_palette)} needs a colour for each of {', '.join(hue.labels)}"
-            )
-        return shades
-    if user_palette is not None:
-        return list(sns.color_palette(user_palette, count))
-    if count <= len(usual):
-        return usual[:count]
-    return list(colormaps[colour_map()](np.linspace(0, 0.9, count)))
+_ASPECT = 1.3  # the width of a panel divided by its height
+_MIN_HEIGHT = 1.5  # inches that a panel needs for the label of its vertical axis
+_MAX_HEIGHT = 4.8  # inches for all rows together, so that the figure and its caption fit a page
+_MARGIN = 0.6  # inches that the label and the numbers of a vertical axis need
 
 
 def _are_too_many_columns(count: int, width: float | None, needed: float) -> bool:
@@ -129,6 +38,13 @@ def _are_too_many_columns(count: int, width: float | None, needed: float) -> boo
     if width is None:
         return count > 6
     return width / count < max(NARROWEST, needed)
+
+
+def _choose_aspect(width: float, across: int, rows: int) -> float:
+    """Return the height of a panel divided by its width. Narrow panels are higher, and those of many rows flatter."""
+    panel_width = (width - _MARGIN) / across
+    preferred_height = max(min(panel_width, COLUMN) / _ASPECT, min(_MIN_HEIGHT, _ASPECT * panel_width))
+    return min(preferred_height, _MAX_HEIGHT / rows) / panel_width
 
 
 def _list_combinations(choices: Sequence[Sequence[Any]]) -> list[tuple[Any, ...]]:
@@ -143,6 +59,11 @@ class Panels(sns.FacetGrid):
     has some of `GRID_OPTIONS`. The `width` is in inches, and by default depends on the number of panels. A panel needs
     `needed` inches for the names on its horizontal axis. With `rows_first`, the first factor has the rows.
     """
+
+    caption = ""
+    """What the figure shows, with its definitions and methods, as plain text for a paper."""
+
+    _margin_titles_texts: list[Any]  # seaborn sets it
 
     def __init__(
         self,
@@ -185,17 +106,32 @@ class Panels(sns.FacetGrid):
                 facets[f"{direction}_order"] = factor.levels
         layout.setdefault("despine", False)
         super().__init__(data, **facets, **layout)
+        is_plain_grid = len(factors) == 2 and "col_wrap" not in layout and not rows_first
+        self._names_rows_once = is_plain_grid and options.get("margin_titles", True)
 
         across = layout.get("col_wrap") or self.axes.shape[-1]  # the number of panels side by side
-        self._aspect = 1 / options.get("aspect", 1.3)  # height by width; seaborn's aspect is the inverse
+        self._aspect = 1 / options.get("aspect", _ASPECT)  # height by width; seaborn's aspect is the inverse
         if width is None and "height" in options:
             width = across * options["height"] / self._aspect
-        default_width = COLUMN if across == 1 else max(PAGE, 1.5 * across)  # one or two columns of a journal
-        self.figure.set_figwidth(width or default_width)
+        if (
+            width is None
+        ):  # one or two columns of a journal, unless the names of the levels need more than one
+            width = min(max(COLUMN, needed + _MARGIN), PAGE) if across == 1 else PAGE
+        if options.keys().isdisjoint(["aspect", "height"]):
+            self._aspect = _choose_aspect(width, across, rows=ceil(self.axes.size / across))
+        self.figure.set_figwidth(width)
         self.figure.set_layout_engine("constrained")
+        use_print_settings(self.figure)
 
     def tight_layout(self, *args: Any, **kwargs: Any) -> "Panels":
         """Do nothing, because the figure arranges its panels whenever it is drawn."""
+        return self
+
+    def set_titles(self, *args: Any, **kwargs: Any) -> "Panels":
+        """Replace the titles of the panels, including those in the right margin."""
+        while self._margin_titles_texts:
+            self._margin_titles_texts.pop().remove()
+        super().set_titles(*args, **kwargs)
         return self
 
     def savefig(self, *args: Any, **kwargs: Any) -> None:
@@ -217,14 +153,19 @@ class Panels(sns.FacetGrid):
         for ax, places in self._walk_panels():
             factor_places = zip(self._factors, places, strict=True)
             lines = [factor.title(place) for factor, place in factor_places if factor.name != RESULT]
+            if self._names_rows_once:
+                column, row = places
+                if len(lines) == 2 and column == self.axes.shape[1] - 1:
+                    self._margin_titles_texts.append(name_row(ax, lines[1]))
+                lines = lines[:1] if row == 0 else []
             ax.set_title("\n".join(lines))
         if self._has_several_results:
             self._share_axes_by_result()
         if note:
-            self.figure.suptitle(note, fontsize=font_size(6.5))
+            self.figure.suptitle(note, fontsize=font_size(SMALL))
         if key:  # it maps the texts of the legend to their symbols
             self._legend = self.figure.legend(
-                key.values(), key.keys(), title=heading(title), loc="outside lower center"
+                key.values(), key.keys(), title=title, loc="outside lower center", alignment="left"
             )
         keep_as_text(self.figure)
         fit(self.figure, list(self.axes.flat), self._aspect)

@@ -1,10 +1,11 @@
 """Many runs: any result of a sweep against its factors, as seaborn's FacetGrid or on the user's Axes.
 
 `draw` reads the user's arguments. `roles` then places the factors, `content` chooses the results and estimates their
-means, and `drawing` fills the panels.
+means, `look` chooses the colours and scales, `drawing` fills the panels, and `captions` describes them.
 """
 
 from collections.abc import Mapping, Sequence
+from logging import getLogger
 from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError
@@ -13,7 +14,6 @@ from ...experiments.frames.trade_names import add_trade_names
 from ...experiments.result import Result
 from ..figures import figures
 from ..runs.cautions import list_caption_cautions
-from ..runs.fault_thresholds import write_threshold_note
 from ..runs.frames import number_groups
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
@@ -21,9 +21,8 @@ from ..statistics.by_factor import has_sampled_design
 from ..statistics.of_result import list_column_names
 from ..statistics.pairs import list_varied_factors
 from ..statistics.result_cautions import list_result_captions
-from ..styles.fitting import add_cautions, check_place, fit_axes, wrap_titles
+from ..styles.fitting import add_cautions, check_place, wrap_titles
 from ..styles.style import style
-from . import marks
 from .content import list_step_columns, name_setting, plan_picture
 from .drawing import draw_picture
 from .roles import Choice, assign_roles, choose_factors
@@ -34,7 +33,9 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
     from seaborn import FacetGrid
 
-__all__ = ["draw", "without_pooling"]
+__all__ = ["draw", "draw_for_report", "without_pooling"]
+
+_LOG = getLogger(__name__)
 
 
 def draw(
@@ -52,8 +53,7 @@ def draw(
 ) -> "FacetGrid | Figure | Axes":
     """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters.
 
-    A report switches `shows_cautions` off, because it lists the cautions about the sweep above its figures. Those about
-    the drawn results always appear.
+    Even without `shows_cautions`, the cautions about the drawn results appear. Hints go to the log.
     """
     check_place(ax, width)
     requested = [] if y is None else list_column_names([y])
@@ -92,16 +92,19 @@ def draw(
         has_one_panel=ax is not None,
         wraps_columns=bool(options.get("col_wrap")),
     )
-    notes = (picture.note, write_threshold_note(result, result.runs))
-    picture = picture._replace(note=" ".join(filter(None, notes)))
     cautions = list_caption_cautions(result, picture.estimates) if shows_cautions else []
     cautions += list_result_captions(result, picture.estimates, against)
-    with style():
-        drawn = draw_picture(picture, cautions, ax=ax, width=width, options=options)
-    if ax is not None:
-        fit_axes(ax)
-        marks.drop_crowded_annotations([ax])
+    drawn = draw_picture(picture, cautions, ax=ax, width=width, options=options)
+    for hint in picture.hints:
+        _LOG.warning(hint)
     return drawn
+
+
+def draw_for_report(result: Result, y: str, x: str) -> Any:
+    """Draw a grid without hints, and without the cautions about the sweep, which a report lists above its figures."""
+    picture = plan_picture(result, [y], Choice(x), None, has_one_panel=False, wraps_columns=False)
+    cautions = list_result_captions(result, picture.estimates)
+    return draw_picture(picture, cautions, ax=None, width=None, options={})
 
 
 def _draw_from_catalogue(

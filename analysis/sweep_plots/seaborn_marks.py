@@ -12,8 +12,8 @@ from matplotlib.axes import Axes
 from ...core.errors import InputError, quote_value
 from ..runs.frames import number_groups
 from .estimates import STEP, Estimates
+from .factors import Factor
 from .marks import draw_rings
-from .panels import Factor
 
 __all__ = ["KINDS", "can_draw_rings", "observations", "seaborn_marks"]
 

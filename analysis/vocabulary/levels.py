@@ -11,8 +11,9 @@ from ...experiments.result import Result
 from ..labels import write_text_form
 from .factor_labels import factor_labels
 from .factors import find_built_in_fields
+from .title import Title
 
-__all__ = ["name_levels_in_words"]
+__all__ = ["name_levels_in_words", "write_setting"]
 
 _MAX_EXACT_LENGTH = 8  # a longer number is rounded
 
@@ -35,6 +36,21 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
         for level, label in labels.items()
     }
     return words if len(set(words.values())) == len(words) else labels
+
+
+def write_setting(factor: Title, level: str) -> str:
+    """Return the words for a level together with its factor, as in the title of a panel.
+
+    >>> write_setting(Title("Number of traitors"), "3"), write_setting(Title("Deadline", "rounds"), "10")
+    ('Traitors: 3', 'Deadline (rounds): 10')
+    >>> write_setting(Title("k"), "4")
+    'k = 4'
+    """
+    words = str(factor)
+    if words.startswith("Number of "):
+        counted = words.removeprefix("Number of ")
+        words = counted[0].upper() + counted[1:]
+    return f"{words} = {level}" if len(words) == 1 else f"{words}: {level}"
 
 
 def _write_level(level: Any, label: str, choices: Collection[str]) -> str:

@@ -12,7 +12,7 @@ class _BoundedEstimates(Estimates):
 
 def create_estimates(today: Callable[..., Any], kind: type, *values: Any, **named: Any) -> Any:
     """Return estimates whose intervals end at `bounds`, because pictures no longer clip them."""
-    count = len(Estimates._fields)
+    count = Estimates._fields.index("span") + 1  # the released fields before `bounds`
     bounds = named.pop("bounds") if "bounds" in named else values[count]
     fields = today(kind, *values[:count], **named)._asdict()
 

@@ -7,8 +7,7 @@ from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
 from ...styles.lettering import keep_as_text
-from ...styles.pages import SMALL
-from ...styles.style import BLACK, GREY, PAGE, colour_of, font_size, ink, style
+from ...styles.style import BLACK, GREY, PAGE, SMALL, colour_of, font_size, ink, style
 
 __all__ = ["draw"]
 

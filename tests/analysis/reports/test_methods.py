@@ -10,9 +10,9 @@ from accord.analysis.reports.circumstances import describe_circumstances
 from accord.analysis.reports.methods import (
     describe_design,
     describe_provenance,
-    describe_replicates,
     tabulate_factors,
 )
+from accord.analysis.runs.replicates import describe_replicates
 from accord.experiments import resume
 
 QUICK = {"network": "petersen", "traitors": [0, 1], "max_steps": 3}

@@ -4,8 +4,8 @@ import re
 
 import accord
 import pytest
-from accord.analysis.reports.latex.definitions import _shorten_meaning
 from accord.analysis.reports.latex.settings import state_choices
+from accord.analysis.vocabulary.definitions import _shorten_meaning
 from accord.models.catalogue import models
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")

@@ -1,19 +1,19 @@
-"""What each result of a table measures. The words come from the descriptions of the columns."""
+"""What each result of a table or a figure measures. The words come from the descriptions of the columns."""
 
 import re
 
 import pandas as pd
 
-from ....experiments.frames.honest_means import find_honest_mean, list_honest_means
-from ....experiments.frames.outcomes import issues
-from ....experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES
-from ....experiments.result import Result
-from ....models.society.class_gains import list_class_gains
-from ...labels import heading
-from ...runs.quantities import quantities
-from ...statistics.result_titles import find_result_title
+from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
+from ...experiments.frames.outcomes import issues
+from ...experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES
+from ...experiments.result import Result
+from ...models.society.class_gains import list_class_gains
+from ..labels import heading
+from ..runs.quantities import quantities
+from .results import is_built_in_quantity, name_result, name_step_result
 
-__all__ = ["define_result"]
+__all__ = ["define_in_words", "define_result"]
 
 # The descriptions exist only as prose. `test_paper_wording.py` fails if one is reworded so that these patterns miss it.
 _YES_OR_NO = re.compile(r"^(whether|held, violated or inconclusive:) (the run is )?")
@@ -40,6 +40,23 @@ def define_result(result: Result, name: str, title: str) -> str:
     return f'"{heading(title)}": {_shorten_meaning(meaning, unit)}.'
 
 
+def define_in_words(result: Result, name: str, *, is_over_time: bool = False) -> str:
+    """Return the definition of a result for a caption, without code; empty if there is none.
+
+    >>> from accord import sweep
+    >>> define_in_words(sweep("generals"), "last_decision")
+    'The figure shows the time of the last decision by an honest party.'
+    """
+    if not is_over_time:
+        title = name_result(result.runs, name)
+        meaning, _ = _find_meaning_and_unit(result, name)
+    else:
+        title = name_step_result(result.runs, name)
+        column = result.columns.get("steps", {}).get(name)
+        meaning = "" if column is None or column.meaning == name else column.meaning
+    return f"{title.words}: {_shorten_meaning(meaning, '')}." if meaning else ""
+
+
 def _shorten_meaning(meaning: str, unit: str) -> str:
     """Return the first clause of a column's description, as it applies to a mean over runs."""
     clause, *special_cases = re.split(r"; |\. (?=[A-Z])", _REFERENCE.sub("", meaning))
@@ -54,9 +71,8 @@ def _shorten_meaning(meaning: str, unit: str) -> str:
 
 def _find_meaning_and_unit(result: Result, name: str) -> tuple[str, str]:
     columns = result.columns["runs"]
-    quantity = quantities.get(name)
-    if quantity is not None and find_result_title(name, result.runs) == quantity.title and quantity.meaning:
-        return _SUCCEEDED if name == "succeeded" else quantity.meaning, ""
+    if is_built_in_quantity(result.runs, name) and quantities[name].meaning:
+        return _SUCCEEDED if name == "succeeded" else quantities[name].meaning, ""
 
     if name not in columns and name in TRADE_NAMES:
         name = _choose_trade_column(result.runs, name)

@@ -1,0 +1,141 @@
+"""Captions: what the picture of a sweep shows, with its definitions and methods, as plain text for a paper.
+
+The cautions and the counts of unusual runs stand in the picture itself, so the caption does not repeat them.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ..labels import join_names, plural
+from ..runs.fault_thresholds import write_threshold_note
+from ..runs.replicates import describe_replicates, describe_single_replicate
+from ..runs.traitor_effects import explain_changes
+from ..statistics.misleading_means import describe_composition_effect
+from ..statistics.population_notes import describe_populations
+from ..vocabulary.definitions import define_in_words
+from ..vocabulary.factors import name_factor
+from ..vocabulary.title import lower_first_word, read_title
+from .content import Picture
+from .estimates import STEP, Estimates
+from .look import Look
+from .seaborn_marks import can_draw_rings
+
+__all__ = ["write_caption"]
+
+_CHANGING_PARTIES = (
+    "The honest parties differ between the numbers of traitors, so their mean can change even if nobody lies."
+)
+
+
+def write_caption(picture: Picture, look: Look) -> str:
+    """Return the subject of a picture, the definitions of its results, and how its marks and axes must be read."""
+    result, names = picture.result, list(picture.estimates)
+    sentences = [
+        _state_subject(picture),
+        *_define_results(picture),
+        *_describe_means(picture, look),
+        *_describe_combined_factors(picture),
+        *_describe_axes(picture, look),
+    ]
+    for estimates in picture.estimates.values():
+        sentences += [*estimates.remarks, *_explain_marks(estimates, look.seaborn_options)]
+    sentences += describe_populations(result, names)
+    if describe_composition_effect(result.runs, names):
+        sentences.append(_CHANGING_PARTIES)
+    sentences.append(write_threshold_note(result, result.runs))
+    return " ".join(dict.fromkeys(filter(None, sentences)))
+
+
+def _state_subject(picture: Picture) -> str:
+    """Return the first sentence, such as "Median latency by number of traitors and protocol."."""
+    roles = picture.roles
+    first, *others = (read_title(estimates.label).words for estimates in picture.estimates.values())
+    subject = join_names([first, *map(lower_first_word, others)])
+    if roles.x == STEP:
+        subject += " over time"
+    factors = [name for name in (roles.x, roles.by, *roles.panels) if name not in ("", "model", STEP)]
+    return f"{subject}, by {_join_factors(picture, factors)}." if factors else f"{subject}."
+
+
+def _join_factors(picture: Picture, factors: Sequence[str]) -> str:
+    return join_names([name_factor(picture.result.runs, factor).phrase for factor in factors])
+
+
+def _define_results(picture: Picture) -> Iterator[str]:
+    result = picture.result
+    if change_definition := explain_changes(result.runs, picture.estimates):
+        yield change_definition
+    for name in picture.estimates:
+        if not explain_changes(result.runs, [name]):
+            yield define_in_words(result, name, is_over_time=picture.roles.x == STEP)
+    if picture.baseline:
+        yield f"Each run is compared with the same replicate of the baseline ({picture.baseline})."
+
+
+def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
+    """Yield the number of runs behind each mean, and the kind of its interval."""
+    result = picture.result
+    has_intervals = any(
+        (estimates.numbers["high"] > estimates.numbers["low"]).any()
+        for estimates in picture.estimates.values()
+    )
+    shows_intervals = has_intervals and look.shows_intervals and not picture.roles.is_sample
+    if describe_single_replicate(result):
+        yield "Each setting has only one run."
+    elif not look.shows_means:
+        yield f"Each setting has {describe_replicates(result)}."
+    elif shows_intervals:
+        yield f"Means with 95 % confidence intervals, from {describe_replicates(result)}."
+        yield picture.padding_note
+    else:
+        yield f"Means of {describe_replicates(result)}."
+
+    whole = result._find_whole()
+    if (missing := int(whole._layout.wanted.sum()) - len(whole.runs)) > 0:
+        yield f"The sweep is unfinished, and lacks {missing:,} of its runs."
+    if picture.roles.x == STEP:
+        yield "A run that has ended keeps its last value."
+
+
+def _describe_combined_factors(picture: Picture) -> Iterator[str]:
+    """Yield sentences that name the factors that the picture does not separate."""
+    roles = picture.roles
+    for name, estimates in picture.estimates.items():
+        averaged = roles.combined
+        if end := picture.worst_ends.get(name):
+            averaged = [factor for factor in roles.combined if factor not in roles.attacks]
+            words = lower_first_word(read_title(estimates.label).words.removesuffix(", worst attack"))
+            yield f"Each point shows the {_join_factors(picture, roles.attacks)} with the {end} mean of {words}."
+        if averaged and roles.is_sample:
+            yield f"The points of the sample also differ in {_join_factors(picture, averaged)}."
+        elif averaged:
+            yield f"Means are taken over all levels of {_join_factors(picture, averaged)}."
+
+
+def _describe_axes(picture: Picture, look: Look) -> Iterator[str]:
+    if look.x_scale.description:
+        yield f"The horizontal axis {look.x_scale.description}."
+    for name, scale in look.y_scales.items():
+        words = lower_first_word(read_title(picture.estimates[name].label).words)
+        axis = "The vertical axis" if len(look.y_scales) == 1 else f"The axis of {words}"
+        if scale.description:
+            yield f"{axis} {scale.description}."
+
+
+def _explain_marks(estimates: Estimates, seaborn_options: Mapping[str, Any]) -> Iterator[str]:
+    """Yield what the legend does not say about unusual marks."""
+    numbers = estimates.numbers
+    means = numbers["mean"]
+    if seaborn_options and (numbers.get("mean_upper", means) > means).any():
+        yield "The marks show only the lower ends."
+
+    run_counts = [text for text in numbers[means.notna()].get("among", ()) if text]
+    if len(run_counts) > 1:  # their labels may have no room
+        fewest = min(run_counts, key=lambda text: int(text.split()[0]))
+        yield f"One share rests on only {fewest}."
+
+    is_uncovered = numbers["is_uncovered"]
+    if is_uncovered.any() and can_draw_rings(seaborn_options):
+        yield "A ring marks a setting outside the bounds within which its protocol is proven to be safe."
+    elif is_uncovered.any():
+        yield f"Outside the proven bounds: {is_uncovered.sum():,} of {plural(len(is_uncovered), 'point')}."
