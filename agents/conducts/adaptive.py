@@ -35,12 +35,13 @@ class Adaptive(Conduct):
     """Corrupt parties during the run."""
 
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
-        "equivocating", "conduct of the corrupted parties"
+        "equivocating", "conduct of the corrupted parties", title="Conduct of corrupted parties"
     )
     share: float = Field(
         0.5,
         ge=0,
         lt=1,
+        title="Corruption threshold (share of parties addressed)",
         description="a party is corrupted when it is about to send to more than this share of the other parties",
     )
 

@@ -14,4 +14,8 @@ __all__ = ["Attribute"]
 class Attribute(FromAttribute, Several):
     """The conducts that an attribute of the nodes names."""
 
-    attribute: str = Field("conduct", description="name of the node attribute with the conducts")
+    attribute: str = Field(
+        "conduct",
+        title="Node attribute with the conducts",
+        description="name of the node attribute with the conducts",
+    )

@@ -32,6 +32,7 @@ class Bluff(Conduct):
         0.2,
         ge=0,
         le=1,
+        title="Size of the lie (share of maximum)",
         description="position of the claim, from 0 (the truth) to 1 (the most favourable credible claim)",
     )
 

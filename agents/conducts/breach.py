@@ -37,24 +37,40 @@ __all__ = ["Breach"]
 class Breach(Conduct):
     """Break signed deals."""
 
-    p: float = Field(1.0, ge=0, le=1, description="probability that a signed deal is broken")
-    start: int = Field(1, ge=1, description="first period in which deals are broken; only in markets")
+    p: float = Field(
+        1.0,
+        ge=0,
+        le=1,
+        title="Probability of breaking a deal",
+        description="probability that a signed deal is broken",
+    )
+    start: int = Field(
+        1,
+        ge=1,
+        title="First period of the attack",
+        description="first period in which deals are broken; only in markets",
+    )
     above: float | None = Field(
-        None, description="lowest price of a deal that is broken; none: any price; only in markets"
+        None,
+        title="Lowest price for a breach (monetary units)",
+        description="lowest price of a deal that is broken; none: any price; only in markets",
     )
     prey: bool = Field(
         False,
+        title="Thieves seek defenceless victims",
         description="whether it seeks traders without accusations left, and otherwise avoids the breach that would "
         "ban it before the last period; only in markets",
     )
     rename: int | None = Field(
         None,
         ge=0,
+        title="Absence before whitewashing (periods)",
         description="periods of absence before it returns under a new name; it leaves only when all partners refuse "
         "it; 0: a new name after every breach; none: it keeps its name; only in markets",
     )
     lure: bool = Field(
         False,
+        title="Thieves lure with the best price",
         description="whether it quotes the best price for the other side while it steals, and avoids other traitors "
         "on a network; only in markets",
     )
@@ -62,21 +78,25 @@ class Breach(Conduct):
         1.0,
         gt=0,
         le=1,
+        title="Share of traitors that break deals",
         description="share of all traitors, including those with other conducts, that break deals: the first ones, "
         "rounded up; only in markets",
     )
     careful: bool = Field(
         False,
+        title="Thieves avoid a ban",
         description="whether it avoids the breach that would ban it, even at the end; it does not count its victims of "
         "the present period; only in markets",
     )
     defenceless: bool = Field(
         False,
+        title="Thieves rob only defenceless victims",
         description="whether it robs only traders without accusations left, and so nobody if there is no quota; only "
         "in markets",
     )
     drain: bool = Field(
         False,
+        title="Thieves drain victims' accusations",
         description="whether thieves deal only to use up victims' accusations; without a quota, it has no effect; only "
         "in markets",
     )

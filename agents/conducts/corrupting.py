@@ -33,7 +33,11 @@ class Corrupting(Conduct):
     """Change the values in messages."""
 
     p: float = Field(
-        1.0, ge=0, le=1, description="probability that a message is changed, with a precision of 0.001"
+        1.0,
+        ge=0,
+        le=1,
+        title="Probability that a message is corrupted",
+        description="probability that a message is changed, with a precision of 0.001",
     )
 
     def puppet(self, role: Role) -> Puppet:

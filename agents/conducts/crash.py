@@ -50,16 +50,30 @@ _DIGITS = 9  # times are rounded to this number of decimals, so that 0.1 + 0.2 e
 class Crash(Outage, Conduct):
     """Crash at a given time."""
 
-    at: float = Field(1.0, ge=0, description="rounds until the crash; 0: the party crashes at the start")
+    at: float = Field(
+        1.0,
+        ge=0,
+        title="Time of the crash",
+        description="rounds until the crash; 0: the party crashes at the start",
+    )
     reach: float = Field(
         0.0,
         ge=0,
         le=1,
+        title="Share of last messages sent",
         description="share of the next messages that is still sent; 0: the party stops at once",
     )
-    stagger: float = Field(0.0, ge=0, description="rounds between the crashes of two successive traitors")
+    stagger: float = Field(
+        0.0,
+        ge=0,
+        title="Time between traitors' crashes (rounds)",
+        description="rounds between the crashes of two successive traitors",
+    )
     every: float | None = Field(
-        None, gt=0, description="rounds between two crashes of the same traitor; by default it crashes once"
+        None,
+        gt=0,
+        title="Time between repeated crashes (rounds)",
+        description="rounds between two crashes of the same traitor; by default it crashes once",
     )
 
     @model_validator(mode="after")

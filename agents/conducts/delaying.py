@@ -28,7 +28,9 @@ __all__ = ["Delaying"]
 class Delaying(Conduct):
     """Delay messages."""
 
-    by: float = Field(1.0, ge=0, description="delay of each message, in rounds")
+    by: float = Field(
+        1.0, ge=0, title="Delay added by traitors (rounds)", description="delay of each message, in rounds"
+    )
 
     @property
     def faults(self) -> Faults:

@@ -32,8 +32,14 @@ class Drift(Conduct):
 
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
-    rate: float = Field(0.01, description="change of the quote in each step")
-    swing: float = Field(0.0, description="amplitude of a sine wave that is added to the quote")
+    rate: float = Field(
+        0.01, title="Drift of the quote per step", description="change of the quote in each step"
+    )
+    swing: float = Field(
+        0.0,
+        title="Amplitude of the quote's oscillation",
+        description="amplitude of a sine wave that is added to the quote",
+    )
 
     @property
     def can_fall(self) -> bool:

@@ -54,6 +54,7 @@ class Equivocating(Conduct):
     reach: float = Field(
         0.0,
         ge=0,
+        title="Reach beyond the honest range (range widths)",
         description="greatest distance of a quote from the range of honest values, as a multiple of the range's width",
     )
 

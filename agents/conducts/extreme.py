@@ -36,10 +36,13 @@ class Extreme(Conduct):
     reach: float = Field(
         1.0,
         ge=0,
+        title="Reach beyond the honest range (range widths)",
         description="distance between the quote and the range of honest values, as a multiple of the range's width",
     )
     side: Literal["high", "low"] = Field(
-        "high", description="whether the quote is above (high) or below (low) the range of honest values"
+        "high",
+        title="Direction of the lie",
+        description="whether the quote is above (high) or below (low) the range of honest values",
     )
 
     def quote(self, view: View) -> NDArray[np.float64]:

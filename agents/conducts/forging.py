@@ -33,7 +33,11 @@ __all__ = ["Forging"]
 class Forging(Conduct):
     """Send invented messages."""
 
-    beside: bool = Field(False, description="whether the traitor also sends the honest messages")
+    beside: bool = Field(
+        False,
+        title="Forgers also send honest messages",
+        description="whether the traitor also sends the honest messages",
+    )
 
     def puppet(self, role: Role) -> Puppet:
         """Return a machine that invents messages."""

@@ -35,7 +35,10 @@ class Hunting(Outage, Conduct):
     """Crash leaders."""
 
     at: float = Field(
-        0.0, ge=0, description="rounds from the start of a leader's term or view to the leader's crash"
+        0.0,
+        ge=0,
+        title="Time until a leader crashes (rounds)",
+        description="rounds from the start of a leader's term or view to the leader's crash",
     )
 
     @property

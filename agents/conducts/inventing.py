@@ -20,7 +20,11 @@ class Inventing(Conduct):
     """Tell of a better rival offer than the true one."""
 
     share: float = Field(
-        0.5, ge=0, le=1, description="position of the told offer, from 0 (the truth) to 1 (the best outcome)"
+        0.5,
+        ge=0,
+        le=1,
+        title="Size of the lie (share of maximum)",
+        description="position of the told offer, from 0 (the truth) to 1 (the best outcome)",
     )
 
     def tells(self, true: float, best: float) -> float:

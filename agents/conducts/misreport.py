@@ -36,7 +36,11 @@ class Misreport(Conduct):
     """Claim a multiple of the true cost, or a fraction of the true value."""
 
     factor: float = Field(
-        1.1, gt=0, le=1e6, description="factor by which costs are multiplied and values are divided"
+        1.1,
+        gt=0,
+        le=1e6,
+        title="Misreporting factor",
+        description="factor by which costs are multiplied and values are divided",
     )
 
     def claim(self, claims: Claims) -> NDArray[np.float64]:

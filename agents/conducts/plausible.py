@@ -32,7 +32,9 @@ class Plausible(Conduct):
     """Quote the end of the range of honest opinions."""
 
     side: Literal["high", "low"] = Field(
-        "high", description="whether the quote is the largest (high) or the smallest (low) honest opinion"
+        "high",
+        title="Direction of the lie",
+        description="whether the quote is the largest (high) or the smallest (low) honest opinion",
     )
 
     def quote(self, view: View) -> NDArray[np.float64]:

@@ -45,6 +45,7 @@ class Random(Conduct):
     reach: float = Field(
         0.0,
         ge=0,
+        title="Reach beyond the honest range (range widths)",
         description="greatest distance of a quote from the range of honest values, as a multiple of the range's width",
     )
 

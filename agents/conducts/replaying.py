@@ -27,8 +27,18 @@ __all__ = ["Replaying"]
 class Replaying(Conduct):
     """Repeat the messages of honest parties."""
 
-    after: float = Field(0.0, ge=0, description="rounds between the arrival of a message and its repetition")
-    most: int = Field(100, ge=1, description="greatest number of messages that a traitor repeats")
+    after: float = Field(
+        0.0,
+        ge=0,
+        title="Delay before a replay (rounds)",
+        description="rounds between the arrival of a message and its repetition",
+    )
+    most: int = Field(
+        100,
+        ge=1,
+        title="Maximum replays per traitor",
+        description="greatest number of messages that a traitor repeats",
+    )
 
     @property
     def fault_delay(self) -> float:

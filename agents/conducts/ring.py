@@ -36,7 +36,12 @@ __all__ = ["Ring"]
 class Ring(Conduct):
     """Claim only the best values of a ring truthfully."""
 
-    active: int = Field(1, ge=1, description="number of values or costs that each ring claims truthfully")
+    active: int = Field(
+        1,
+        ge=1,
+        title="Number of truthful claims per ring",
+        description="number of values or costs that each ring claims truthfully",
+    )
 
     def claim(self, claims: Claims) -> NDArray[np.float64]:
         """Return the best values and costs unchanged, and replace the others by extreme claims."""

@@ -34,9 +34,16 @@ class Selective(Conduct, WithNodes):
 
     node_field: ClassVar[str] = "nodes"
 
-    share: float = Field(0.5, ge=0, le=1, description="share of the other parties that receive nothing")
+    share: float = Field(
+        0.5,
+        ge=0,
+        le=1,
+        title="Share of parties that receive nothing",
+        description="share of the other parties that receive nothing",
+    )
     nodes: tuple[int | str, ...] | None = Field(
         None,
+        title="Parties that receive nothing",
         description="ids or names of the parties that receive nothing; by default, `share` determines them",
     )
 

@@ -31,6 +31,7 @@ class Shill(Conduct):
         0.5,
         ge=0,
         le=1,
+        title="Size of the lie (share of maximum)",
         description="position of the claim, from 0 (the truth) to 1 (highest credible value or lowest credible cost)",
     )
 

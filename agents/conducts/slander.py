@@ -24,20 +24,28 @@ __all__ = ["Slander"]
 class Slander(Conduct):
     """Accuse honest traders falsely."""
 
-    patient: bool = Field(False, description="whether it accuses only if one accusation suffices for a ban")
+    patient: bool = Field(
+        False,
+        title="Slanderers wait for a decisive accusation",
+        description="whether it accuses only if one accusation suffices for a ban",
+    )
     share: float = Field(
         1.0,
         gt=0,
         le=1,
+        title="Share of traitors that slander",
         description="share of all traitors, including those with other conducts, that slander: the last ones, rounded "
         "up",
     )
     quiet: bool = Field(
         False,
+        title="Slanderers bid honestly",
         description="whether it bids honestly, and accuses only the partners that it gets; without the public record, "
         "it has no effect",
     )
-    start: int = Field(1, ge=1, description="first period in which it accuses falsely")
+    start: int = Field(
+        1, ge=1, title="First period of the attack", description="first period in which it accuses falsely"
+    )
 
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Seek a deal with the victims, if an accusation needs one."""

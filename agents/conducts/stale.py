@@ -35,7 +35,12 @@ __all__ = ["Stale"]
 class Stale(Conduct):
     """Answer messages as if the party were still in an old state."""
 
-    at: float = Field(5.0, ge=0, description="rounds until the state of the party stops changing")
+    at: float = Field(
+        5.0,
+        ge=0,
+        title="Time until the state freezes (rounds)",
+        description="rounds until the state of the party stops changing",
+    )
 
     @property
     def fault_delay(self) -> float:

@@ -44,6 +44,7 @@ class Stubborn(Conduct):
     value: float | str | None = Field(
         None,
         union_mode="left_to_right",
+        title="Value quoted by stubborn traitors",
         description="constant quote, or a choice that a society declares; by default the traitor's initial opinion",
     )
 

@@ -61,19 +61,46 @@ class Speaker(Parameters):
     needs_server: ClassVar[bool] = True
     in_threads: ClassVar[bool] = True
 
-    model: str = Field(min_length=1, description="name of the language model on the server")
-    temperature: float = Field(1.0, ge=0, description="randomness of the answers")
-    role: str = Field("", description="further instructions for the language model")
-    tries: int = Field(3, ge=1, description="largest number of answers that are requested for one decision")
-    server: str = Field("", description="name of a server, whose address is in ACCORD_LLM_URL_NAME")
-    max_tokens: int | None = Field(None, ge=1, description="largest number of tokens in an answer")
-    strict: bool = Field(False, description="whether the request marks its JSON schema as strict")
-    extra: str = Field("", description="further fields of each request, such as {top_p: 0.9}")
+    model: str = Field(
+        min_length=1, title="Language model", description="name of the language model on the server"
+    )
+    temperature: float = Field(
+        1.0, ge=0, title="Sampling temperature", description="randomness of the answers"
+    )
+    role: str = Field(
+        "", title="Further instructions", description="further instructions for the language model"
+    )
+    tries: int = Field(
+        3,
+        ge=1,
+        title="Maximum attempts per decision",
+        description="largest number of answers that are requested for one decision",
+    )
+    server: str = Field(
+        "",
+        title="Language model server",
+        description="name of a server, whose address is in ACCORD_LLM_URL_NAME",
+    )
+    max_tokens: int | None = Field(
+        None,
+        ge=1,
+        title="Maximum answer length (tokens)",
+        description="largest number of tokens in an answer",
+    )
+    strict: bool = Field(
+        False, title="Strict JSON schema", description="whether the request marks its JSON schema as strict"
+    )
+    extra: str = Field(
+        "", title="Further request fields", description="further fields of each request, such as {top_p: 0.9}"
+    )
     omit: tuple[Literal["response_format", "seed", "temperature"], ...] = Field(
-        (), description="fields that are not sent: seed, temperature or response_format"
+        (),
+        title="Omitted request fields",
+        description="fields that are not sent: seed, temperature or response_format",
     )
     prompts: str | None = Field(
         None,
+        title="Prompt templates",
         description="templates of the questions: first, second, third, or the path of a TOML file; none: third, or "
         "the set with which the recorded answers began",
     )

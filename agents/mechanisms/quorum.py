@@ -29,7 +29,9 @@ __all__ = ["Quorum"]
 class Quorum(Mechanism):
     """Record the price for which enough neighbours vote."""
 
-    size: int = Field(2, ge=1, description="number of neighbours that must vote for a price")
+    size: int = Field(
+        2, ge=1, title="Quorum size", description="number of neighbours that must vote for a price"
+    )
 
     def learn(self, entry: Entry, inbox: Sequence[Mail]) -> None:
         """Count the votes. If a price has a quorum, record it and vote for it."""

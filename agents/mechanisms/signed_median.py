@@ -36,12 +36,14 @@ class SignedMedian(SignedQuorum):
     size: int | None = Field(
         None,
         ge=1,
+        title="Quorum size",
         description="number of witnesses whose votes a server needs; by default more than two thirds of them",
     )
     trim: float = Field(
         0.5,
         ge=0,
         le=0.5,
+        title="Share of votes trimmed per side",
         description="share of the votes that a server drops at each end; 0.5 gives the median",
     )
 

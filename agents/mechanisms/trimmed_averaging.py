@@ -28,7 +28,12 @@ __all__ = ["TrimmedAveraging"]
 class TrimmedAveraging(Averaging):
     """Ignore the most extreme opinions on each side, and average the rest."""
 
-    f: int = Field(1, ge=0, description="number of opinions that a server ignores on each side of its own")
+    f: int = Field(
+        1,
+        ge=0,
+        title="Number of values trimmed per side",
+        description="number of opinions that a server ignores on each side of its own",
+    )
 
     def trusted(self, own: float, opinions: Collection[float]) -> Collection[float]:
         """Return the opinions without the f lowest below `own` and the f highest above it."""

@@ -24,10 +24,14 @@ class Outage(Parameters):
 
     at: float = Field(1.0, ge=0, description="rounds until the crash")
     recover: float | None = Field(
-        None, gt=0, description="rounds from the crash to the restart; by default the party never restarts"
+        None,
+        gt=0,
+        title="Downtime after a crash (rounds)",
+        description="rounds from the crash to the restart; by default the party never restarts",
     )
     loses: Literal["nothing", "memory", "disk"] = Field(
         "nothing",
+        title="Data lost in a crash",
         description="data lost in the crash: nothing, memory (all except persisted data) or disk (all data)",
     )
 

@@ -29,6 +29,7 @@ class BoundedConfidence(Rule):
     epsilon: float = Field(
         0.2,
         gt=0,
+        title="Confidence bound ε",
         description="greatest difference between two opinions that influence each other (confidence bound); also for "
         "each party, as attribute(name=...), by name or as a list",
         json_schema_extra={"unit": "opinion"},

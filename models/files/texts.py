@@ -44,7 +44,10 @@ def _check_encoding(name: str | None) -> str | None:
 Encoding = Annotated[
     str | None,
     AfterValidator(_check_encoding),
-    Field(description="encoding of a text file, such as cp1251; none: UTF-8, UTF-16, or else Windows-1252"),
+    Field(
+        title="Text encoding",
+        description="encoding of a text file, such as cp1251; none: UTF-8, UTF-16, or else Windows-1252",
+    ),
 ]
 """Type of the parameter `encoding`."""
 

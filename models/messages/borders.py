@@ -18,15 +18,27 @@ __all__ = ["Border"]
 class Border(Channel, ABC):
     """A border between parties. It stops messages that are sent between time `at` and time `until`."""
 
-    at: float = Field(0.0, ge=0, description="time at which the fault begins, in rounds")
-    until: float = Field(10.0, ge=0, description="time at which the fault ends, in rounds")
+    at: float = Field(
+        0.0,
+        ge=0,
+        title="Start of the network fault (rounds)",
+        description="time at which the fault begins, in rounds",
+    )
+    until: float = Field(
+        10.0,
+        ge=0,
+        title="End of the network fault (rounds)",
+        description="time at which the fault ends, in rounds",
+    )
     every: float | None = Field(
         None,
         gt=0,
+        title="Period of the network fault (rounds)",
         description="time from one start of the fault to the next, in rounds; None: the fault happens once",
     )
     holds: bool = Field(
         False,
+        title="Blocked messages arrive later",
         description="whether the stopped messages are delivered when the fault ends; otherwise they are lost",
     )
 

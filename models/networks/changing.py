@@ -33,7 +33,9 @@ class Outlook(NamedTuple):
 class ChangingTopology(Topology):
     """Base of all topologies whose links change during a run."""
 
-    of: Annotated[Topology, *topologies.choice] = topologies.option("karate", "network whose links change")
+    of: Annotated[Topology, *topologies.choice] = topologies.option(
+        "karate", "network whose links change", title="Underlying network"
+    )
     needs_opinions: ClassVar[bool] = False
     """Whether `step` reads the opinions."""
 

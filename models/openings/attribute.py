@@ -30,6 +30,7 @@ class Attribute(FromAttribute, Opening):
 
     attribute: str | Annotated[tuple[str, ...], Field(min_length=1)] = Field(
         "opinion",
+        title="Node attribute with initial values",
         description="name of the node attribute with the opinions; in the model vectors also a list, with one name for "
         "each coordinate",
     )

@@ -16,7 +16,9 @@ __all__ = ["Bits"]
 class Bits(Opening):
     """Independent random bits."""
 
-    p: float = Field(0.5, ge=0, le=1, description="probability that a bit is 1")
+    p: float = Field(
+        0.5, ge=0, le=1, title="Probability of the initial value 1", description="probability that a bit is 1"
+    )
 
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return one bit for each node."""

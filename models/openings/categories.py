@@ -19,7 +19,7 @@ __all__ = ["Categories"]
 class Categories(Opening):
     """Independent random categories."""
 
-    k: int = Field(3, ge=1, le=1_000_000, description="number of categories")
+    k: int = Field(3, ge=1, le=1_000_000, title="Number of categories", description="number of categories")
 
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return one category for each node."""

@@ -20,8 +20,12 @@ __all__ = ["Halves"]
 class Halves(Opening):
     """Two opinions, each for half of the parties."""
 
-    low: Number = Field(0.0, description="opinion of the first half of the nodes")
-    high: Number = Field(1.0, description="opinion of the second half of the nodes")
+    low: Number = Field(
+        0.0, title="Initial value of the first half", description="opinion of the first half of the nodes"
+    )
+    high: Number = Field(
+        1.0, title="Initial value of the second half", description="opinion of the second half of the nodes"
+    )
 
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return the two opinions, in the order of the nodes."""

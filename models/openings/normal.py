@@ -17,8 +17,10 @@ __all__ = ["Normal"]
 class Normal(Opening):
     """Independent normal opinions."""
 
-    mean: Number = Field(0.0, description="mean of the distribution")
-    sd: Number = Field(1.0, gt=0, description="standard deviation")
+    mean: Number = Field(0.0, title="Mean of initial values", description="mean of the distribution")
+    sd: Number = Field(
+        1.0, gt=0, title="Standard deviation of initial values", description="standard deviation"
+    )
 
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return one random opinion for each node."""

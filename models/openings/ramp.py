@@ -21,8 +21,8 @@ __all__ = ["Ramp"]
 class Ramp(Opening):
     """Evenly spaced opinions."""
 
-    low: Number = Field(0.0, description="opinion of node 0")
-    high: Number = Field(1.0, description="opinion of node n - 1")
+    low: Number = Field(0.0, title="Initial value of the first node", description="opinion of node 0")
+    high: Number = Field(1.0, title="Initial value of the last node", description="opinion of node n - 1")
 
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return one opinion for each node, evenly spaced."""

@@ -18,8 +18,8 @@ __all__ = ["Uniform"]
 class Uniform(Opening):
     """Independent uniform opinions."""
 
-    low: Number = Field(0.0, description="lower end of the interval")
-    high: Number = Field(1.0, description="upper end of the interval")
+    low: Number = Field(0.0, title="Lower bound of initial values", description="lower end of the interval")
+    high: Number = Field(1.0, title="Upper bound of initial values", description="upper end of the interval")
 
     @model_validator(mode="after")
     def _ordered(self) -> "Uniform":

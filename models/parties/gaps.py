@@ -36,8 +36,9 @@ Missing = Annotated[
     float | str | None,
     BeforeValidator(_parse_gap_treatment),
     Field(
+        title="Treatment of missing values",
         description="what happens to a missing answer in a column that a parameter reads: drop leaves the party out; "
-        "mean, median or a number takes the place of the answer; none: an error"
+        "mean, median or a number takes the place of the answer; none: an error",
     ),
 ]
 """Type of the parameter `missing`."""

@@ -127,7 +127,7 @@ Frame = Annotated[
     Roster,
     BeforeValidator(roster_of),
     PlainSerializer(lambda roster: roster.digest),
-    Field(description="the table, as a data frame of pandas"),
+    Field(title="Table", description="the table, as a data frame of pandas"),
 ]
 """Type of the field `frame`."""
 

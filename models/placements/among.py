@@ -37,8 +37,14 @@ __all__ = ["Among"]
 class Among(Placement):
     """Random nodes of one group."""
 
-    value: str | bool | int | float = Field(description="name of the class, or value of the attribute")
-    attribute: str | None = Field(None, description="name of a node attribute; by default, the class decides")
+    value: str | bool | int | float = Field(
+        title="Group that contains the traitors", description="name of the class, or value of the attribute"
+    )
+    attribute: str | None = Field(
+        None,
+        title="Node attribute that defines the group",
+        description="name of a node attribute; by default, the class decides",
+    )
 
     _classes: tuple[type, ...] | None = None
 

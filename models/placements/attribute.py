@@ -33,7 +33,11 @@ class Attribute(FromAttribute, Placement):
 
     is_fixed: ClassVar[bool] = True
 
-    attribute: str = Field("traitor", description="name of the node attribute that marks the traitors")
+    attribute: str = Field(
+        "traitor",
+        title="Node attribute that marks traitors",
+        description="name of the node attribute that marks the traitors",
+    )
 
     def marked(self, network: Network) -> list[int]:
         """Return all marked nodes."""

@@ -26,7 +26,12 @@ class First(Placement):
 
     is_fixed: ClassVar[bool] = True
 
-    after: int = Field(0, ge=0, description="number of honest nodes before the first traitor")
+    after: int = Field(
+        0,
+        ge=0,
+        title="Position of the first traitor",
+        description="number of honest nodes before the first traitor",
+    )
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one placement."""

@@ -35,7 +35,8 @@ class Given(Placement):
     """`at` gives an object its own value, which replaces `nodes`, if one of the ids would be read as a label."""
 
     nodes: tuple[int | str, ...] = Field(
-        description="node ids or labels; the traitors get the first nodes of this list"
+        title="Nodes of the traitors",
+        description="node ids or labels; the traitors get the first nodes of this list",
     )
 
     @classmethod

@@ -30,6 +30,7 @@ class HighestDegree(Placement):
 
     ties: Literal["first", "random"] = Field(
         "first",
+        title="Tie-breaking rule",
         description="choice among nodes with equal degrees: those with the lowest ids, or random ones",
     )
 

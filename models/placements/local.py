@@ -34,7 +34,12 @@ _ATTEMPTS = 50
 class Local(Placement):
     """Random nodes, with a bound in each neighbourhood."""
 
-    most: int = Field(1, ge=1, description="largest number of traitors that an honest node hears")
+    most: int = Field(
+        1,
+        ge=1,
+        title="Maximum traitors per neighbourhood",
+        description="largest number of traitors that an honest node hears",
+    )
 
     _spared: frozenset[int] = frozenset()
 

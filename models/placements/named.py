@@ -17,9 +17,9 @@ __all__ = ["Named"]
 class Named(Placement):
     """The parties with some names or roles, in a model with deals. The nodes of a role can differ between runs."""
 
-    parties: tuple[int | str, ...] = Field(description="names or roles of the traitors")
+    parties: tuple[int | str, ...] = Field(title="Traitors", description="names or roles of the traitors")
     honest: tuple[int | str, ...] = Field(
-        (), description="names of parties that are honest despite their role"
+        (), title="Honest parties", description="names of parties that are honest despite their role"
     )
 
     def among(self, names: Sequence[str], roles: Sequence[str]) -> NDArray[np.intp]:

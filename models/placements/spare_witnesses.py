@@ -33,7 +33,7 @@ class SpareWitnesses(Placement):
     """The nodes of another placement, without the witnesses."""
 
     of: Annotated[Placement, *placements.choice] = placements.option(
-        "random", "placement that chooses among the other servers"
+        "random", "placement that chooses among the other servers", title="Underlying placement"
     )
 
     _witnesses: tuple[int, ...] | None = None

@@ -35,9 +35,15 @@ __all__ = ["Worst"]
 class Worst(Placement):
     """The most harmful of several placements."""
 
-    draws: int = Field(10, ge=1, le=10_000, description="number of candidate placements that are tried")
+    draws: int = Field(
+        10,
+        ge=1,
+        le=10_000,
+        title="Number of placements tried",
+        description="number of candidate placements that are tried",
+    )
     of: Annotated[Placement, *placements.choice] = placements.option(
-        "random", "placement that draws the candidates"
+        "random", "placement that draws the candidates", title="Underlying placement"
     )
 
     _last_candidate: Placement | None = None

@@ -14,7 +14,11 @@ from .header import Rows
 __all__ = ["Choice", "NoRowsError", "Where", "choose", "in_condition", "names_in"]
 
 Where = Annotated[
-    str | None, Field(description="condition on the rows of a table, such as 'wave == 2'; none: all rows")
+    str | None,
+    Field(
+        title="Condition on the rows",
+        description="condition on the rows of a table, such as 'wave == 2'; none: all rows",
+    ),
 ]
 
 _NAME: Final = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(?<![.\w])([^\W\d]\w*)(?![\w(])""")

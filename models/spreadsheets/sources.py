@@ -29,7 +29,8 @@ SheetName = Annotated[
     str | None,
     BeforeValidator(lambda given: str(given) if type(given) is int else given),
     Field(
-        description="sheet of a workbook, by its name or its number from 1; none: the first sheet with content"
+        title="Sheet of the workbook",
+        description="sheet of a workbook, by its name or its number from 1; none: the first sheet with content",
     ),
 ]
 """Type of the parameter `sheet`."""

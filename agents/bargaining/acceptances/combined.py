@@ -32,12 +32,14 @@ class Combined(Acceptance):
         0.99,
         ge=0,
         le=1,
+        title="Acceptance time (share of deadline)",
         description="share of the time after which offers worth at least `level` are accepted",
     )
     level: float = Field(
         0.0,
         ge=0,
         le=1,
+        title="Acceptance threshold (share of utility range)",
         description="utility that is sufficient once the share `after` of the time has passed, from 0 (the reservation "
         "value) to 1 (the best outcome)",
     )

@@ -29,6 +29,7 @@ class Constant(Acceptance):
         0.8,
         ge=0,
         le=1,
+        title="Acceptance threshold (share of utility range)",
         description="lowest accepted utility, from 0 (the reservation value) to 1 (the best outcome)",
     )
 

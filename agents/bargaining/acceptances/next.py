@@ -26,8 +26,15 @@ __all__ = ["Next"]
 class Next(Acceptance):
     """Accept an offer that is worth at least as much as your own next offer."""
 
-    scale: float = Field(1.0, gt=0, description="factor by which the offer's utility is multiplied (alpha)")
-    plus: float = Field(0.0, description="number added to the offer's utility (beta)")
+    scale: float = Field(
+        1.0,
+        gt=0,
+        title="Utility factor α",
+        description="factor by which the offer's utility is multiplied (alpha)",
+    )
+    plus: float = Field(
+        0.0, title="Utility margin β", description="number added to the offer's utility (beta)"
+    )
 
     def suffices(self, profile: Profile, time: Values, offered: Values, planned: Values) -> Any:
         """Return whether the scaled utility of the offer is at least the utility of the negotiator's own next offer."""

@@ -27,7 +27,13 @@ __all__ = ["Time"]
 class Time(Acceptance):
     """Accept any offer near the deadline."""
 
-    after: float = Field(0.99, ge=0, le=1, description="share of the time after which any offer is accepted")
+    after: float = Field(
+        0.99,
+        ge=0,
+        le=1,
+        title="Acceptance time (share of deadline)",
+        description="share of the time after which any offer is accepted",
+    )
 
     def suffices(self, profile: Profile, time: Values, offered: Values, planned: Values) -> Any:
         """Return whether the share `after` of the time has passed."""

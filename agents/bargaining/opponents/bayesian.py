@@ -42,10 +42,17 @@ class Bayesian(OpponentModel):
     """Learn the rival's weights and values by Bayes' rule."""
 
     concession: float = Field(
-        0.003, ge=0, le=1, description="utility that the rival is assumed to concede with each new offer"
+        0.003,
+        ge=0,
+        le=1,
+        title="Assumed concession per offer (utility)",
+        description="utility that the rival is assumed to concede with each new offer",
     )
     sigma: float = Field(
-        0.25, gt=0, description="standard deviation of the rival's utility from its assumed value"
+        0.25,
+        gt=0,
+        title="Assumed noise σ of offers (utility)",
+        description="standard deviation of the rival's utility from its assumed value",
     )
     _belief: "_Belief | None" = None
 

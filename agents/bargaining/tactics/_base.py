@@ -54,7 +54,7 @@ class Tactic(Parameters, ABC):
     needs_discounting: ClassVar[bool] = False
 
     accept: Annotated[Acceptance, *acceptances.choice] = acceptances.option(
-        "next", "condition for accepting an offer"
+        "next", "condition for accepting an offer", title="Acceptance condition"
     )
 
     def __init_subclass__(cls, **keywords: Any) -> None:
@@ -171,6 +171,7 @@ class Aspiring(Tactic):
     trade_off: float = Field(
         0.0,
         ge=0,
+        title="Trade-off margin (utility)",
         description="range of utility above the aspiration; the party offers the outcome in this range that the rival "
         "seems to like best; 0: the outcome with the lowest utility that reaches the aspiration",
     )
@@ -179,6 +180,7 @@ class Aspiring(Tactic):
         "frequency",
         "opponent model, which estimates what the rival likes; it has an effect only with `trade_off`; none: the party "
         "ignores what the rival likes",
+        title="Opponent model",
     )
 
     @abstractmethod

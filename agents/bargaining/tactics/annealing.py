@@ -28,7 +28,12 @@ __all__ = ["Annealing"]
 class Annealing(Tactic):
     """Accept some losses at first, but no losses at the end."""
 
-    heat: float = Field(0.1, gt=0, description="initial temperature, in units of utility")
+    heat: float = Field(
+        0.1,
+        gt=0,
+        title="Initial temperature (utility)",
+        description="initial temperature, in units of utility",
+    )
 
     def bid(self, view: View) -> int:
         """Return the party's best outcome."""

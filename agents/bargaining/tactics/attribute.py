@@ -15,7 +15,11 @@ __all__ = ["Attribute"]
 class Attribute(FromAttribute, PerParty, Tactic):
     """The tactics that an attribute of the nodes names."""
 
-    attribute: str = Field("tactic", description="name of the node attribute with the tactics")
+    attribute: str = Field(
+        "tactic",
+        title="Node attribute with the tactics",
+        description="name of the node attribute with the tactics",
+    )
 
     def value(self, entry: Any) -> Tactic:
         """Return the tactic of a party."""

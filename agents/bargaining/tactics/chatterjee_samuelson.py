@@ -46,6 +46,7 @@ class ChatterjeeSamuelson(Tactic):
         None,
         ge=0,
         le=1,
+        title="Weight k of the buyer's bid",
         description="weight of the buyer's bid in the price of the deal; none: that of procedure=sealed-offers, or 0.5",
     )
 

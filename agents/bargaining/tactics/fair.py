@@ -35,13 +35,29 @@ class Fair(Tactic):
 
     needs_utilities: ClassVar[bool] = True
 
-    envy: float = Field(1.0, ge=0, description="loss for each unit of utility that the other party gets more")
-    guilt: float = Field(0.5, ge=0, description="loss for each unit of utility that the party gets more")
+    envy: float = Field(
+        1.0,
+        ge=0,
+        title="Envy coefficient",
+        description="loss for each unit of utility that the other party gets more",
+    )
+    guilt: float = Field(
+        0.5,
+        ge=0,
+        title="Guilt coefficient",
+        description="loss for each unit of utility that the party gets more",
+    )
     noise: float = Field(
-        0.04, ge=0, description="temperature of the choice, as a share of the party's utility range"
+        0.04,
+        ge=0,
+        title="Choice noise (share of utility range)",
+        description="temperature of the choice, as a share of the party's utility range",
     )
     tolerance: float = Field(
-        1.0, ge=0, description="felt loss accepted at the deadline, as a share of the same range"
+        1.0,
+        ge=0,
+        title="Tolerated loss (share of utility range)",
+        description="felt loss accepted at the deadline, as a share of the same range",
     )
 
     def respond(self, view: View, offer: int | None) -> Act:

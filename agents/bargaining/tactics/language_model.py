@@ -28,7 +28,9 @@ class LanguageModel(Speaking, Speaker):
     """Ask a language model for each move."""
 
     talk: bool = Field(
-        True, description="whether the party writes texts with its moves, and reads those of others"
+        True,
+        title="Free-text messages",
+        description="whether the party writes texts with its moves, and reads those of others",
     )
 
     @model_validator(mode="after")

@@ -35,6 +35,7 @@ class Negmas(Tactic):
 
     agent: str = Field(
         "BoulwareTBNegotiator",
+        title="NegMAS negotiator",
         description="class of the negotiator: a name in NegMAS, such as MiCRONegotiator or GHardHeaded, or code that "
         "you trust, as package.module:Class or mine.py:Class",
     )

@@ -45,17 +45,23 @@ class TimeDependent(Aspiring):
         0.2,
         gt=0,
         le=1000,
+        title="Concession exponent β",
         description="when the party concedes in the polynomial form: below 1 late (Boulware), 1 steadily, above 1 "
         "early (Conceder)",
     )
     k: float = Field(
-        0.0, ge=0, le=1, description="share of the possible concession that is made at the start"
+        0.0,
+        ge=0,
+        le=1,
+        title="Initial concession (share of maximum)",
+        description="share of the possible concession that is made at the start",
     )
     form: Literal["polynomial", "exponential"] = Field(
-        "polynomial", description="form of the concession curve"
+        "polynomial", title="Concession curve", description="form of the concession curve"
     )
     floor: Literal["reservation", "worst"] = Field(
         "reservation",
+        title="Target utility at the deadline",
         description="utility that the party wants at the deadline: its reservation value, or the utility of its worst "
         "outcome if this is greater, as in Genius and NegMAS",
     )

@@ -40,11 +40,13 @@ class TitForTat(Aspiring):
 
     kind: Literal["absolute", "relative", "averaged"] = Field(
         "absolute",
+        title="Measure of concessions",
         description="measure of a concession: difference of utilities (absolute), or their ratio (relative, averaged)",
     )
     lag: int = Field(
         1,
         ge=1,
+        title="Lag of the response (offers)",
         description="age of the matched concession, in offers of the rival; for kind=averaged, distance between the "
         "two compared offers",
     )

@@ -27,6 +27,7 @@ class Reinforced(Trader):
         19,
         ge=2,
         le=1000,
+        title="Number of price levels",
         description="number of prices to choose from; they are evenly spaced between the value or cost and the best "
         "allowed price, without these two",
     )

@@ -15,7 +15,11 @@ __all__ = ["Attribute"]
 class Attribute(FromAttribute, PerParty, Trader):
     """The strategies that an attribute of the nodes names."""
 
-    attribute: str = Field("trader", description="name of the node attribute with the strategies")
+    attribute: str = Field(
+        "trader",
+        title="Node attribute with the strategies",
+        description="name of the node attribute with the strategies",
+    )
 
     def value(self, entry: Any) -> Trader:
         """Return the strategy of a trader."""

@@ -66,7 +66,10 @@ class GjerstadDickhaut(Trader):
     """Quote the price with the greatest expected gain."""
 
     memory: int = Field(
-        5, ge=1, description="number of past deals that a trader remembers, with the quotes that led to them"
+        5,
+        ge=1,
+        title="Memory length (deals)",
+        description="number of past deals that a trader remembers, with the quotes that led to them",
     )
 
     def mind(self, seats: Seats, rng: np.random.Generator) -> Mind:

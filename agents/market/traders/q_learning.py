@@ -44,23 +44,38 @@ __all__ = ["QLearning"]
 class QLearning(Reinforced):
     """Learn the worth of each price. This needs thousands of periods."""
 
-    rate: float = Field(0.05, gt=0, le=1, description="share by which an estimate moves towards its target")
+    rate: float = Field(
+        0.05,
+        gt=0,
+        le=1,
+        title="Learning rate",
+        description="share by which an estimate moves towards its target",
+    )
     discount: float = Field(
         0.99,
         ge=0,
         lt=1,
+        title="Discount factor",
         description="weight of the next period's gain; a lower one also lowers the initial Q-values",
     )
     explore: float = Field(
-        0.025, ge=0, le=1, description="probability of a random choice in the first period"
+        0.025,
+        ge=0,
+        le=1,
+        title="Initial exploration probability",
+        description="probability of a random choice in the first period",
     )
     decay: float = Field(
-        0.0002, ge=0, description="rate for each period at which this probability falls; 0: it is constant"
+        0.0002,
+        ge=0,
+        title="Decay rate of exploration (per period)",
+        description="rate for each period at which this probability falls; 0: it is constant",
     )
     optimism: float = Field(
         1.0,
         ge=0,
         le=1000,
+        title="Initially expected gain (share of price range)",
         description="gain for each period that a party expects at first, as a share of the range of allowed prices",
     )
 

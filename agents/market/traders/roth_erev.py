@@ -44,15 +44,24 @@ class RothErev(Reinforced):
     """Repeat the prices that brought gains. This needs hundreds of periods."""
 
     forgetting: float = Field(
-        0.1, ge=0, lt=1, description="share by which all propensities shrink in each period"
+        0.1,
+        ge=0,
+        lt=1,
+        title="Forgetting rate (per period)",
+        description="share by which all propensities shrink in each period",
     )
     experimentation: float = Field(
-        0.2, ge=0, lt=1, description="part of a reward that goes to the choices that were not made"
+        0.2,
+        ge=0,
+        lt=1,
+        title="Experimentation parameter",
+        description="part of a reward that goes to the choices that were not made",
     )
     strength: float = Field(
         1.0,
         ge=1e-9,
         le=1e9,
+        title="Sum of initial propensities (price ranges)",
         description="sum of the first propensities, as a multiple of the range of allowed prices",
     )
 

@@ -39,6 +39,7 @@ class Shaded(Formula):
         0.1,
         ge=0,
         le=1,
+        title="Shading (share of possible gain)",
         description="share of the greatest possible gain that a quote claims; 0: the true value or cost",
     )
 

@@ -39,7 +39,9 @@ class ZeroIntelligence(Formula):
     """Quote random prices."""
 
     constrained: bool = Field(
-        True, description="whether the trader never quotes a price at which it would make a loss"
+        True,
+        title="Budget constraint",
+        description="whether the trader never quotes a price at which it would make a loss",
     )
 
     @property

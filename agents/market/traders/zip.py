@@ -64,24 +64,29 @@ class Zip(Trader):
     """Learn a profit margin."""
 
     rate: tuple[float, float] = Field(
-        (0.1, 0.5), description="range from which each party's learning rate is drawn uniformly"
+        (0.1, 0.5),
+        title="Learning rate",
+        description="range from which each party's learning rate is drawn uniformly",
     )
     momentum: tuple[float, float] = Field(
-        (0.0, 0.1), description="range from which each party's momentum is drawn uniformly"
+        (0.0, 0.1), title="Momentum", description="range from which each party's momentum is drawn uniformly"
     )
     margin: tuple[float, float] = Field(
         (0.05, 0.35),
+        title="Initial margin (share of limit price)",
         description="range from which each party's first margin is drawn, as a share of the value or cost",
     )
     spread: float = Field(
         0.05,
         ge=0,
         lt=1,
+        title="Relative target perturbation (share of price)",
         description="greatest difference between the target price and the price heard, as a share of the price heard",
     )
     nudge: float = Field(
         0.05,
         ge=0,
+        title="Absolute target perturbation (ticks)",
         description="greatest additional difference between the target price and the price heard, in ticks",
     )
 

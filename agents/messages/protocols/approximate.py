@@ -55,18 +55,31 @@ class Approximate(Protocol):
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
 
     epsilon: float = Field(
-        0.01, gt=0, description="greatest distance between decisions that counts as agreement"
+        0.01,
+        gt=0,
+        title="Agreement tolerance ε",
+        description="greatest distance between decisions that counts as agreement",
     )
     spread: float = Field(
-        1.0, gt=0, le=_HUGE, description="greatest possible distance between two inputs, known in advance"
+        1.0,
+        gt=0,
+        le=_HUGE,
+        title="Known range of the inputs",
+        description="greatest possible distance between two inputs, known in advance",
     )
     rounds: int | None = Field(
         None,
         ge=1,
         le=100_000,
+        title="Number of rounds",
         description="number of rounds; by default the smallest number that reduces spread to epsilon",
     )
-    trim: int | None = Field(None, ge=0, description="number of values dropped at each end; by default f")
+    trim: int | None = Field(
+        None,
+        ge=0,
+        title="Number of values trimmed per side",
+        description="number of values dropped at each end; by default f",
+    )
 
     @property
     def tolerance(self) -> float:

@@ -80,21 +80,25 @@ class BenOr(Protocol):
     propose: int | None = Field(
         None,
         ge=1,
+        title="Threshold for proposing (messages)",
         description="number of reports of the same value that a party needs to propose this value; "
         "by default n // 2 + 1",
     )
     adopt: int | None = Field(
         None,
         ge=1,
+        title="Threshold for adopting (messages)",
         description="number of proposals of the same value that a party needs to adopt this value; by default 1",
     )
     decide: int | None = Field(
         None,
         ge=1,
+        title="Threshold for deciding (messages)",
         description="number of proposals of the same value that a party needs to decide this value; by default f + 1",
     )
     coin: Literal["fair", "zero", "own"] = Field(
         "fair",
+        title="Type of coin",
         description="value of a party that hears no proposal: the result of a fair coin, always 0 (zero), or the value "
         "that it had before (own)",
     )

@@ -49,17 +49,20 @@ class BenOrByzantine(BenOr):
     propose: int | None = Field(
         None,
         ge=1,
+        title="Threshold for proposing (messages)",
         description="number of reports of the same value that a party needs to propose this value; "
         "by default (n + f) // 2 + 1",
     )
     adopt: int | None = Field(
         None,
         ge=1,
+        title="Threshold for adopting (messages)",
         description="number of proposals of the same value that a party needs to adopt this value; by default f + 1",
     )
     decide: int | None = Field(
         None,
         ge=1,
+        title="Threshold for deciding (messages)",
         description="number of proposals of the same value that a party needs to decide this value; "
         "by default (n + f) // 2 + 1",
     )

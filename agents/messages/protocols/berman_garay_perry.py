@@ -56,20 +56,26 @@ class BermanGarayPerry(Protocol):
     support: int | None = Field(
         None,
         ge=1,
+        title="Threshold for proposing (messages)",
         description="number of votes for the same value that a party needs to propose this value; by default n - f",
     )
     adopt: int | None = Field(
         None,
         ge=1,
+        title="Threshold for adopting (messages)",
         description="number of proposals of the same value that a party needs to take this value; by default f + 1",
     )
     keep: int | None = Field(
         None,
         ge=1,
+        title="Threshold for ignoring the king (messages)",
         description="number of proposals of its own value that a party needs to ignore the king; by default n - f",
     )
     phases: int | None = Field(
-        None, ge=1, description="number of phases, each with its own king; by default f + 1"
+        None,
+        ge=1,
+        title="Number of phases",
+        description="number of phases, each with its own king; by default f + 1",
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

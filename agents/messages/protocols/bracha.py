@@ -65,16 +65,19 @@ class Bracha(Protocol):
     echo: int | None = Field(
         None,
         ge=1,
+        title="Echo threshold (messages)",
         description="number of echoes of the same value that a party needs to send ready; by default (n + f) // 2 + 1",
     )
     amplify: int | None = Field(
         None,
         ge=1,
+        title="Amplification threshold (messages)",
         description="number of ready messages for the same value that are also enough to send ready; by default f + 1",
     )
     deliver: int | None = Field(
         None,
         ge=1,
+        title="Delivery threshold (messages)",
         description="number of ready messages for the same value that a party needs to deliver this value; "
         "by default 2f + 1",
     )

@@ -53,7 +53,9 @@ class DolevStrong(Protocol):
     signed: ClassVar[bool] = True
     fallback: ClassVar[Value | None] = 0
 
-    rounds: int | None = Field(None, ge=1, description="number of rounds; by default f + 1")
+    rounds: int | None = Field(
+        None, ge=1, title="Number of rounds", description="number of rounds; by default f + 1"
+    )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         return {"rounds": at_least(f + 1)}

@@ -46,7 +46,9 @@ class FloodSet(Protocol):
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
     faults: ClassVar[Faults] = Faults.CRASH
 
-    rounds: int | None = Field(None, ge=1, description="number of rounds; by default f + 1")
+    rounds: int | None = Field(
+        None, ge=1, title="Number of rounds", description="number of rounds; by default f + 1"
+    )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         return {"rounds": at_least(f + 1)}

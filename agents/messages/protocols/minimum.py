@@ -48,7 +48,12 @@ class Minimum(Protocol):
     faults: ClassVar[Faults] = Faults.CRASH
     blocks: ClassVar[bool] = True
 
-    missing: int = Field(0, ge=0, description="number of inputs for which a party does not wait")
+    missing: int = Field(
+        0,
+        ge=0,
+        title="Number of inputs not awaited",
+        description="number of inputs for which a party does not wait",
+    )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         """Return the only safe number of missing inputs, which is 0."""

@@ -73,7 +73,12 @@ class OralMessages(Protocol):
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
     fallback: ClassVar[Value | None] = 0
 
-    m: int | None = Field(None, ge=0, description="number of times that orders are passed on; by default f")
+    m: int | None = Field(
+        None,
+        ge=0,
+        title="Number of relay rounds m",
+        description="number of times that orders are passed on; by default f",
+    )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         return {"m": at_least(f)}

@@ -80,15 +80,20 @@ class Paxos(Protocol):
     phase1: int | None = Field(
         None,
         ge=1,
+        title="Quorum size in phase 1",
         description="number of promises that a proposer needs before it asks for a value; by default n // 2 + 1",
     )
     phase2: int | None = Field(
         None,
         ge=1,
+        title="Quorum size in phase 2",
         description="number of *accepted* messages for one ballot that a party needs to decide; by default n // 2 + 1",
     )
     patience: float = Field(
-        4.0, gt=0, description="rounds between successive ballots in the first cycle of n ballots"
+        4.0,
+        gt=0,
+        title="Timeout (rounds)",
+        description="rounds between successive ballots in the first cycle of n ballots",
     )
 
     def unproven(self, n: int, f: int) -> str:

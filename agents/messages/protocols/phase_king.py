@@ -54,11 +54,15 @@ class PhaseKing(Protocol):
     keep: int | None = Field(
         None,
         ge=1,
+        title="Threshold for ignoring the king (messages)",
         description="number of votes for its own value that a party needs to ignore the king; "
         "by default n // 2 + f + 1",
     )
     phases: int | None = Field(
-        None, ge=1, description="number of phases, each with its own king; by default f + 1"
+        None,
+        ge=1,
+        title="Number of phases",
+        description="number of phases, each with its own king; by default f + 1",
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

@@ -93,6 +93,7 @@ class Ratification(Protocol):
 
     quorum: Quota | None = Field(
         None,
+        title="Quorum size",
         description="votes needed to ratify: a number, majority (more than half), two-thirds (at least two thirds) or "
         "unanimity; by default ceil((n + f + 1) / 2)",
     )

@@ -53,7 +53,10 @@ class SignedMessages(Protocol):
     fallback: ClassVar[Value | None] = 0
 
     m: int | None = Field(
-        None, ge=0, description="number of rounds in which orders are passed on; by default f"
+        None,
+        ge=0,
+        title="Number of relay rounds m",
+        description="number of rounds in which orders are passed on; by default f",
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

@@ -77,6 +77,7 @@ class TwoPhaseCommit(Protocol):
     timeout: float | None = Field(
         None,
         ge=2,  # a request and the vote take two rounds
+        title="Timeout (rounds)",
         description="rounds after which a missing vote or request counts as no; by default parties wait forever",
     )
 

@@ -55,7 +55,12 @@ class Coordinates(StrEnum):
 
 def meetings_per_step() -> Any:
     """Return the field `meetings` of a rule whose parties meet one after another."""
-    return Field(None, ge=1, description="number of meetings in each step; by default, the number of parties")
+    return Field(
+        None,
+        ge=1,
+        title="Number of meetings per step",
+        description="number of meetings in each step; by default, the number of parties",
+    )
 
 
 class Rule(Parameters, ABC):

@@ -37,7 +37,13 @@ class BroadcastGossip(Rule):
     contact: ClassVar[Contact] = Contact.BROADCAST
     uses_weights: ClassVar[bool] = False
 
-    gamma: float = Field(0.5, gt=0, lt=1, description="weight that a listener gives to its own opinion")
+    gamma: float = Field(
+        0.5,
+        gt=0,
+        lt=1,
+        title="Weight γ of own opinion",
+        description="weight that a listener gives to its own opinion",
+    )
     meetings: int | None = meetings_per_step()
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:

@@ -39,7 +39,13 @@ class Deffuant(BoundedConfidence):
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True
 
-    mu: float = Field(0.5, gt=0, le=0.5, description="share of the difference by which each opinion moves")
+    mu: float = Field(
+        0.5,
+        gt=0,
+        le=0.5,
+        title="Convergence parameter μ",
+        description="share of the difference by which each opinion moves",
+    )
     meetings: int | None = meetings_per_step()
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:

@@ -49,12 +49,14 @@ class FriedkinJohnsen(Rule):
 
     susceptibility: Share | tuple[Share, ...] | None = Field(
         None,
+        title="Susceptibility",
         description="weight of the averaged opinions, for all parties or for each party, as attribute(name=...), by "
         "name or as a list; the first opinion has the rest; by default, one minus the weight that a party gives to its "
         "own opinion",
     )
     stubbornness: Share | tuple[Share, ...] | None = Field(
         None,
+        title="Stubbornness",
         description="weight of the first opinion, which is one minus the susceptibility; give only one of the two",
     )
 

@@ -46,13 +46,18 @@ class Galam(Rule):
     contact: ClassVar[Contact] = Contact.SAMPLE
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
 
-    r: int = Field(3, ge=2, le=1000, description="number of parties in a group")
+    r: int = Field(3, ge=2, le=1000, title="Group size", description="number of parties in a group")
     bias: float = Field(
-        0.5, ge=0, le=1, description="probability that the greater opinion wins if two are equally frequent"
+        0.5,
+        ge=0,
+        le=1,
+        title="Tie-breaking bias",
+        description="probability that the greater opinion wins if two are equally frequent",
     )
 
     shared: bool = Field(
         False,
+        title="Groups adopt one opinion",
         description="whether all members of a group adopt one opinion, as in the paper; only on complete networks",
     )
 

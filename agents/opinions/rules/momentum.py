@@ -44,6 +44,7 @@ class Momentum(Rule):
         1.5,
         ge=1,
         lt=2,
+        title="Relaxation parameter ω",
         description="weight of the averaged opinions; the opinion of the step before has the weight 1 - omega. The "
         "best value is 2 / (1 + sqrt(1 - rho^2)), where rho is the spectral rate of the weights",
     )

@@ -38,9 +38,19 @@ class QVoter(Rule):
     contact: ClassVar[Contact] = Contact.ONE
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
 
-    q: int = Field(2, ge=1, le=1000, description="number of neighbours that a party hears in a meeting")
+    q: int = Field(
+        2,
+        ge=1,
+        le=1000,
+        title="Number of neighbours consulted q",
+        description="number of neighbours that a party hears in a meeting",
+    )
     epsilon: float = Field(
-        0.0, ge=0, le=1, description="probability of a change if the neighbours are not unanimous"
+        0.0,
+        ge=0,
+        le=1,
+        title="Change probability ε without unanimity",
+        description="probability of a change if the neighbours are not unanimous",
     )
     meetings: int | None = meetings_per_step()
 

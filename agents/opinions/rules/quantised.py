@@ -43,7 +43,11 @@ class Quantised(Rule):
     conserves_average: ClassVar[bool | None] = True
 
     quantum: float = Field(
-        0.01, gt=0, description="smallest change of an opinion", json_schema_extra={"unit": "opinion"}
+        0.01,
+        gt=0,
+        title="Quantisation step",
+        description="smallest change of an opinion",
+        json_schema_extra={"unit": "opinion"},
     )
     meetings: int | None = meetings_per_step()
 

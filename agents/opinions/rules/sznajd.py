@@ -45,6 +45,7 @@ class Sznajd(Rule):
 
     divided: bool = Field(
         False,
+        title="Divided pairs also persuade",
         description="whether a party also changes its opinion if the two disagree, as in the paper of 2000",
     )
     meetings: int | None = meetings_per_step()

@@ -40,7 +40,10 @@ class TrimmedMean(ResilientRule):
     uses_weights: ClassVar[bool] = False
 
     f: int | None = Field(
-        None, ge=0, description="number of opinions dropped at each end; by default, the number of traitors"
+        None,
+        ge=0,
+        title="Number of values trimmed per side",
+        description="number of opinions dropped at each end; by default, the number of traitors",
     )
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:

@@ -49,6 +49,7 @@ class WMSR(ResilientRule):
     f: int | None = Field(
         None,
         ge=0,
+        title="Number of values trimmed per side",
         description="number of neighbours ignored on each side of the party's opinion; by default, the number of "
         "traitors",
     )

@@ -42,20 +42,39 @@ _LOSSES = {"ban": "lost at a ban", "accusation": "lost at each accusation", "acc
 class Accusers(Own):
     """Refuse the partners who have failed the trader, and those that enough others have accused."""
 
-    q: int = Field(3, ge=1, description="number of different accusers that ban a trader")
+    q: int = Field(
+        3,
+        ge=1,
+        title="Number of accusers for a ban",
+        description="number of different accusers that ban a trader",
+    )
     quota: int | None = Field(
-        2, ge=1, description="number of accusations of a trader that can stand at once; none: no limit"
+        2,
+        ge=1,
+        title="Accusation quota per trader",
+        description="number of accusations of a trader that can stand at once; none: no limit",
     )
     record: bool = Field(
         True,
+        title="Public record of accusations",
         description="whether everybody reads the same signed accusations; false: traders hear only their neighbours",
     )
     forget: int | None = Field(
-        None, ge=1, description="number of periods for which an accusation stands; none: for ever"
+        None,
+        ge=1,
+        title="Lifetime of an accusation (periods)",
+        description="number of periods for which an accusation stands; none: for ever",
     )
-    deposit: float = Field(0.0, ge=0, description="money that each name pledges, rounded to the tick")
+    deposit: float = Field(
+        0.0,
+        ge=0,
+        title="Deposit (monetary units)",
+        description="money that each name pledges, rounded to the tick",
+    )
     forfeit: Literal["ban", "accusation", "accuser"] = Field(
-        "ban", description="loss of a deposit: at a ban, at each accusation, or to each accuser"
+        "ban",
+        title="Forfeiture rule",
+        description="loss of a deposit: at a ban, at each accusation, or to each accuser",
     )
 
     def begin(self, n: int, secret: bytes) -> None:

@@ -85,19 +85,32 @@ class HotStuff(Protocol):
     concurrent: ClassVar[bool] = True
     persists: ClassVar[bool] = True
 
-    quorum: int | None = Field(None, ge=1, description="number of votes in a certificate; None: n - f")
+    quorum: int | None = Field(
+        None, ge=1, title="Quorum size", description="number of votes in a certificate; None: n - f"
+    )
     chain: int = Field(
         3,
         ge=2,
         le=3,
+        title="Length of the commit chain (blocks)",
         description="number of certified blocks from consecutive views that are needed to commit the first of them",
     )
-    locking: bool = Field(True, description="whether a server's locked block restricts its votes")
-    tenure: int = Field(4, ge=1, description="number of consecutive views with the same leader")
-    batch: int = Field(100, ge=1, description="greatest number of requests in a block")
+    locking: bool = Field(
+        True, title="Locking rule", description="whether a server's locked block restricts its votes"
+    )
+    tenure: int = Field(
+        4,
+        ge=1,
+        title="Leader's tenure (views)",
+        description="number of consecutive views with the same leader",
+    )
+    batch: int = Field(
+        100, ge=1, title="Maximum batch size (commands)", description="greatest number of requests in a block"
+    )
     patience: float = Field(
         10.0,
         gt=0,
+        title="Timeout (rounds)",
         description="rounds without progress before a server moves to the next leader; doubled after each such move",
     )
 

@@ -112,33 +112,49 @@ class PBFT(Protocol):
     patience: int = Field(
         10,
         ge=2,
+        title="Timeout (rounds)",
         description="rounds that a request can wait before a server leaves the view; doubled after each successive "
         "view without progress, except the first",
     )
-    batch: int = Field(64, ge=1, description="greatest number of commands in a batch")
-    pipeline: int = Field(
-        8, ge=1, description="greatest number of batches in progress at the same time; further requests wait"
+    batch: int = Field(
+        64, ge=1, title="Maximum batch size (commands)", description="greatest number of commands in a batch"
     )
-    checkpoint: int = Field(32, ge=1, description="number of batches between two checkpoints")
+    pipeline: int = Field(
+        8,
+        ge=1,
+        title="Pipeline depth (batches)",
+        description="greatest number of batches in progress at the same time; further requests wait",
+    )
+    checkpoint: int = Field(
+        32,
+        ge=1,
+        title="Checkpoint interval (batches)",
+        description="number of batches between two checkpoints",
+    )
     prepare: int | None = Field(
         None,
         ge=1,
+        title="Prepare quorum size",
         description="number of servers that must accept a batch before servers send commit messages; "
         "None: (n + f) // 2 + 1",
     )
     commit: int | None = Field(
         None,
         ge=1,
+        title="Commit quorum size",
         description="number of servers that must send commit messages before a batch is executed; "
         "None: (n + f) // 2 + 1",
     )
     change: int | None = Field(
         None,
         ge=1,
+        title="View-change quorum size",
         description="number of servers that must ask for a view before it starts; None: (n + f) // 2 + 1",
     )
     keep: bool = Field(
-        True, description="whether a new view keeps the batches that were prepared in earlier views"
+        True,
+        title="New views keep prepared batches",
+        description="whether a new view keeps the batches that were prepared in earlier views",
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

@@ -183,20 +183,26 @@ class Raft(Protocol):
     patience: int = Field(
         10,
         ge=2,
+        title="Timeout (rounds)",
         description="least number of rounds without a leader's message before a server starts an election; the "
         "greatest is usually 2 * patience - 1",
     )
     heartbeat: int = Field(
-        2, ge=1, description="rounds between two messages of a leader that has no new entries"
+        2,
+        ge=1,
+        title="Heartbeat interval (rounds)",
+        description="rounds between two messages of a leader that has no new entries",
     )
     quorum: int | None = Field(
         None,
         ge=1,
+        title="Quorum size",
         description="number of servers needed to elect a leader or to commit an entry; None: a majority",
     )
 
     pre_vote: bool = Field(
         False,
+        title="Pre-vote phase",
         description="whether a server asks the others if they would vote for it before it begins a new term",
     )
 

@@ -17,12 +17,16 @@ __all__ = ["Discount", "Domain", "Reservation", "one_each"]
 
 Reservation = Annotated[
     float | tuple[float, ...],
-    Field(description="utility of no deal: one number for all parties, or one for each party"),
+    Field(
+        title="Reservation value",
+        description="utility of no deal: one number for all parties, or one for each party",
+    ),
 ]
 Discount = Annotated[
     float | tuple[float, ...],
     Field(
-        description="discount factor for each round, in (0, 1]: one number for all parties, or one for each party"
+        title="Discount factor per round",
+        description="discount factor for each round, in (0, 1]: one number for all parties, or one for each party",
     ),
 ]
 

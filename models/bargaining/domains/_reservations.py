@@ -27,14 +27,16 @@ OtherReservation = Annotated[
     float | tuple[float, ...] | None,
     BeforeValidator(_without_names),
     Field(
+        title="Reservation value",
         description="utility of no deal: one number for the party `reservation_of` or for all parties, or one for "
-        "each party; none: the parties keep their values"
+        "each party; none: the parties keep their values",
     ),
 ]
 ReservationOf = Annotated[
     str | None,
     Field(
         coerce_numbers_to_str=True,
+        title="Party with the reservation value",
         description="name of the only party to which `reservation` applies; none: all parties",
     ),
 ]

@@ -36,19 +36,22 @@ class File(Domain):
     """A bargain from the user's own files."""
 
     path: str = Field(
-        description="path of the file; .toml, .xml for a domain of Genius, or .json for GeniusWeb"
+        title="Domain file",
+        description="path of the file; .toml, .xml for a domain of Genius, or .json for GeniusWeb",
     )
     profiles: tuple[str, ...] = Field(
-        (), description="paths of the parties' profile files; only for a Genius domain"
+        (), title="Profile files", description="paths of the parties' profile files; only for a Genius domain"
     )
     levels: int = Field(
         11,
         ge=2,
+        title="Number of levels per issue",
         description="number of evenly spaced values of each continuous issue for which the file gives no `levels`",
     )
     rounds: int | None = Field(
         None,
         ge=1,
+        title="Number of rounds",
         description="number of rounds in the negotiation; required if a Genius profile has a discount factor below 1, "
         "which applies to all rounds together",
     )

@@ -50,7 +50,7 @@ class Given(Domain):
     """A bargain or an array of utilities made in Python."""
 
     bargain: Annotated[Bargain, BeforeValidator(_bargain)] = Field(
-        description="a `Bargain`, or an array of utilities (outcomes, parties)"
+        title="Bargaining problem", description="a `Bargain`, or an array of utilities (outcomes, parties)"
     )
 
     @property

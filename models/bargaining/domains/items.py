@@ -31,10 +31,18 @@ __all__ = ["Items"]
 class Items(Domain):
     """Several kinds of goods that two parties divide."""
 
-    goods: tuple[str, ...] = Field(("food", "water", "firewood"), description="name of each kind")
-    counts: tuple[PositiveInt, ...] = Field((3, 3, 3), description="number of items of each kind")
-    first: tuple[NonNegativeFloat, ...] = Field((5, 4, 3), description="first party's points for one item")
-    second: tuple[NonNegativeFloat, ...] = Field((3, 4, 5), description="second party's points for one item")
+    goods: tuple[str, ...] = Field(
+        ("food", "water", "firewood"), title="Kinds of items", description="name of each kind"
+    )
+    counts: tuple[PositiveInt, ...] = Field(
+        (3, 3, 3), title="Number of items of each kind", description="number of items of each kind"
+    )
+    first: tuple[NonNegativeFloat, ...] = Field(
+        (5, 4, 3), title="First party's points per item", description="first party's points for one item"
+    )
+    second: tuple[NonNegativeFloat, ...] = Field(
+        (3, 4, 5), title="Second party's points per item", description="second party's points for one item"
+    )
     reservation: Reservation = 0.0
     discount: Discount = 1.0
 

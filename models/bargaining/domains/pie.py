@@ -37,12 +37,17 @@ __all__ = ["Pie"]
 class Pie(Domain):
     """A pie that two parties divide."""
 
-    size: float = Field(1.0, gt=0, description="size of the pie")
+    size: float = Field(1.0, gt=0, title="Size of the pie", description="size of the pie")
     steps: int = Field(
-        100, ge=1, lt=MOST_OUTCOMES, description="number of steps; shares are multiples of size/steps"
+        100,
+        ge=1,
+        lt=MOST_OUTCOMES,
+        title="Number of slices of the pie",
+        description="number of steps; shares are multiples of size/steps",
     )
     powers: tuple[Annotated[float, Field(gt=0)], Annotated[float, Field(gt=0)]] = Field(
         (1.0, 1.0),
+        title="Exponents of the utility functions",
         description="exponents of the two utility functions; a party with an exponent below 1 is risk-averse",
     )
     reservation: Reservation = 0.0

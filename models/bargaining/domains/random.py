@@ -56,12 +56,15 @@ _DRAWS = 100  # maximum number of draws until one allows the given opposition
 class Random(Domain):
     """Random additive preferences."""
 
-    issues: int = Field(3, ge=1, le=25, description="number of issues")
-    levels: int = Field(10, ge=2, description="number of levels of each issue")
-    parties: int = Field(2, ge=2, description="number of parties")
+    issues: int = Field(3, ge=1, le=25, title="Number of issues", description="number of issues")
+    levels: int = Field(
+        10, ge=2, title="Number of levels per issue", description="number of levels of each issue"
+    )
+    parties: int = Field(2, ge=2, title="Number of parties", description="number of parties")
     opposition: float | None = Field(
         None,
         ge=0,
+        title="Opposition of preferences",
         description="conflict between the parties, from 0 (all want the same) to 0.707 (greatest permitted value for "
         "two parties); none: the preferences stay as drawn",
     )

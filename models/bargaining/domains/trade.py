@@ -56,24 +56,31 @@ class Trade(Domain):
     """A buyer and a seller of one good."""
 
     low: float | None = Field(
-        None, description="lowest price; none: 0, or the cost if no price from 0 to 100 permits a deal"
+        None,
+        title="Lowest price (monetary units)",
+        description="lowest price; none: 0, or the cost if no price from 0 to 100 permits a deal",
     )
     high: float | None = Field(
-        None, description="highest price; none: 100, or the value if no price from 0 to 100 permits a deal"
+        None,
+        title="Highest price (monetary units)",
+        description="highest price; none: 100, or the value if no price from 0 to 100 permits a deal",
     )
     steps: int = Field(
         100,
         ge=1,
         lt=MOST_OUTCOMES,
+        title="Number of price steps",
         description="number of equal steps between the lowest and the highest price",
     )
     # the types are those of common limits, so that ranges and sliders treat the fields as numbers
     value: float | None = Field(
         None,
+        title="Buyer's value (monetary units)",
         description="value of the good to the buyer, or to each buyer as attribute(name=...); none: random",
     )
     cost: float | None = Field(
         None,
+        title="Seller's cost (monetary units)",
         description="cost of the good to the seller, or to each seller as attribute(name=...); none: random",
     )
     discount: Discount = 1.0

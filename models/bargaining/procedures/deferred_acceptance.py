@@ -44,7 +44,9 @@ class DeferredAcceptance(Stepwise):
     unused: ClassVar[tuple[str, ...]] = (*_IDLE, "discount")
 
     proposers: Literal["first", "second"] = Field(
-        "first", description="side that proposes, in the order of the domain; in trade, the buyers are first"
+        "first",
+        title="Proposing side",
+        description="side that proposes, in the order of the domain; in trade, the buyers are first",
     )
 
     def check_market(self, scenario: "NegotiationScenario", seating: "Seating") -> None:

@@ -37,7 +37,11 @@ class SealedOffers(Stepwise):
     """The sealed-bid k-double auction."""
 
     k: float = Field(
-        0.5, ge=0, le=1, description="weight of the first party's price in the price of the deal"
+        0.5,
+        ge=0,
+        le=1,
+        title="First party's price weight k",
+        description="weight of the first party's price in the price of the deal",
     )
 
     @property

@@ -45,7 +45,10 @@ class SingleText(Stepwise):
     """Mediation with a single negotiating text."""
 
     patience: int = Field(
-        200, ge=1, description="number of successive rejected changes after which the mediator stops"
+        200,
+        ge=1,
+        title="Mediator's patience (rejections)",
+        description="number of successive rejected changes after which the mediator stops",
     )
 
     def play(self, table: Table) -> None:

@@ -73,6 +73,7 @@ class WithReserve(Institution):
 
     reserve: float | None = Field(
         None,
+        title="Reserve price (monetary units)",
         description="reserve price: no unit is sold for less, whatever the seller asks; none: the seller's ask is the "
         "reserve price",
     )

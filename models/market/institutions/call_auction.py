@@ -54,10 +54,12 @@ class CallAuction(Institution):
         0.5,
         ge=0,
         le=1,
+        title="Pricing parameter k",
         description="position of the price in the range of possible prices, from the lowest (0) to the highest (1)",
     )
     price_rule: Literal["competitive", "pairs"] | None = Field(
         None,
+        title="Pricing rule",
         description="competitive: the units with the greatest surplus trade, at competitive prices; pairs: each bid "
         "meets the lowest ask of a neighbour, at a price between the two; none: pairs if there is a network, and "
         "otherwise competitive",

@@ -50,6 +50,7 @@ class ContinuousDoubleAuction(Institution):
 
     clear: bool = Field(
         True,
+        title="Deals clear the order book",
         description="whether a deal cancels all standing quotes, and a new quote must improve on the best quote of its "
         "side",
     )

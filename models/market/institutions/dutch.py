@@ -36,7 +36,9 @@ __all__ = ["Dutch"]
 class Dutch(Auction):
     """The auction with a falling clock."""
 
-    step: int = Field(1, ge=1, description="number of ticks by which the price falls at a time")
+    step: int = Field(
+        1, ge=1, title="Price step (ticks)", description="number of ticks by which the price falls at a time"
+    )
 
     @property
     def format(self) -> Format | None:

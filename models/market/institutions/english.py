@@ -41,7 +41,9 @@ __all__ = ["English"]
 class English(Auction):
     """The auction with a rising clock."""
 
-    step: int = Field(1, ge=1, description="number of ticks by which the price rises at a time")
+    step: int = Field(
+        1, ge=1, title="Price step (ticks)", description="number of ticks by which the price rises at a time"
+    )
 
     @property
     def format(self) -> Format | None:

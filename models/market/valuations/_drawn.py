@@ -10,7 +10,11 @@ from . import Valuation
 __all__ = ["Drawn", "Redraw"]
 
 Redraw = Annotated[
-    bool, Field(description="true: values and costs are drawn again in each period; false: once for each run")
+    bool,
+    Field(
+        title="New valuations in each period",
+        description="true: values and costs are drawn again in each period; false: once for each run",
+    ),
 ]
 
 

@@ -24,10 +24,15 @@ _KNOWN: Final = (*_COLUMNS, "period", "quantity", "cost")
 _MOST_UNITS: Final = 2_000_000  # a file of the largest size has fewer lines
 _SIDES: Final = ("buyer", "seller")
 
-Low = Annotated[float, Field(ge=0, description="lowest permitted price")]
+Low = Annotated[
+    float, Field(ge=0, title="Lowest permitted price (monetary units)", description="lowest permitted price")
+]
 High = Annotated[
     float | None,
-    Field(description="highest permitted price; none: twice the greatest value or cost so far"),
+    Field(
+        title="Highest permitted price (monetary units)",
+        description="highest permitted price; none: twice the greatest value or cost so far",
+    ),
 ]
 
 

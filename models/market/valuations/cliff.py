@@ -47,7 +47,7 @@ class Cliff(Valuation):
     """Supply and demand with an equilibrium price of 200, symmetric or asymmetric."""
 
     kind: Literal["symmetric", "flat-supply", "excess-demand", "excess-supply"] = Field(
-        "symmetric", description="shape of supply and demand"
+        "symmetric", title="Shape of supply and demand", description="shape of supply and demand"
     )
 
     def build(self, rng: np.random.Generator | None = None) -> Schedules:

@@ -36,10 +36,19 @@ __all__ = ["CommonValues"]
 class CommonValues(Drawn):
     """A common value with private signals, and one seller."""
 
-    buyers: int = Field(6, ge=2, le=1_000_000, description="number of buyers")
-    low: Number = Field(25.0, gt=0, description="lowest possible value")
-    high: Number = Field(225.0, description="highest possible value")
-    error: Number = Field(12.0, gt=0, description="greatest difference between a signal and the value")
+    buyers: int = Field(6, ge=2, le=1_000_000, title="Number of buyers", description="number of buyers")
+    low: Number = Field(
+        25.0, gt=0, title="Lowest possible valuation (monetary units)", description="lowest possible value"
+    )
+    high: Number = Field(
+        225.0, title="Highest possible valuation (monetary units)", description="highest possible value"
+    )
+    error: Number = Field(
+        12.0,
+        gt=0,
+        title="Maximum signal error (monetary units)",
+        description="greatest difference between a signal and the value",
+    )
     redraw: Redraw = False
 
     @model_validator(mode="after")

@@ -39,7 +39,10 @@ __all__ = ["File"]
 class File(FromFile, Tabulated):
     """Values and costs from the user's own file."""
 
-    path: str = Field(description="path of the table: a text file, which may be compressed, or a workbook")
+    path: str = Field(
+        title="Valuation file",
+        description="path of the table: a text file, which may be compressed, or a workbook",
+    )
     low: Low = 0.0
     high: High = None
     sheet: SheetName = None

@@ -44,7 +44,7 @@ class Given(Valuation):
     """Supply and demand made in Python."""
 
     schedules: Annotated[Schedules, BeforeValidator(_schedules)] = Field(
-        description="supply and demand, as `Schedules`"
+        title="Supply and demand schedules", description="supply and demand, as `Schedules`"
     )
 
     def build(self, rng: np.random.Generator | None = None) -> Schedules:

@@ -58,7 +58,9 @@ def _units(market: int) -> tuple[Units, Units]:
 class GodeSunder(Valuation):
     """Six buyers and six sellers with several units each."""
 
-    market: int = Field(1, ge=1, le=5, description="number of the market, from 1 to 5")
+    market: int = Field(
+        1, ge=1, le=5, title="Market of Gode and Sunder", description="number of the market, from 1 to 5"
+    )
 
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
         return Schedules(*_units(self.market), low=1.0, high=200.0, name=str(self))

@@ -35,13 +35,24 @@ __all__ = ["PrivateValues"]
 class PrivateValues(Drawn):
     """Independent private values, and one seller."""
 
-    buyers: int = Field(6, ge=2, le=1_000_000, description="number of buyers; each wants one unit")
-    units: int = Field(1, ge=1, description="number of units that the seller offers")
-    low: Number = Field(0.0, ge=0, description="lowest possible value")
-    high: Number = Field(100.0, description="highest possible value, and highest permitted price")
+    buyers: int = Field(
+        6, ge=2, le=1_000_000, title="Number of buyers", description="number of buyers; each wants one unit"
+    )
+    units: int = Field(
+        1, ge=1, title="Number of units for sale", description="number of units that the seller offers"
+    )
+    low: Number = Field(
+        0.0, ge=0, title="Lowest possible valuation (monetary units)", description="lowest possible value"
+    )
+    high: Number = Field(
+        100.0,
+        title="Highest possible valuation (monetary units)",
+        description="highest possible value, and highest permitted price",
+    )
     cost: Number = Field(
         0.0,
         ge=0,
+        title="Seller's cost (monetary units)",
         description="seller's true cost of each unit; for a reserve price, use the auction's `reserve`",
     )
     redraw: Redraw = False

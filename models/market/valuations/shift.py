@@ -32,9 +32,15 @@ _DIGITS = 12  # sums are rounded, so that 0.1 + 0.2 equals another trader's 0.3
 class Shift(Valuation):
     """Another valuation, in which demand or supply is shifted up or down."""
 
-    of: Annotated[Valuation, *valuations.choice] = valuations.option("smith", "valuation that is shifted")
-    demand: float = Field(0.0, description="amount that is added to every value")
-    supply: float = Field(0.0, description="amount that is added to every cost")
+    of: Annotated[Valuation, *valuations.choice] = valuations.option(
+        "smith", "valuation that is shifted", title="Valuation before the shift"
+    )
+    demand: float = Field(
+        0.0, title="Shift of demand (monetary units)", description="amount that is added to every value"
+    )
+    supply: float = Field(
+        0.0, title="Shift of supply (monetary units)", description="amount that is added to every cost"
+    )
 
     @property
     def is_random(self) -> bool:

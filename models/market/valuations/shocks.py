@@ -51,10 +51,13 @@ class Shocks(Valuation):
 
     valuations: tuple[Annotated[Valuation, *catalogue.choice], ...] = Field(
         ("gode-sunder(market=1)", "gode-sunder(market=2)"),  # type: ignore[arg-type]
+        title="Sequence of valuations",
         description="valuations in order of time",
     )
     starts: tuple[int, ...] = Field(
-        (), description="first period of each valuation, beginning with 1; empty: the periods 1, 2, 3, ..."
+        (),
+        title="First period of each valuation",
+        description="first period of each valuation, beginning with 1; empty: the periods 1, 2, 3, ...",
     )
 
     @model_validator(mode="after")

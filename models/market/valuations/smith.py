@@ -33,8 +33,8 @@ __all__ = ["Smith"]
 class Smith(Valuation):
     """Buyers and sellers of one unit each, with evenly spaced values and costs."""
 
-    buyers: int = Field(11, ge=1, le=1_000_000, description="number of buyers")
-    sellers: int = Field(11, ge=1, le=1_000_000, description="number of sellers")
+    buyers: int = Field(11, ge=1, le=1_000_000, title="Number of buyers", description="number of buyers")
+    sellers: int = Field(11, ge=1, le=1_000_000, title="Number of sellers", description="number of sellers")
 
     @property
     def traders_and_units(self) -> tuple[int, int]:

@@ -31,11 +31,21 @@ _MOST_UNITS = 10_000_000
 class Uniform(Drawn):
     """Values and costs that are drawn uniformly and independently."""
 
-    buyers: int = Field(10, ge=1, description="number of buyers")
-    sellers: int = Field(10, ge=1, description="number of sellers")
-    units: int = Field(1, ge=1, description="number of units of each trader")
-    low: Number = Field(0.0, description="lower end of the interval, and lowest permitted price")
-    high: Number = Field(100.0, description="upper end of the interval, and highest permitted price")
+    buyers: int = Field(10, ge=1, title="Number of buyers", description="number of buyers")
+    sellers: int = Field(10, ge=1, title="Number of sellers", description="number of sellers")
+    units: int = Field(
+        1, ge=1, title="Number of units per trader", description="number of units of each trader"
+    )
+    low: Number = Field(
+        0.0,
+        title="Lowest possible valuation (monetary units)",
+        description="lower end of the interval, and lowest permitted price",
+    )
+    high: Number = Field(
+        100.0,
+        title="Highest possible valuation (monetary units)",
+        description="upper end of the interval, and highest permitted price",
+    )
     redraw: Redraw = False
 
     @model_validator(mode="after")

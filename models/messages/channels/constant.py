@@ -25,7 +25,9 @@ class Constant(Channel):
 
     delays: ClassVar[bool] = True
 
-    delay: float = Field(1.0, ge=0, description="delay of each message, in rounds")
+    delay: float = Field(
+        1.0, ge=0, title="Message delay (rounds)", description="delay of each message, in rounds"
+    )
 
     def route(
         self,

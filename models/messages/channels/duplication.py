@@ -23,7 +23,13 @@ __all__ = ["Duplication"]
 class Duplication(Channel):
     """Duplicate messages independently of each other."""
 
-    p: float = Field(0.1, ge=0, le=1, description="probability that a message arrives twice")
+    p: float = Field(
+        0.1,
+        ge=0,
+        le=1,
+        title="Probability that a message is duplicated",
+        description="probability that a message arrives twice",
+    )
 
     def route(
         self,

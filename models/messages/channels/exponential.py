@@ -27,7 +27,7 @@ class Exponential(Channel):
 
     delays: ClassVar[bool] = True
 
-    mean: float = Field(1.0, gt=0, description="mean delay, in rounds")
+    mean: float = Field(1.0, gt=0, title="Mean delay (rounds)", description="mean delay, in rounds")
 
     def route(
         self,

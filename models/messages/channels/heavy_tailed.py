@@ -31,9 +31,17 @@ class HeavyTailed(Channel):
 
     # with a much smaller alpha, delays would exceed the greatest floating-point number
     alpha: float = Field(
-        1.5, ge=0.1, description="exponent of the tail; a smaller exponent gives a heavier tail"
+        1.5,
+        ge=0.1,
+        title="Tail exponent α of delays",
+        description="exponent of the tail; a smaller exponent gives a heavier tail",
     )
-    scale: float = Field(1.0, gt=0, description="delay that is exceeded with probability 2^-alpha, in rounds")
+    scale: float = Field(
+        1.0,
+        gt=0,
+        title="Scale of delays (rounds)",
+        description="delay that is exceeded with probability 2^-alpha, in rounds",
+    )
 
     def route(
         self,

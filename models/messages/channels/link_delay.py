@@ -37,7 +37,10 @@ class LinkDelay(Channel):
     delays: ClassVar[bool] = True
 
     per_round: float = Field(
-        1.0, gt=0, description="length of a round in the unit of the weights, such as milliseconds"
+        1.0,
+        gt=0,
+        title="Round length (units of link weight)",
+        description="length of a round in the unit of the weights, such as milliseconds",
     )
 
     _network: Network | None = None

@@ -23,7 +23,13 @@ __all__ = ["Loss"]
 class Loss(Channel):
     """Lose messages independently of each other."""
 
-    p: float = Field(0.1, ge=0, le=1, description="probability that a message is lost")
+    p: float = Field(
+        0.1,
+        ge=0,
+        le=1,
+        title="Probability that a message is lost",
+        description="probability that a message is lost",
+    )
 
     def route(
         self,

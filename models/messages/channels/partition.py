@@ -47,10 +47,13 @@ class Partition(Border, WithNodes):
     node_field: ClassVar[str] = "groups"
 
     groups: tuple[_Group, ...] = Field(
-        ((0,),), description="groups of node ids or names; only parties that share a group can talk"
+        ((0,),),
+        title="Groups of the partition",
+        description="groups of node ids or names; only parties that share a group can talk",
     )
     blocks: Literal["both", "out", "in"] = Field(
         "both",
+        title="Blocked direction",
         description="which messages are stopped if sender and recipient have no common group: those from parties in "
         "`groups` (out), those to parties in `groups` (in), or all (both)",
     )

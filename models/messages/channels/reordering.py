@@ -23,8 +23,16 @@ __all__ = ["Reordering"]
 class Reordering(Channel):
     """Add independent extra delays to some messages."""
 
-    p: float = Field(0.1, ge=0, le=1, description="probability that a message has an extra delay")
-    extra: float = Field(2.0, ge=0, description="largest extra delay, in rounds")
+    p: float = Field(
+        0.1,
+        ge=0,
+        le=1,
+        title="Probability of an extra delay",
+        description="probability that a message has an extra delay",
+    )
+    extra: float = Field(
+        2.0, ge=0, title="Maximum extra delay (rounds)", description="largest extra delay, in rounds"
+    )
 
     def route(
         self,

@@ -26,8 +26,18 @@ __all__ = ["Stabilisation"]
 class Stabilisation(Channel):
     """Bound the delays from some time on."""
 
-    at: float = Field(30.0, ge=0, description="global stabilisation time, in rounds")
-    bound: float = Field(1.0, ge=0, description="greatest delay after the stabilisation time, in rounds")
+    at: float = Field(
+        30.0,
+        ge=0,
+        title="Global stabilisation time (rounds)",
+        description="global stabilisation time, in rounds",
+    )
+    bound: float = Field(
+        1.0,
+        ge=0,
+        title="Maximum delay after stabilisation (rounds)",
+        description="greatest delay after the stabilisation time, in rounds",
+    )
 
     def route(
         self,

@@ -27,8 +27,8 @@ class Uniform(Channel):
 
     delays: ClassVar[bool] = True
 
-    low: float = Field(0.0, ge=0, description="smallest delay, in rounds")
-    high: float = Field(1.0, ge=0, description="greatest delay, in rounds")
+    low: float = Field(0.0, ge=0, title="Minimum delay (rounds)", description="smallest delay, in rounds")
+    high: float = Field(1.0, ge=0, title="Maximum delay (rounds)", description="greatest delay, in rounds")
 
     @model_validator(mode="after")
     def _ordered(self) -> "Uniform":

@@ -38,7 +38,10 @@ class Blind(Scheduler, WithNodes):
     node_field: ClassVar[str] = "victims"
 
     victims: tuple[Node, ...] = Field(
-        (0,), min_length=1, description="node ids or names of the parties whose messages are delayed"
+        (0,),
+        min_length=1,
+        title="Parties whose messages are delayed",
+        description="node ids or names of the parties whose messages are delayed",
     )
 
     def check(self, n: int) -> None:

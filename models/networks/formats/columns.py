@@ -45,31 +45,35 @@ Weight = Annotated[
     str | None,
     BeforeValidator(_to_weight_column),
     Field(
-        description="column or edge attribute with the weights, or the number of a column; none: all weights are 1"
+        title="Column of link weights",
+        description="column or edge attribute with the weights, or the number of a column; none: all weights are 1",
     ),
 ]
 Source = Annotated[
     str | None,
     BeforeValidator(_integer_to_text),
     Field(
+        title="Column of link sources",
         description="column of a table with the first end of each link, by its name or its number from 1; none: accord "
-        "looks for it"
+        "looks for it",
     ),
 ]
 Target = Annotated[
     tuple[str, ...] | None,
     BeforeValidator(_to_tuple_of_texts),
     Field(
+        title="Column of link targets",
         description="column of a table with the second end of each link, or a list of columns with friends; none: "
-        "accord looks for them"
+        "accord looks for them",
     ),
 ]
 Nobody = Annotated[
     tuple[str, ...] | None,
     BeforeValidator(_to_tuple_of_texts),
     Field(
+        title="Codes for missing names",
         description="entries of a table that name nobody, such as -99; []: all entries are names; none: accord looks "
-        "for the usual codes"
+        "for the usual codes",
     ),
 ]
 

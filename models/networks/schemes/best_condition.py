@@ -44,7 +44,9 @@ __all__ = ["BestCondition"]
 class BestCondition(Scheme):
     """The matrix W = I - L(w) for which L(w) has the smallest condition number."""
 
-    nonnegative: bool = Field(False, description="whether edge weights must be non-negative")
+    nonnegative: bool = Field(
+        False, title="Non-negative weights", description="whether edge weights must be non-negative"
+    )
 
     reads_link_weights: ClassVar[bool] = False
 

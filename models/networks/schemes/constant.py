@@ -47,11 +47,14 @@ class Constant(Scheme):
 
     alpha: float = Field(
         gt=0,
+        title="Step size α",
         description="step size; averaging converges only with a step size below 2 / (largest eigenvalue of the "
         "Laplacian)",
     )
     allow_unstable: bool = Field(
-        False, description="whether to accept a step size with which averaging does not converge"
+        False,
+        title="Unstable step sizes allowed",
+        description="whether to accept a step size with which averaging does not converge",
     )
 
     @property

@@ -47,6 +47,7 @@ class Fastest(Scheme):
 
     nonnegative: bool = Field(
         False,
+        title="Non-negative weights",
         description="whether all weights must be non-negative, including the weight of a party's own opinion",
     )
 

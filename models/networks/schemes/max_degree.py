@@ -43,6 +43,7 @@ class MaxDegree(Scheme):
 
     plus_one: bool = Field(
         True,
+        title="Degree increased by one",
         description="whether to use the weight 1/(1 + d_max), with which averaging always converges, instead of "
         "1/d_max; d_max is the largest degree",
     )

@@ -46,6 +46,7 @@ class Metropolis(Scheme):
 
     plus_one: bool = Field(
         True,
+        title="Degree increased by one",
         description="whether to use the weight 1/(1 + max(d_i, d_j)), with which averaging always converges, instead "
         "of 1/max(d_i, d_j); d_i is the degree of node i",
     )

@@ -60,16 +60,25 @@ class Trust(Scheme):
         BeforeValidator(TrustMatrix.of),
         PlainSerializer(lambda matrix: None if matrix is None else matrix.canonical()),
         WithJsonSchema({"type": "string"}),
-    ] = Field(None, description="trust matrix, dense or sparse; none: the weights come from the network")
+    ] = Field(
+        None,
+        title="Trust matrix",
+        description="trust matrix, dense or sparse; none: the weights come from the network",
+    )
     nodes: tuple[str, ...] | None = Field(
         None,
+        title="Node names",
         description="names of the nodes, in the order of the rows of `values`; none: the order of the nodes",
     )
     path: str | None = Field(
-        None, description="path of a file with the trust matrix (a table, .mtx, .npy or .npz)"
+        None,
+        title="Trust matrix file",
+        description="path of a file with the trust matrix (a table, .mtx, .npy or .npz)",
     )
     sha256: str | None = Field(
-        None, description="SHA-256 checksum that the file must have; none: the content is not checked"
+        None,
+        title="File checksum",
+        description="SHA-256 checksum that the file must have; none: the content is not checked",
     )
     sheet: SheetName = None
     where: Where = None

@@ -41,6 +41,7 @@ Seed = Annotated[
     int | None,
     Field(
         ge=0,
+        title="Seed of the network",
         description="seed of the random network, which is then the same in all replicates; none: each replicate has "
         "a new network",
     ),
@@ -48,35 +49,42 @@ Seed = Annotated[
 Connected = Annotated[
     Literal["redraw", "giant", "any", "strong", "giant-strong"],
     Field(
+        title="Treatment of disconnected networks",
         description=f"what to do if the random network is not connected: draw up to {REDRAWS} networks until one is "
         "connected (redraw), use the largest component (giant), or accept the network (any); directions are ignored, "
         "except with strong (draw until a network is strongly connected) and giant-strong (use the largest strong "
-        "component)"
+        "component)",
     ),
 ]
 Directed = Annotated[
-    bool, Field(description="whether links have directions; the arc u→v means that v hears u")
+    bool,
+    Field(
+        title="Directed links", description="whether links have directions; the arc u→v means that v hears u"
+    ),
 ]
 Held = Annotated[
     Literal["required", "giant", "any", "strong", "giant-strong"],
     Field(
+        title="Treatment of disconnected networks",
         description="what to do if the network is not connected: raise an error (required), use the largest "
         "component (giant), or accept the network (any); directions are ignored, except with strong (raise an error "
-        "unless the network is strongly connected) and giant-strong (use the largest strong component)"
+        "unless the network is strongly connected) and giant-strong (use the largest strong component)",
     ),
 ]
 Reverse = Annotated[
     bool,
     Field(
+        title="Reversed links",
         description="whether to turn all arcs around; use this for lists of followers, in which the source of an arc "
-        "hears its target"
+        "hears its target",
     ),
 ]
 Undirected = Annotated[
     Literal["either", "both"] | None,
     Field(
+        title="Rule for dropping directions",
         description="whether to drop directions: two nodes get an edge if one of them hears the other (either), or "
-        "only if they hear each other (both); none: keep directions"
+        "only if they hear each other (both); none: keep directions",
     ),
 ]
 

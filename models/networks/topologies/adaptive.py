@@ -39,10 +39,17 @@ __all__ = ["Adaptive"]
 class Adaptive(ChangingTopology):
     """Ties that adapt to opinions."""
 
-    p: float = Field(0.1, ge=0, le=1, description="probability that a tie between different opinions breaks")
+    p: float = Field(
+        0.1,
+        ge=0,
+        le=1,
+        title="Probability that a discordant link breaks",
+        description="probability that a tie between different opinions breaks",
+    )
     epsilon: float = Field(
         0.2,
         ge=0,
+        title="Tolerated opinion difference ε",
         description="greatest difference between two opinions at which a tie never breaks",
         json_schema_extra={"unit": "opinion"},
     )

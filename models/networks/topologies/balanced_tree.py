@@ -26,8 +26,12 @@ __all__ = ["BalancedTree"]
 class BalancedTree(Topology):
     """A perfect r-ary tree."""
 
-    r: int = Field(2, ge=1, le=1_000_000, description="number of children of every inner node")
-    h: int = Field(4, ge=1, le=30, description="height: number of generations below the root")
+    r: int = Field(
+        2, ge=1, le=1_000_000, title="Branching factor", description="number of children of every inner node"
+    )
+    h: int = Field(
+        4, ge=1, le=30, title="Height of the tree", description="height: number of generations below the root"
+    )
     directed: Directed = False
 
     possible_sizes = "its size is 1 + r + ... + r^h, and h=1 would be a star"

@@ -38,8 +38,10 @@ __all__ = ["BarabasiAlbert"]
 class BarabasiAlbert(RandomTopology):
     """A network that grows by preferential attachment."""
 
-    n: int = Field(100, ge=2, description="number of nodes")
-    m: int = Field(3, ge=1, description="number of links of each new node")
+    n: int = Field(100, ge=2, title="Number of nodes", description="number of nodes")
+    m: int = Field(
+        3, ge=1, title="Number of links per new node", description="number of links of each new node"
+    )
     seed: Seed = None
     directed: Directed = False
 

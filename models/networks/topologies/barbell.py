@@ -26,8 +26,13 @@ __all__ = ["Barbell"]
 class Barbell(Topology):
     """Two cliques and a path between them."""
 
-    m1: int = Field(5, ge=2, description="number of nodes in each clique")
-    m2: int = Field(0, ge=0, description="number of nodes on the path between the cliques")
+    m1: int = Field(5, ge=2, title="Number of nodes per clique", description="number of nodes in each clique")
+    m2: int = Field(
+        0,
+        ge=0,
+        title="Number of nodes between the cliques",
+        description="number of nodes on the path between the cliques",
+    )
 
     possible_sizes = "its size is 2 * m1 + m2, m1 is at least 2, and the edges must fit into the memory"
 

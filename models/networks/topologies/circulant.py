@@ -38,10 +38,11 @@ __all__ = ["Circulant"]
 class Circulant(Topology):
     """A ring with links between nodes at the given distances."""
 
-    n: int = Field(20, ge=3, description="number of nodes")
+    n: int = Field(20, ge=3, title="Number of nodes", description="number of nodes")
     offsets: tuple[int, ...] = Field(
         (1, 2),
         min_length=1,
+        title="Link offsets",
         description="distances between linked nodes along the ring, from 1 to n/2, or to n - 1 if directed",
     )
     directed: Directed = False

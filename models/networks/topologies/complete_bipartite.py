@@ -25,8 +25,12 @@ __all__ = ["CompleteBipartite"]
 class CompleteBipartite(Topology):
     """The complete bipartite network."""
 
-    a: int = Field(5, ge=1, description="number of nodes in the first group")
-    b: int = Field(5, ge=1, description="number of nodes in the second group")
+    a: int = Field(
+        5, ge=1, title="Size of the first group (nodes)", description="number of nodes in the first group"
+    )
+    b: int = Field(
+        5, ge=1, title="Size of the second group (nodes)", description="number of nodes in the second group"
+    )
 
     possible_sizes = "its size is a + b, and its a * b edges must fit into the memory"
 

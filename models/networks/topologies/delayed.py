@@ -37,13 +37,18 @@ class Delayed(Topology):
     """A network with a delay for each link."""
 
     of: Annotated[Topology, *topologies.choice] = topologies.option(
-        "karate", "network whose links have delays"
+        "karate", "network whose links have delays", title="Underlying network"
     )
-    low: int = Field(0, ge=0, le=1000, description="smallest possible delay in steps")
-    high: int = Field(3, ge=0, le=1000, description="greatest possible delay in steps")
+    low: int = Field(
+        0, ge=0, le=1000, title="Minimum link delay (steps)", description="smallest possible delay in steps"
+    )
+    high: int = Field(
+        3, ge=0, le=1000, title="Maximum link delay (steps)", description="greatest possible delay in steps"
+    )
     seed: int | None = Field(
         None,
         ge=0,
+        title="Seed of the delays",
         description="seed of the delays, which are then the same in all replicates; none: new delays",
     )
 

@@ -35,8 +35,10 @@ __all__ = ["ErdosRenyi"]
 class ErdosRenyi(RandomTopology):
     """A network in which every pair is linked with probability p."""
 
-    n: int = Field(100, ge=2, description="number of nodes")
-    p: float = Field(0.08, ge=0, le=1, description="probability that a pair of nodes is linked")
+    n: int = Field(100, ge=2, title="Number of nodes", description="number of nodes")
+    p: float = Field(
+        0.08, ge=0, le=1, title="Link probability", description="probability that a pair of nodes is linked"
+    )
     connected: Connected = "redraw"
     seed: Seed = None
     directed: Directed = False

@@ -30,7 +30,13 @@ __all__ = ["Failing"]
 class Failing(ChangingTopology):
     """Links that fail at random."""
 
-    p: float = Field(0.1, ge=0, le=1, description="probability that a link fails in a step")
+    p: float = Field(
+        0.1,
+        ge=0,
+        le=1,
+        title="Link failure probability per step",
+        description="probability that a link fails in a step",
+    )
 
     def foresee_links(
         self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]

@@ -51,14 +51,20 @@ _OF_TABLES = ("source", "target", "nobody", "sheet", "where")
 class File(Topology):
     """The network of a user's own file."""
 
-    path: str = Field(description="path of the file; its beginning or its suffix determines the format")
+    path: str = Field(
+        title="Network file",
+        description="path of the file; its beginning or its suffix determines the format",
+    )
     weight: Weight = "weight"
     connected: Held = "required"
     sha256: str | None = Field(
-        None, description="SHA-256 checksum that the file must have; none: the content is not checked"
+        None,
+        title="File checksum",
+        description="SHA-256 checksum that the file must have; none: the content is not checked",
     )
     directed: bool | None = Field(
         None,
+        title="Directed links",
         description="whether edges have directions, from the first node of a line to the second; none: as the file "
         "says, and otherwise undirected",
     )

@@ -169,11 +169,12 @@ class Given(Topology):
     """A graph, matrix or list of edges made in Python."""
 
     network: Annotated[Network, BeforeValidator(_convert_to_network)] = Field(
-        description="networkx graph, Network, adjacency matrix, data frame or list of edges"
+        title="Network", description="networkx graph, Network, adjacency matrix, data frame or list of edges"
     )
     connected: Held = "required"
     directed: bool | None = Field(
         None,
+        title="Directed links",
         description="whether links have directions; none: as in the graph; a matrix or a list of edges is undirected",
     )
     reverse: Reverse = False

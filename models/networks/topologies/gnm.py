@@ -32,8 +32,8 @@ __all__ = ["Gnm"]
 class Gnm(RandomTopology):
     """A uniformly random network with n nodes and m edges."""
 
-    n: int = Field(100, ge=2, description="number of nodes")
-    m: int = Field(400, ge=0, description="number of edges")
+    n: int = Field(100, ge=2, title="Number of nodes", description="number of nodes")
+    m: int = Field(400, ge=0, title="Number of links", description="number of edges")
     connected: Connected = "redraw"
     seed: Seed = None
     directed: Directed = False

@@ -27,8 +27,8 @@ __all__ = ["Grid"]
 class Grid(Topology):
     """A rectangular grid with open borders."""
 
-    rows: int = Field(10, ge=1, description="number of rows")
-    columns: int = Field(10, ge=2, description="number of columns")
+    rows: int = Field(10, ge=1, title="Number of rows", description="number of rows")
+    columns: int = Field(10, ge=2, title="Number of columns", description="number of columns")
 
     possible_sizes = "its size is rows * columns, and a single row would be a path"
 

@@ -37,9 +37,10 @@ class Harary(Topology):
     k: int = Field(
         3,
         ge=1,
+        title="Vertex connectivity",
         description="vertex connectivity: smallest number of failed nodes that can disconnect the other nodes",
     )
-    n: int = Field(16, ge=2, description="number of nodes, greater than k")
+    n: int = Field(16, ge=2, title="Number of nodes", description="number of nodes, greater than k")
 
     @property
     def size(self) -> tuple[float, float]:

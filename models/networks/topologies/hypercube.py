@@ -27,7 +27,7 @@ __all__ = ["Hypercube"]
 class Hypercube(Topology):
     """The corners and edges of a d-dimensional cube."""
 
-    d: int = Field(4, ge=1, le=30, description="number of dimensions")
+    d: int = Field(4, ge=1, le=30, title="Number of dimensions", description="number of dimensions")
 
     possible_sizes = "its size is a power of two"
 

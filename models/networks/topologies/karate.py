@@ -29,7 +29,9 @@ class Karate(Topology):
     """Zachary's karate club."""
 
     weighted: bool = Field(
-        False, description="whether ties have weights: the number of contexts in which two members met"
+        False,
+        title="Weighted links",
+        description="whether ties have weights: the number of contexts in which two members met",
     )
 
     @property

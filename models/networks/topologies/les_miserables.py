@@ -28,7 +28,9 @@ class LesMiserables(Topology):
     """The characters of Les Misérables and their common chapters."""
 
     weighted: bool = Field(
-        False, description="whether ties have weights: the number of chapters that two characters share"
+        False,
+        title="Weighted links",
+        description="whether ties have weights: the number of chapters that two characters share",
     )
 
     @property

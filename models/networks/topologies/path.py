@@ -23,7 +23,7 @@ __all__ = ["Path"]
 class Path(Topology):
     """A line of nodes."""
 
-    n: int = Field(10, ge=2, description="number of nodes")
+    n: int = Field(10, ge=2, title="Number of nodes", description="number of nodes")
 
     @property
     def size(self) -> tuple[float, float]:

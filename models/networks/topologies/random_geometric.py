@@ -32,9 +32,12 @@ __all__ = ["RandomGeometric"]
 class RandomGeometric(RandomTopology):
     """A random geometric network."""
 
-    n: int = Field(100, ge=2, description="number of nodes")
+    n: int = Field(100, ge=2, title="Number of nodes", description="number of nodes")
     radius: float = Field(
-        0.2, ge=0, description="greatest distance between linked nodes; the square has sides of length 1"
+        0.2,
+        ge=0,
+        title="Connection radius (side lengths)",
+        description="greatest distance between linked nodes; the square has sides of length 1",
     )
     connected: Connected = "redraw"
     seed: Seed = None

@@ -41,8 +41,8 @@ _ROUNDS = 100  # maximum number of rounds of switches; then the stubs are paired
 class RandomRegular(RandomTopology):
     """A random network in which all degrees are d."""
 
-    n: int = Field(50, ge=2, description="number of nodes")
-    d: int = Field(4, ge=1, description="number of neighbours that every node hears")
+    n: int = Field(50, ge=2, title="Number of nodes", description="number of nodes")
+    d: int = Field(4, ge=1, title="Node degree", description="number of neighbours that every node hears")
     connected: Connected = "redraw"
     seed: Seed = None
     directed: Directed = False

@@ -23,7 +23,7 @@ __all__ = ["Ring"]
 class Ring(Topology):
     """A cycle."""
 
-    n: int = Field(20, ge=3, description="number of nodes")
+    n: int = Field(20, ge=3, title="Number of nodes", description="number of nodes")
 
     @property
     def size(self) -> tuple[float, float]:

@@ -40,7 +40,7 @@ class Shuffled(Topology):
     """A network with randomly numbered nodes."""
 
     of: Annotated[Topology, *topologies.choice] = topologies.option(
-        "karate", "network whose nodes are numbered at random"
+        "karate", "network whose nodes are numbered at random", title="Underlying network"
     )
 
     @model_validator(mode="after")

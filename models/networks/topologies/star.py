@@ -23,7 +23,7 @@ __all__ = ["Star"]
 class Star(Topology):
     """A hub and its leaves."""
 
-    n: int = Field(10, ge=2, description="number of nodes, including the hub")
+    n: int = Field(10, ge=2, title="Number of nodes", description="number of nodes, including the hub")
     directed: Directed = False
 
     @property

@@ -39,12 +39,17 @@ class StochasticBlock(RandomTopology):
     """A random network with groups."""
 
     sizes: tuple[Annotated[int, Field(ge=1)], ...] = Field(
-        (50, 50), min_length=1, description="number of nodes in each group"
+        (50, 50), min_length=1, title="Group sizes (nodes)", description="number of nodes in each group"
     )
-    within: _Probability = Field(0.2, description="probability of a link within a group")
-    between: _Probability = Field(0.02, description="probability of a link between groups")
+    within: _Probability = Field(
+        0.2, title="Link probability within groups", description="probability of a link within a group"
+    )
+    between: _Probability = Field(
+        0.02, title="Link probability between groups", description="probability of a link between groups"
+    )
     matrix: tuple[tuple[_Probability, ...], ...] | None = Field(
         None,
+        title="Matrix of link probabilities",
         description="probability of a link for each pair of groups; replaces the parameters within and between",
     )
     connected: Connected = "redraw"

@@ -31,7 +31,9 @@ __all__ = ["Switching"]
 class Switching(ChangingTopology):
     """Groups of links that take turns."""
 
-    parts: int = Field(2, ge=1, le=1_000_000, description="number of groups")
+    parts: int = Field(
+        2, ge=1, le=1_000_000, title="Number of alternating link groups", description="number of groups"
+    )
 
     def foresee_links(
         self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]

@@ -27,8 +27,8 @@ __all__ = ["Torus"]
 class Torus(Topology):
     """A grid without borders."""
 
-    rows: int = Field(10, ge=3, description="number of rows")
-    columns: int = Field(10, ge=3, description="number of columns")
+    rows: int = Field(10, ge=3, title="Number of rows", description="number of rows")
+    columns: int = Field(10, ge=3, title="Number of columns", description="number of columns")
 
     possible_sizes = "its size is rows * columns, and both are at least 3"
 

@@ -40,14 +40,17 @@ _ROUNDS = 20  # maximum number of proposals for an edge; only dense networks nee
 class WattsStrogatz(RandomTopology):
     """A ring lattice with some rewired edges."""
 
-    n: int = Field(100, ge=3, description="number of nodes")
+    n: int = Field(100, ge=3, title="Number of nodes", description="number of nodes")
     k: int = Field(
         4,
         ge=2,
+        title="Mean degree",
         description="number of nearest neighbours in the initial ring, half on each side",
         json_schema_extra={"multipleOf": 2},
     )
-    p: float = Field(0.1, ge=0, le=1, description="probability that an edge is rewired")
+    p: float = Field(
+        0.1, ge=0, le=1, title="Rewiring probability", description="probability that an edge is rewired"
+    )
     connected: Connected = "redraw"
     seed: Seed = None
 

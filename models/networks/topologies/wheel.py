@@ -23,7 +23,7 @@ __all__ = ["Wheel"]
 class Wheel(Topology):
     """A ring around a hub."""
 
-    n: int = Field(10, ge=4, description="number of nodes, including the hub")
+    n: int = Field(10, ge=4, title="Number of nodes", description="number of nodes, including the hub")
 
     @property
     def size(self) -> tuple[float, float]:

@@ -18,7 +18,10 @@ NAMES: Final = ("name", "names", "label", "party", "person", "node", "id", "memb
 
 Names = Annotated[
     str | None,
-    Field(description="column with the names of the parties; none: the column that matches the nodes best"),
+    Field(
+        title="Column of party names",
+        description="column with the names of the parties; none: the column that matches the nodes best",
+    ),
 ]
 
 

@@ -20,10 +20,12 @@ __all__ = ["File"]
 class File(FromFile, Table):
     """The table of parties in a file."""
 
-    path: str = Field(description="path of the file")
+    path: str = Field(title="Table file", description="path of the file")
     names: Names = None
     sha256: str | None = Field(
-        None, description="SHA-256 checksum that the file must have; none: the content is not checked"
+        None,
+        title="File checksum",
+        description="SHA-256 checksum that the file must have; none: the content is not checked",
     )
     sheet: SheetName = None
     missing: Missing = None
