@@ -16,7 +16,12 @@ __all__ = ["Boasting"]
 class Boasting(Conduct):
     """Quote a raised opinion."""
 
-    by: float = Field(0.5, ge=0, description="amount added, as a share of the range of initial opinions")
+    by: float = Field(
+        0.5,
+        ge=0,
+        title="Exaggeration (share of initial range)",
+        description="amount added, as a share of the range of initial opinions",
+    )
 
     def quote(self, view: View) -> NDArray[np.float64]:
         """Return the honest opinions, raised."""

@@ -16,7 +16,9 @@ __all__ = ["Stuttering"]
 class Stuttering(Conduct):
     """Send every message several times."""
 
-    times: int = Field(2, ge=2, description="number of copies of each message")
+    times: int = Field(
+        2, ge=2, title="Number of copies per message", description="number of copies of each message"
+    )
 
     @property
     def faults(self) -> Faults:

@@ -18,7 +18,13 @@ __all__ = ["Most"]
 class Most(Acceptance):
     """Accept a fixed share of the possible gain."""
 
-    share: float = Field(0.6, ge=0, le=1, description="share of the greatest possible gain")
+    share: float = Field(
+        0.6,
+        ge=0,
+        le=1,
+        title="Acceptance threshold (share of possible gain)",
+        description="share of the greatest possible gain",
+    )
 
     def suffices(self, profile: Profile, time: Any, offered: Any, planned: Any) -> Any:
         """Return whether the offer is good enough."""

@@ -25,7 +25,10 @@ class Leontief(Utility):
     """The smallest ratio of a quantity to the need for it."""
 
     needs: tuple[Annotated[float, Field(gt=0)], ...] = Field(
-        (1.0,), min_length=1, description="quantity of each issue that one unit of utility needs"
+        (1.0,),
+        min_length=1,
+        title="Needs per unit of utility",
+        description="quantity of each issue that one unit of utility needs",
     )
 
     def over(self, space: Space) -> NDArray[np.float64]:

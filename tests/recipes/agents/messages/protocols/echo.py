@@ -57,7 +57,10 @@ class Echo(Protocol):
     blocks: ClassVar[bool] = True
 
     quorum: int | None = Field(
-        None, ge=1, description="echoes needed for a decision; by default (n + f) // 2 + 1"
+        None,
+        ge=1,
+        title="Quorum size",
+        description="echoes needed for a decision; by default (n + f) // 2 + 1",
     )
 
     def least(self, f: int) -> int:

@@ -18,7 +18,12 @@ __all__ = ["Strikes"]
 class Strikes(Reputation):
     """Refuse a partner after several failures."""
 
-    strikes: int = Field(2, ge=1, description="number of failures after which a trader refuses a partner")
+    strikes: int = Field(
+        2,
+        ge=1,
+        title="Number of failures before refusal",
+        description="number of failures after which a trader refuses a partner",
+    )
 
     def begin(self, n: int, secret: bytes) -> None:
         """Begin without failures."""

@@ -24,8 +24,18 @@ __all__ = ["House"]
 class House(Domain):
     """A price and a date."""
 
-    rent: float = Field(1.0, ge=0, description="cost of a month of waiting for the buyer")
-    notice: float = Field(2.0, ge=0, description="value of an additional month for the seller")
+    rent: float = Field(
+        1.0,
+        ge=0,
+        title="Monthly rent (monetary units)",
+        description="cost of a month of waiting for the buyer",
+    )
+    notice: float = Field(
+        2.0,
+        ge=0,
+        title="Seller's gain per month (monetary units)",
+        description="value of an additional month for the seller",
+    )
 
     def build(self, rng: np.random.Generator | None = None) -> Bargain:
         """Return the bargain. The buyer is the first party. The generator is not used."""

@@ -16,7 +16,9 @@ __all__ = ["Jitter"]
 class Jitter(Channel):
     """A random additional delay."""
 
-    most: float = Field(0.5, ge=0, description="greatest additional delay, in rounds")
+    most: float = Field(
+        0.5, ge=0, title="Maximum jitter (rounds)", description="greatest additional delay, in rounds"
+    )
 
     def route(
         self,

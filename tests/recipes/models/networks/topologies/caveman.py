@@ -27,8 +27,8 @@ __all__ = ["Caveman"]
 class Caveman(Topology):
     """A ring of cliques."""
 
-    cliques: int = Field(5, ge=2, description="number of cliques")
-    k: int = Field(4, ge=3, description="nodes of each clique")
+    cliques: int = Field(5, ge=2, title="Number of cliques", description="number of cliques")
+    k: int = Field(4, ge=3, title="Number of nodes per clique", description="nodes of each clique")
 
     @property
     def size(self) -> tuple[float, float]:
