@@ -68,13 +68,20 @@ USAGE = {
         "Int64",
         "1",
         f"number of different requests whose answers the run used, new or recorded; {_WHEN_MISSING}",
+        title="Number of requests",
     ),
     "tokens": Column(
         "Int64",
         "tokens",
         f"tokens of these requests and their answers, as the server counted them; {_WHEN_MISSING}",
+        title="Number of tokens",
     ),
-    "invalid_answers": Column("Int64", "1", f"number of these answers that were invalid; {_WHEN_MISSING}"),
+    "invalid_answers": Column(
+        "Int64",
+        "1",
+        f"number of these answers that were invalid; {_WHEN_MISSING}",
+        title="Number of invalid answers",
+    ),
 }
 """The columns of runs with a `Speaker`."""
 

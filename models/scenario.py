@@ -96,7 +96,9 @@ class Scenario(Parameters):
     'ring(n=12)'
     """
 
-    max_steps: int = Field(1000, ge=1, le=_MAX_STEP_LIMIT, description="maximal number of steps in a run")
+    max_steps: int = Field(
+        1000, ge=1, le=_MAX_STEP_LIMIT, title="Step limit", description="maximal number of steps in a run"
+    )
 
     per_party: ClassVar[tuple[str, ...]] = ()
     """The parameters that can have a value for each party in this model, such as "rule.epsilon"."""

@@ -49,7 +49,7 @@ def declare_traitor_share(scenario_class: type[BaseModel]) -> None:
         if name == "traitors":
             annotations[SHARE] = float | None
     scenario_class.__annotations__ = annotations
-    setattr(scenario_class, SHARE, Field(None, ge=0, le=1, description=_MEANING))
+    setattr(scenario_class, SHARE, Field(None, ge=0, le=1, title="Share of traitors", description=_MEANING))
 
 
 def has_traitor_share(scenario_class: type[BaseModel]) -> bool:

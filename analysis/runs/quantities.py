@@ -31,6 +31,7 @@ quantities: dict[str, Quantity] = {
         of=_compute_time_after_stabilisation,
         is_share=False,
         is_duration=True,
+        mean_title="Decision time after stabilisation (rounds)",
     ),
 }
 """The quantities by name. Those that are headline results of a model are also columns of its runs."""

@@ -8,10 +8,10 @@ from collections.abc import Sequence
 
 import pandas as pd
 
-from ...experiments.frames.outcomes import find_deal_counts, find_quantity, issues
-from ...experiments.frames.quantities import UNRESERVED
+from ...experiments.frames.outcomes import find_deal_counts, issues
 from ..labels import heading
 from ..runs.quantities import quantities
+from ..vocabulary.results import is_built_in_quantity
 
 __all__ = ["counts_lies_in_deals", "find_result_title"]
 
@@ -38,7 +38,7 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
         return heading(name.removeprefix("issue_"))
     if counts_lies_in_deals(name, column_names):
         return "Lies in deals"
-    if name in quantities and not _has_other_meaning(name, columns):
+    if is_built_in_quantity(columns, name):
         return quantities[name].title
     return heading(name)
 
@@ -46,19 +46,3 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
 def counts_lies_in_deals(name: str, columns: Sequence[str]) -> bool:
     """Return whether a result is accord's count of lies in a Mesa model, which ignores what agents only hear."""
     return name.startswith("lies") and name in find_deal_counts(columns)
-
-
-def _has_other_meaning(name: str, columns: Sequence[str] | pd.DataFrame) -> bool:
-    """Return whether the runs have a column that shares only its name with a built-in quantity."""
-    if name not in columns:
-        return False
-    has_inputs = all(needed in columns for needed in quantities[name].needs)
-    if not has_inputs:  # accord cannot have derived the column
-        return True
-    if name not in UNRESERVED:  # users' reporters may take only a few built-in names, such as `final_error`
-        return False
-    if not isinstance(columns, pd.DataFrame):  # without values to compare, assume the built-in meaning
-        return False
-
-    # `find_quantity` computes the built-in quantity, and returns None if the column has other values
-    return find_quantity(columns, name) is None

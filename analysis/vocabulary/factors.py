@@ -5,11 +5,14 @@ from pydantic.fields import FieldInfo
 
 from ...core.parameters import Parameters, is_of_accord
 from ...experiments.frames.outcomes import find_model_of_runs
+from ...models.agreement import AgreementModel
+from ...models.catalogue import models
+from ...models.society.run import SocietyRun
 from ..labels import heading
 from ..runs.stored_fields import read_field_values
 from .title import Title, read_title, write_own_name
 
-__all__ = ["find_built_in_fields", "name_factor"]
+__all__ = ["find_built_in_fields", "find_declaring_model", "name_factor"]
 
 
 def name_factor(runs: pd.DataFrame, factor: str) -> Title:
@@ -21,7 +24,7 @@ def name_factor(runs: pd.DataFrame, factor: str) -> Title:
     'Probability that a message is lost'
     """
     declarations = _find_declarations(runs, factor)
-    titles = {kind.model_fields[name].title for kind, name in declarations}
+    titles = {_find_title(kind, name) for kind, name in declarations}
     if len(titles) == 1 and (declared := titles.pop()):
         return read_title(declared)
 
@@ -43,9 +46,32 @@ def find_built_in_fields(runs: pd.DataFrame, factor: str) -> list[FieldInfo]:
     return fields
 
 
+def find_declaring_model(runs: pd.DataFrame) -> type[AgreementModel] | None:
+    """Return the model of the runs. If a user's model is not loaded, return the built-in one whose results it has.
+
+    The runs do not show whether such a model has given another meaning to a parameter or a column of the steps.
+    """
+    model = find_model_of_runs(runs)
+    if model is not None or "inherited" not in runs.attrs:
+        return model
+    inherited = {*runs.attrs["inherited"]}
+    bases = [base for base in (*models.values(), SocietyRun) if base.outcomes.keys() <= inherited]
+    return max(bases, key=lambda base: len(base.outcomes), default=None)
+
+
+def _find_title(kind: type[Parameters], name: str) -> str | None:
+    """Return the title of a parameter. A subclass that changes only its default keeps the title of its base."""
+    field = kind.model_fields[name]
+    for base in kind.__mro__:
+        declared = getattr(base, "model_fields", {}).get(name)
+        if declared is not None and declared.title and field.description in (None, declared.description):
+            return str(declared.title)
+    return None
+
+
 def _find_declarations(runs: pd.DataFrame, factor: str) -> list[tuple[type[Parameters], str]]:
     """Return each class that has the factor as a parameter, with the parameter's name in it."""
-    model = find_model_of_runs(runs)
+    model = find_declaring_model(runs)
     if model is None:
         return []
     if factor in model.Scenario.model_fields:

@@ -1,38 +1,36 @@
 """The titles of results: the columns of runs and steps, and the quantities that accord derives from them."""
 
+from collections.abc import Sequence
+
 import pandas as pd
 
 from ...experiments.frames.column_owners import is_column_of_accord
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.honest_means import list_honest_means
-from ...experiments.frames.outcomes import (
-    find_deal_counts,
-    find_model_of_runs,
-    find_quantity,
-    is_property,
-    issues,
-)
+from ...experiments.frames.outcomes import find_deal_counts, find_quantity, is_property, issues
 from ...experiments.frames.quantities import UNRESERVED
-from ...experiments.frames.trade_names import TRADE_NAMES
+from ...experiments.frames.trade_names import ROLE_GAINS
+from ...models.agreement import USAGE
 from ...models.deals.party_gains import CHANGES
 from ...models.records import Column
 from ...models.society.class_gains import list_class_gains
 from ..labels import heading
 from ..runs.quantities import quantities
+from .factors import find_declaring_model
 from .title import Title, read_title, write_own_name
 
-__all__ = [
-    "SHARE_OF_RUNS",
-    "is_built_in_quantity",
-    "name_result",
-    "name_step_result",
-    "name_time",
-]
+__all__ = ["SHARE_OF_RUNS", "is_built_in_quantity", "name_result", "name_step_result", "name_time"]
 
 SHARE_OF_RUNS = "share of runs"
 """The unit of the mean of a result that is true or false in each run."""
 
 _UNNAMED_UNITS = ("", "1", "value", "utility", "opinion")
+# The totals of a Mesa model that makes deals. They cannot be told from reporters that have all three names.
+_DEAL_TOTALS = {
+    "contracts": "Number of deals kept",
+    "price": "Mean transaction price",
+    "lies": "Number of lies in deals",
+}
 
 
 def name_result(runs: pd.DataFrame, name: str) -> Title:
@@ -43,19 +41,16 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
     >>> str(name_result(runs, "latency_median")), str(name_result(runs, "agreement"))
     ('Median latency (rounds)', 'Agreement held (share of runs)')
     """
-    if title := _name_verdict(runs, name) or _name_derived_result(runs, name):
-        return title
-    model = find_model_of_runs(runs)
+    model = find_declaring_model(runs)
     if model is not None and name in model.outcomes:
         return _name_column(name, model.outcomes[name])
-    if name == "steps":
-        return Title("Duration of a run", _name_time_unit(runs))
-    return Title(heading(name)) if is_column_of_accord(runs, name) else write_own_name(name)
+    title = _name_verdict(runs, name) or _name_derived_result(runs, name) or _name_added_column(runs, name)
+    return title or write_own_name(name)
 
 
 def name_step_result(runs: pd.DataFrame, name: str) -> Title:
     """Return the title of a result that is recorded over time. As a final value, it can have another one."""
-    model = find_model_of_runs(runs)
+    model = find_declaring_model(runs)
     if model is not None and name in model.step_outcomes:
         return _name_column(name, model.step_outcomes[name])
     return name_result(runs, name)
@@ -63,18 +58,20 @@ def name_step_result(runs: pd.DataFrame, name: str) -> Title:
 
 def name_time(runs: pd.DataFrame) -> Title:
     """Return the title of an axis with the steps, such as "Round"."""
-    model = find_model_of_runs(runs)
+    model = find_declaring_model(runs)
     return Title("Step" if model is None else model.step_noun.capitalize())
 
 
-def is_built_in_quantity(runs: pd.DataFrame, name: str) -> bool:
-    """Return whether a result is one of accord's `quantities`, and not a user's column with the same name."""
+def is_built_in_quantity(runs: pd.DataFrame | Sequence[str], name: str) -> bool:
+    """Return whether a result is one of accord's `quantities`, given the runs or only the names of their columns."""
     if name not in quantities or name not in runs:
         return name in quantities
     if not all(needed in runs for needed in quantities[name].needs):
         return False
     # Users' reporters may take only a few built-in names. `find_quantity` tells them apart by their values.
-    return name not in UNRESERVED or find_quantity(runs, name) is not None
+    if name in UNRESERVED and isinstance(runs, pd.DataFrame):
+        return find_quantity(runs, name) is not None
+    return True
 
 
 def _name_time_unit(runs: pd.DataFrame) -> str:
@@ -85,10 +82,10 @@ def _name_column(name: str, column: Column) -> Title:
     """Return the declared title, or else the column's name with its unit."""
     if column.title:
         return read_title(column.title)
-    if column.meaning == name:  # a reporter has only its name as its meaning
+    is_count = "number of" in column.meaning or column.unit.removesuffix("s") in name.split("_")
+    if is_count or column.unit in (*_UNNAMED_UNITS, name):
         return write_own_name(name)
-    is_count = "number of" in column.meaning or column.unit.removesuffix("s") in name
-    return Title(heading(name), "" if is_count or column.unit in _UNNAMED_UNITS else column.unit)
+    return write_own_name(name)._replace(unit="monetary units" if column.unit == "money" else column.unit)
 
 
 def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
@@ -96,10 +93,12 @@ def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
     judged = name if is_property(runs, name) else name.removesuffix("_held").removesuffix("_step")
     if not is_property(runs, judged):
         return None
-    model = find_model_of_runs(runs)
+    model = find_declaring_model(runs)
     declared = {} if model is None else {known.name: known.title for known in model.properties}
     title = Title(declared.get(judged) or heading(judged))
     if name == f"{judged}_step":
+        if judged == "termination" and not runs[judged].isin(["violated"]).any():
+            return Title(f"Time to {title.phrase}", _name_time_unit(runs))
         return Title(f"Time to the verdict on {title.phrase}", _name_time_unit(runs))
     return Title(f"{title.words} held", SHARE_OF_RUNS)
 
@@ -113,21 +112,38 @@ def _name_derived_result(runs: pd.DataFrame, name: str) -> Title | None:
         return Title(quantity.title, SHARE_OF_RUNS if quantity.is_share else "")
 
     if name in list_changes(runs):
-        change = next(change for change in CHANGES if name.startswith(change))
-        group = name.removeprefix(change).removeprefix("_")
-        words = CHANGES[change].title
-        return Title(f"{words}, {group}" if group else words)
+        side, _, group = name.partition("_change_")
+        if not group:
+            return read_title(CHANGES[name].title)
+        adjective = "honest" if side == "honest" else "traitorous"
+        return Title(f"Change in gain per {adjective} {group.replace('_', ' ')}")
     if name in list_class_gains(runs):
-        return Title(f"Gain per honest {name.removeprefix('honest_gain_')}")
+        return Title(f"Gain per honest {name.removeprefix('honest_gain_').replace('_', ' ')}")
     if name in list_honest_means(runs):
         reporter = write_own_name(name.removeprefix("honest_"))
         return reporter._replace(words=f"{reporter.words} of honest agents")
-    if name.startswith("lies") and name in find_deal_counts(runs.columns):
-        return Title("Lies in deals")  # this count ignores what agents only hear
 
+    if "outcome_count" not in runs:  # only negotiations have issues and roles
+        return None
     stored = issues(runs.columns).get(name, name)
-    if "outcome_count" in runs and stored.startswith("issue_"):
+    if name == "price" or stored.startswith("issue_"):
         return Title(f"Agreed {write_own_name(stored.removeprefix('issue_')).phrase}")
-    if "outcome_count" in runs and name in TRADE_NAMES:
-        return Title("Agreed price" if name == "price" else f"Gain per {name.removesuffix('_gain')}")
-    return None
+    return Title(f"Gain per {name.removesuffix('_gain')}") if name in ROLE_GAINS else None
+
+
+def _name_added_column(runs: pd.DataFrame, name: str) -> Title | None:
+    """Return the title of a column that accord records although no model declares it; None for other columns."""
+    if name == "steps":
+        return Title("Duration of a run", _name_time_unit(runs))
+    if name == "seconds":
+        return Title("Computing time per run", "seconds")
+
+    total = name.removesuffix("_of_deals")  # a total gets this ending if a reporter has its name
+    if total in _DEAL_TOTALS and find_deal_counts(runs.columns):
+        return None if f"{name}_of_deals" in runs else Title(_DEAL_TOTALS[total])
+
+    if not is_column_of_accord(runs, name):
+        return None
+    if name in USAGE:
+        return read_title(USAGE[name].title)
+    return Title("Number of traitors" if name == "traitors" else heading(name))

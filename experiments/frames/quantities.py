@@ -155,8 +155,11 @@ COMBINED: dict[str, Quantity] = {
         meaning="root mean square distance of the final honest opinions from their initial mean; it is positive even "
         "if the traitors never lie, because this mean omits their opinions, so compare it with the honest control, "
         '`control={"conduct": "honest"}`',
+        mean_title="Distance from the initial honest mean",
     ),
-    "tolerated": combine_properties("Agreed and stayed valid", "agreement", "validity"),
+    "tolerated": combine_properties("Agreed and stayed valid", "agreement", "validity")._replace(
+        mean_title="Agreement and validity held (share of runs)"
+    ),
     "solved": Quantity(
         "Solved",
         JUDGED,
@@ -164,6 +167,7 @@ COMBINED: dict[str, Quantity] = {
         properties=JUDGED,
         fails=is_blocked,
         meaning="whether agreement, validity, integrity and termination held",
+        mean_title="Problem solved (share of runs)",
     ),
     "consistent": combine_properties(
         "Correct ledger and answers", "agreement", "validity", "integrity", "linearizability", "durability"

@@ -42,44 +42,70 @@ _NASH_GAIN = "the gain in the Nash solutions if no party lies, whatever the proc
 OUTCOMES: dict[str, Column] = {
     **DealingModel.shared_outcomes,
     "honest_due": Column(
-        "float64", "value", f"benchmark of `honest_gain`: {_NASH_GAIN}; missing if a capacity binds"
+        "float64",
+        "value",
+        f"benchmark of `honest_gain`: {_NASH_GAIN}; missing if a capacity binds",
+        title="Nash benchmark per honest party",
     ),
     "traitor_due": Column(
         "float64",
         "value",
         f"benchmark of `traitor_gain`: {_NASH_GAIN}; missing without traitors, or if a capacity binds",
+        title="Nash benchmark per traitor",
     ),
-    "tables": Column("int64", "sessions", "number of bargaining sessions, without those that were outbid"),
+    "tables": Column(
+        "int64",
+        "sessions",
+        "number of bargaining sessions, without those that were outbid",
+        title="Number of sessions",
+    ),
     "outbid": Column(
         "int64",
         "sessions",
         "sessions that ended because a party had signed with others as many deals as it can; means over sessions "
         "leave them out",
+        title="Number of outbid sessions",
     ),
     "total_gain": Column(
-        "float64", "value", "sum of the gains of all parties, computed from their true values"
+        "float64",
+        "value",
+        "sum of the gains of all parties, computed from their true values",
+        title="Total gain",
     ),
     "first_role_gain": Column(
         "float64",
         "value",
         "mean gain of the nodes whose role comes first in the domain, such as the buyers; missing without roles",
+        title="Mean gain in the first role",
     ),
     "other_roles_gain": Column(
         "float64",
         "value",
         "mean gain of the nodes with all other roles, such as the sellers, including those without a deal; missing "
         "without roles",
+        title="Mean gain in the other roles",
     ),
     "first_party_gain": Column(
-        "float64", "value", "gain of the first party of a session, such as the buyer; mean over sessions"
+        "float64",
+        "value",
+        "gain of the first party of a session, such as the buyer; mean over sessions",
+        title="Gain of the first party",
     ),
     "other_parties_gain": Column(
         "float64",
         "value",
         "gain of all parties except the first, such as the seller; mean over parties and sessions",
+        title="Mean gain of the other parties",
     ),
-    "outcome_count": Column("int64", "outcomes", "number of possible outcomes"),
-    "deals": Column("int64", "sessions", "sessions that ended with a deal that no party broke"),
+    "outcome_count": Column(
+        "int64", "outcomes", "number of possible outcomes", title="Number of possible outcomes"
+    ),
+    "deals": Column(
+        "int64",
+        "sessions",
+        "sessions that ended with a deal that no party broke",
+        title="Number of deals kept",
+    ),
     "ended": Column(
         "str",
         "1",
@@ -99,20 +125,23 @@ OUTCOMES: dict[str, Column] = {
         "rounds",
         "mean round in which deals were made; the first round is 0; missing without deals, and a lower bound if "
         "some sessions had no deal (see `deals` and `tables`)",
+        title="Number of rounds before the deal",
     ),
-    "offers": Column("int64", "offers", "number of offers"),
+    "offers": Column("int64", "offers", "number of offers", title="Number of offers"),
     "opposition": Column(
         "float64",
         "1",
         "mean opposition of the sessions; opposition is the smallest distance between an outcome and the ideal "
         "point, at which every party has its greatest utility, after each party's utilities are divided by this "
         "maximum; missing if the greatest utility of some party is not positive",
+        title="Opposition of preferences",
     ),
     "zone": Column(
         "float64",
         "1",
         "share of the sessions with a zone of agreement; such a zone exists if at least one outcome gives every "
         "party at least the utility that it has without a deal",
+        title="Share of sessions with possible agreement",
     ),
     **GAINED,
     "realised_efficiency": REALISED,
@@ -125,8 +154,9 @@ STEP_OUTCOMES: dict[str, Column] = {
         "utility",
         "utility that a party asks for minus the utility that it is offered; 0 if the offer is higher; mean over "
         "sessions and parties",
+        title="Gap between demanded and offered utility",
     ),
-    "open": Column("int64", "sessions", "sessions that are still open"),
+    "open": Column("int64", "sessions", "sessions that are still open", title="Number of open sessions"),
 }
 
 PARTY_OUTCOMES: dict[str, Column] = {

@@ -44,6 +44,7 @@ PROPERTIES = (
         "no party signs more deals than its capacity",
         "some party had more sessions than capacity, and there was a deal",
         violation="a party signed more deals than its capacity",
+        title="Capacity constraint",
     ),
 )
 

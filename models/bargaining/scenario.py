@@ -64,47 +64,57 @@ class NegotiationScenario(DealingScenario):
         "complete(n=2)",
         "network in which neighbours negotiate with each other; all parties share one session if the network is "
         "complete and has one node for each party of the domain; directions are ignored",
+        "Network",
     )
     domain: Annotated[Domain, *domains.choice] = domains.option(
-        "random", "issues of the deal and preferences of the parties"
+        "random", "issues of the deal and preferences of the parties", "Domain"
     )
     procedure: Annotated[Procedure, *procedures.choice] = procedures.option(
-        "alternating-offers", "rules for offers and agreements"
+        "alternating-offers", "rules for offers and agreements", "Procedure"
     )
     tactic: _TacticChoice = tactics.option(
         "time-dependent",
         "tactic of the first party of each session, or of all parties as attribute(name=...)",
+        "Tactic",
     )
     rivals: _TacticChoice = tactics.option(
-        "time-dependent", "tactic of all parties of a session except the first"
+        "time-dependent", "tactic of all parties of a session except the first", "Opponents' tactic"
     )
     tactics: Annotated[OwnTactics, *own_tactics] = tactics.option(
         "{}",
         "tactics of single parties, by name, such as {ann: micro}; they replace `tactic` and `rivals` for these "
         "parties",
+        "Individual tactics",
     )
     information: Literal["private", "utilities", "complete"] = Field(
         "private",
+        title="Information",
         description="whether parties know only their own preferences (private), also the utilities of the others but "
         "not their reservation values (utilities), or the preferences of all parties (complete)",
     )
     deadline: int | None = Field(
-        100, ge=1, description="maximum number of rounds; none: max_steps is the only limit"
+        100,
+        ge=1,
+        title="Deadline (rounds)",
+        description="maximum number of rounds; none: max_steps is the only limit",
     )
     break_off: float = Field(
         0.0,
         ge=0,
         lt=1,
+        title="Probability of breakdown per round",
         description="probability that the negotiation breaks off after a round without a deal",
     )
     discounting: Discounting = Field(
         "all",
+        title="Discounted utilities",
         description="utilities that the discount factor reduces: those of deals and of no deal (all), or only those of "
         "deals (deals), in which case a party can reject a profitable last offer",
     )
     parties: Parties = declare_parties_field()
     roles: Roles = Field(
         None,
+        title="Assigned roles",
         description="party of the domain that each node plays, as attribute(name=...) or by name, such as "
         "{ann: seller, '*': buyer}; neighbours with the same role have no session; none: the names of the nodes if "
         "all of them are roles, or else the earlier node of each link plays the first party",
@@ -112,12 +122,14 @@ class NegotiationScenario(DealingScenario):
     capacity: int | None = Field(
         None,
         ge=0,
+        title="Limit on deals per party",
         description="greatest number of deals of a party, or of each party as attribute(name=...); its best offers in "
         "other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the "
         "price range; none: no limit",
     )
     rival_offers: RivalOffers = Field(
         "hidden",
+        title="Rival offers",
         description="what a party learns about the outside option of the other: nothing (hidden), what the other "
         "says (told), or what the other can prove (signed); with information=complete, a tactic such as zeuthen also "
         "sees the true option as part of the other's reservation value",

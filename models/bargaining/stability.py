@@ -54,15 +54,22 @@ REALISED = Column(
     "its mean over runs gives small and large stakes the same weight, unlike that of `total_gain`; "
     "missing if no gain is possible, if a session is still open, or if a capacity binds among more than "
     f"{_MOST_SESSIONS:,} sessions that do not form two sides",
+    title="Share of possible gains realised",
 )
 PARTY_RANGE = {name: Column("float64", "value", f"the party's {end} {_RANGE}") for name, end in _ENDS.items()}
 STABILITY = {
-    "best_gain": Column("float64", "value", f"greatest total gain that the capacities permit; {_NO_BEST}"),
+    "best_gain": Column(
+        "float64",
+        "value",
+        f"greatest total gain that the capacities permit; {_NO_BEST}",
+        title="Greatest possible total gain",
+    ),
     "possible_deal_share": Column(
         "float64",
         "1",
         "unbroken deals, as a share of the greatest number that the capacities permit; only sessions with a zone of "
         f"agreement count; {_NO_BEST}, or if no deal is possible",
+        title="Share of possible deals made",
     ),
     "blocking_pairs": Column(
         "float64",
@@ -70,9 +77,20 @@ STABILITY = {
         "sessions with an outcome that gives both parties more than their worst deal, or than 0 for a free place; "
         "parties that have a deal with each other compare with this deal; a broken deal counts like an honoured one; 0 "
         f"if the deals are stable; {_MISSING}",
+        title="Number of blocking pairs",
     ),
-    "blocking_gain": Column("float64", "value", f"the most that such parties could each add; {_MISSING}"),
-    **{name: Column("float64", "value", f"first role's mean {end} {_RANGE}") for name, end in _ENDS.items()},
+    "blocking_gain": Column(
+        "float64",
+        "value",
+        f"the most that such parties could each add; {_MISSING}",
+        title="Largest gain from blocking",
+    ),
+    **{
+        name: Column(
+            "float64", "value", f"first role's mean {end} {_RANGE}", title=f"First role's {end} stable gain"
+        )
+        for name, end in _ENDS.items()
+    },
 }
 
 

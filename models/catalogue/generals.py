@@ -69,7 +69,7 @@ class GeneralsScenario(MessageScenario):
     liars: ClassVar[int] = 0
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")
 
-    initial: Annotated[Opening, *openings.choice] = openings.option("bits", "inputs of the parties")
+    initial: Annotated[Opening, *openings.choice] = openings.option("bits", "inputs of the parties", "Inputs")
     relay: bool | None = declare_relay_field()
 
     def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
@@ -172,10 +172,15 @@ class Generals(MessageModel[GeneralsScenario]):
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "parties in the network"),
-        "edges": Column("int64", "edges", "links in the network"),
+        "nodes": Column("int64", "parties", "parties in the network", title="Number of parties"),
+        "edges": Column("int64", "edges", "links in the network", title="Number of links"),
         "connectivity": CONNECTIVITY,
-        "covered": Column("bool", "1", "whether the run is within the proven bounds for safety"),
+        "covered": Column(
+            "bool",
+            "1",
+            "whether the run is within the proven bounds for safety",
+            title="Within the proven bounds (share of runs)",
+        ),
         "uncovered": Column(
             "str", "1", "reason why the run is outside the proven bounds; empty if it is within"
         ),
@@ -191,32 +196,68 @@ class Generals(MessageModel[GeneralsScenario]):
             "the common decision of all honest parties; in approximate agreement, the earliest of their decisions; "
             "missing if some of them did not decide, or if they disagree",
             can_be_bit=True,
+            title="Decided value",
         ),
-        "decided": Column("int64", "parties", "honest parties that decided"),
-        "undecided": Column("int64", "parties", "honest parties that did not decide"),
+        "decided": Column(
+            "int64", "parties", "honest parties that decided", title="Number of honest parties that decided"
+        ),
+        "undecided": Column(
+            "int64",
+            "parties",
+            "honest parties that did not decide",
+            title="Number of undecided honest parties",
+        ),
         "first_decision": Column(
             "float64",
             "rounds",
             "time of the first decision by an honest party; missing if no honest party decided",
+            title="Time to the first decision (rounds)",
         ),
         "last_decision": Column(
             "float64",
             "rounds",
             "time of the last decision by an honest party; missing if no honest party decided",
+            title="Time to the last decision (rounds)",
         ),
         "rounds": Column(
             "Int64",
             "rounds",
             "latest protocol round in which an honest party decided; missing if no honest party decided, or if the "
             "protocol has no rounds",
+            title="Number of protocol rounds to decide",
         ),
-        "messages": Column("int64", "messages", "messages that parties sent to other parties"),
-        "honest_messages": Column("int64", "messages", "messages that honest parties sent to other parties"),
-        "own_messages": Column("int64", "messages", "messages that parties sent to themselves"),
-        "bytes": Column("int64", "bytes", "total size of the messages that parties sent to other parties"),
-        "events": Column("int64", "events", "events of the run: starts, arrivals of messages and timers"),
+        "messages": Column(
+            "int64", "messages", "messages that parties sent to other parties", title="Number of messages"
+        ),
+        "honest_messages": Column(
+            "int64",
+            "messages",
+            "messages that honest parties sent to other parties",
+            title="Number of messages from honest parties",
+        ),
+        "own_messages": Column(
+            "int64",
+            "messages",
+            "messages that parties sent to themselves",
+            title="Number of self-addressed messages",
+        ),
+        "bytes": Column(
+            "int64",
+            "bytes",
+            "total size of the messages that parties sent to other parties",
+            title="Total size of messages (bytes)",
+        ),
+        "events": Column(
+            "int64",
+            "events",
+            "events of the run: starts, arrivals of messages and timers",
+            title="Number of events",
+        ),
         "accusations": Column(
-            "int64", "1", "number of times that an honest party accused another party of lying"
+            "int64",
+            "1",
+            "number of times that an honest party accused another party of lying",
+            title="Number of accusations",
         ),
         "traitor_nodes": Column(
             "str",
@@ -225,18 +266,42 @@ class Generals(MessageModel[GeneralsScenario]):
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column("float64", "opinion", "range of the honest decisions so far"),
-        "decided": Column("int64", "parties", "honest parties that have decided"),
-        "messages": Column("int64", "messages", "messages that parties sent to other parties so far"),
+        "disagreement": Column(
+            "float64", "opinion", "range of the honest decisions so far", title="Range of honest decisions"
+        ),
+        "decided": Column(
+            "int64",
+            "parties",
+            "honest parties that have decided",
+            title="Number of honest parties that decided",
+        ),
+        "messages": Column(
+            "int64",
+            "messages",
+            "messages that parties sent to other parties so far",
+            title="Cumulative number of messages",
+        ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,
         "label": Column("str", "1", "the node's name"),
         "role": Column("str", "1", "general or traitor"),
-        "input": Column("float64", "opinion", "the party's input"),
-        "opinion": Column("float64", "opinion", "the party's decision; missing if it did not decide"),
-        "time": Column("float64", "rounds", "time of the decision; missing if the party did not decide"),
-        "messages": Column("int64", "messages", "messages that the party sent to other parties"),
+        "input": Column("float64", "opinion", "the party's input", title="Input"),
+        "opinion": Column(
+            "float64", "opinion", "the party's decision; missing if it did not decide", title="Decision"
+        ),
+        "time": Column(
+            "float64",
+            "rounds",
+            "time of the decision; missing if the party did not decide",
+            title="Time to the decision (rounds)",
+        ),
+        "messages": Column(
+            "int64",
+            "messages",
+            "messages that the party sent to other parties",
+            title="Number of messages sent",
+        ),
     }
 
     stage: Stage | None = None

@@ -101,6 +101,7 @@ class Market(DealingModel[MarketScenario]):
     """
 
     Scenario = MarketScenario  # the parameters
+    step_noun = "trading period"
     party_nouns = ("trader", "traders")
     headlines = ("efficiency", "honest_gain", "price")
     reported_assumptions = MarketAssumptions(
@@ -121,8 +122,12 @@ class Market(DealingModel[MarketScenario]):
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
         "buys": Column("bool", "1", "true for a buyer, false for a seller"),
-        "units": Column("int64", "units", "units bought or sold so far"),
-        "money": Column("float64", "money", "money received minus money paid"),
+        "units": Column(
+            "int64", "units", "units bought or sold so far", title="Cumulative number of units traded"
+        ),
+        "money": Column(
+            "float64", "money", "money received minus money paid", title="Net money received (monetary units)"
+        ),
         "type": Column("str", "1", "strategy of the trader"),
         "banned": Column("bool", "1", "whether the trader is banned now, under its current name"),
     }

@@ -167,7 +167,9 @@ class Matching(DealingModel[MatchingScenario]):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
-        "deals": Column("int64", "deals", "signed deals that both parties honoured"),
+        "deals": Column(
+            "int64", "deals", "signed deals that both parties honoured", title="Number of deals kept"
+        ),
         "odd_cycle": Column(
             "string",
             "1",

@@ -100,6 +100,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
     )
     theory = (Theory.BARGAINING,)
     quantity = ("utilities that the parties ask for", "1")
+    step_noun = "round"
     properties = PROPERTIES
     outcomes = columns.OUTCOMES
     step_outcomes = columns.STEP_OUTCOMES

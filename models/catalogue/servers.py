@@ -83,11 +83,13 @@ class Servers(StoreModel[ServersScenario]):
             "int64",
             "entries",
             "greatest number of entries that an honest server has ever committed, even if it has since lost them",
+            title="Number of committed entries",
         ),
         "reigns": Column(
             "int64",
             "1",
             "highest term (Raft), view (PBFT) or leader's turn (HotStuff) that an honest server has reached",
+            title="Highest term or view",
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
@@ -95,6 +97,7 @@ class Servers(StoreModel[ServersScenario]):
             "int64",
             "entries",
             "length of the longest minus length of the shortest ledger of the honest servers",
+            title="Gap in ledger length (entries)",
         ),
         **StoreModel.step_outcomes,
     }

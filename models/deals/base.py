@@ -60,12 +60,14 @@ def _for_deals(conduct: Any) -> Any:
 class DealingScenario(PartyScenario):
     """Parameters of every model that is based on `DealingModel`."""
 
-    traitors: int = Field(0, ge=0, description="number of parties that lie or break deals")
+    traitors: int = Field(
+        0, ge=0, title="Number of traitors", description="number of parties that lie or break deals"
+    )
     conduct: Annotated[Conduct, *conducts.choice, AfterValidator(_for_deals)] = conducts.option(
-        "misreport", "behaviour of the traitors"
+        "misreport", "behaviour of the traitors", "Conduct of traitors"
     )
     placement: Annotated[Placement, *placements.choice] = placements.option(
-        "random", "choice of the traitors' nodes"
+        "random", "choice of the traitors' nodes", "Placement of traitors"
     )
 
     conduct_hooks: ClassVar[tuple[str, ...]] = ("check_dealing", "claim", "quote", "honours")
@@ -249,30 +251,40 @@ class DealingModel(AgreementModel[_Scenario_co]):
     _choice: Choice | None = None  # of the traitors' nodes, if the model compares gains
 
     shared_outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "number of parties"),
-        "edges": Column("int64", "edges", "number of links in the network"),
+        "nodes": Column("int64", "parties", "number of parties", title="Number of parties"),
+        "edges": Column("int64", "edges", "number of links in the network", title="Number of links"),
         "traitor_nodes": TRAITOR_NODES,
         "honest_gain": Column(
-            "float64", "value", "mean gain of the honest parties, computed from their true values"
+            "float64",
+            "value",
+            "mean gain of the honest parties, computed from their true values",
+            title="Gain per honest party",
         ),
         "honest_due": Column(
             "float64",
             "value",
             "benchmark of `honest_gain`: the value that theory predicts if no party lies; missing without a prediction",
+            title="Predicted gain per honest party",
         ),
         "traitor_gain": Column(
             "float64",
             "value",
             "mean gain of the traitors, computed from their true values; missing without traitors",
+            title="Gain per traitor",
         ),
         "traitor_due": Column(
             "float64",
             "value",
             "benchmark of `traitor_gain`: the value that theory predicts if no party lies; "
             "missing without traitors or without a prediction",
+            title="Predicted gain per traitor",
         ),
-        "breached": Column("int64", "deals", "number of signed deals that a party broke"),
-        "caught": Column("int64", "parties", "number of traitors that were caught"),
+        "breached": Column(
+            "int64", "deals", "number of signed deals that a party broke", title="Number of broken deals"
+        ),
+        "caught": Column(
+            "int64", "parties", "number of traitors that were caught", title="Number of traitors caught"
+        ),
         "caught_by": Column(
             "str",
             "1",
@@ -285,11 +297,12 @@ class DealingModel(AgreementModel[_Scenario_co]):
         "party": PARTY_POSITION,
         "label": Column("str", "1", "name of the node"),
         "traitor": Column("bool", "1", "whether the party is a traitor"),
-        "gain": Column("float64", "value", "gain of the party, computed from its true values"),
+        "gain": Column("float64", "value", "gain of the party, computed from its true values", title="Gain"),
         "due": Column(
             "float64",
             "value",
             "benchmark of `gain`: the value that theory predicts if no party lies; missing without a prediction",
+            title="Predicted gain",
         ),
         "caught": Column(
             "str", "1", "way in which the party was caught as a traitor; empty if it was not caught"

@@ -45,6 +45,7 @@ PROPERTIES = (
         "no common price",
         violation="the last period ended, and its deals had different prices",
         success="all deals of the last period had the same price",
+        title="Price agreement",
     ),
     Property(
         "clearing",
@@ -53,6 +54,7 @@ PROPERTIES = (
         "a deal",
         "some buyer and seller could gain from a deal at the start of the period",
         violation="the last period ended, although a buyer and a seller could still gain from a deal",
+        title="Market clearing",
     ),
     Property(
         "validity",
@@ -69,6 +71,7 @@ PROPERTIES = (
         "sellers sell",
         "there was a deal",
         violation="sellers did not receive exactly what buyers paid",
+        title="Budget balance",
     ),
     Property(
         "rationality",
@@ -76,6 +79,7 @@ PROPERTIES = (
         "no honest trader makes a loss in a deal that both traders honour",
         "an honest trader made a deal",
         violation="an honest trader made a loss",
+        title="Individual rationality",
     ),
     Property(
         "termination",

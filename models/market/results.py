@@ -20,112 +20,169 @@ STRETCH = 10_000
 """The number of periods that are summed at once. A sweep can then forget them."""
 
 OUTCOMES: dict[str, Column] = {
-    "trades": Column("int64", "units", "units traded"),
+    "trades": Column("int64", "units", "units traded", title="Number of units traded"),
     "efficiency": Column(
         "float64",
         "1",
         "surplus as a share of the greatest surplus that is possible if every buyer can deal with every seller; "
         "gains that the price grid prevents count as lost; missing if no surplus is possible",
+        title="Allocative efficiency",
     ),
     "surplus": Column(
         "float64",
         "value",
         "value of the units bought minus cost of the units sold; it includes the tax revenue",
+        title="Total surplus (monetary units)",
     ),
     "price": Column(
         "float64",
         "money",
         "mean price of the deals that both parties honoured; missing if there are no such deals",
+        title="Mean transaction price (monetary units)",
     ),
     "price_at_end": Column(
         "float64",
         "money",
         "`price` in the last tenth of the periods, rounded up to whole periods; it shows what traders have learned",
+        title="Mean price in final periods (monetary units)",
     ),
     "equilibrium_price": Column(
         "float64",
         "money",
         "price at which supply meets demand; it includes the tax, and a ceiling, floor or reserve price limits it; "
         "if values change, mean over periods, weighted by their equilibrium quantities",
+        title="Equilibrium price (monetary units)",
     ),
     "alpha": Column(
         "float64",
         "%",
         "Smith's alpha: root mean squared difference between the prices of deals and the equilibrium price, in "
         "percent of the equilibrium price; missing without deals, or if the equilibrium price is not positive",
+        title="Smith's α (%)",
     ),
     "profit_dispersion": Column(
         "float64",
         "value",
         "root mean squared difference between traders' gains and their equilibrium gains; mean over periods",
+        title="Profit dispersion (monetary units)",
     ),
     "shouts_made": Column(
         "int64",
         "shouts",
         "number of turns that traders had to name a price; the continuous double auction also counts silent turns, "
         "whereas a call auction counts the submitted orders",
+        title="Number of turns to quote",
     ),
-    "revenue": Column("float64", "money", "money that the sellers received in all periods, after tax"),
+    "revenue": Column(
+        "float64",
+        "money",
+        "money that the sellers received in all periods, after tax",
+        title="Sellers' revenue after tax (monetary units)",
+    ),
     "tax_revenue": Column(
-        "float64", "money", "tax on all units traded; stolen payments and units are untaxed"
+        "float64",
+        "money",
+        "tax on all units traded; stolen payments and units are untaxed",
+        title="Tax revenue (monetary units)",
     ),
     "deadweight_loss": Column(
         "float64",
         "value",
         "surplus that ceiling, floor, reserve price and tax destroy in theory, if the best units trade",
+        title="Theoretical deadweight loss (monetary units)",
     ),
-    "realised_loss": Column("float64", "value", "greatest surplus without interventions minus `surplus`"),
+    "realised_loss": Column(
+        "float64",
+        "value",
+        "greatest surplus without interventions minus `surplus`",
+        title="Realised loss of surplus (monetary units)",
+    ),
     "network_surplus": Column(
         "float64",
         "value",
         "greatest surplus that the links of the network permit, without interventions and bans; sum over the periods",
+        title="Greatest surplus within the network (monetary units)",
     ),
     "network_efficiency": Column(
-        "float64", "1", "`surplus` as a share of `network_surplus`; missing if the network permits no surplus"
+        "float64",
+        "1",
+        "`surplus` as a share of `network_surplus`; missing if the network permits no surplus",
+        title="Efficiency within the network",
     ),
     "buyer_surplus": Column(
-        "float64", "value", "gain of all buyers together in all periods, including traitors"
+        "float64",
+        "value",
+        "gain of all buyers together in all periods, including traitors",
+        title="Buyers' surplus (monetary units)",
     ),
     "seller_surplus": Column(
-        "float64", "value", "gain of all sellers together in all periods, including traitors, after tax"
+        "float64",
+        "value",
+        "gain of all sellers together in all periods, including traitors, after tax",
+        title="Sellers' surplus (monetary units)",
     ),
 }
 """The columns that only markets have, for the frame `runs`."""
 
 STEP_OUTCOMES: dict[str, Column] = {
     "disagreement": Column(
-        "float64", "money", "highest minus lowest price of the period's deals; 0 without deals"
+        "float64",
+        "money",
+        "highest minus lowest price of the period's deals; 0 without deals",
+        title="Range of transaction prices (monetary units)",
     ),
-    "price": Column("float64", "money", "mean price of the period's deals; missing without deals"),
+    "price": Column(
+        "float64",
+        "money",
+        "mean price of the period's deals; missing without deals",
+        title="Mean transaction price (monetary units)",
+    ),
     "alpha": Column(
         "float64",
         "%",
         "Smith's alpha of the period; missing without deals, or if the equilibrium price is not positive",
+        title="Smith's α (%)",
     ),
     "efficiency": Column(
         "float64",
         "1",
         "surplus of the period as a share of the greatest possible surplus; missing at step 0, or if no surplus "
         "is possible",
+        title="Allocative efficiency",
     ),
-    "trades": Column("int64", "units", "units traded in the period"),
+    "trades": Column(
+        "int64", "units", "units traded in the period", title="Number of units traded per period"
+    ),
     "equilibrium_price": Column(
         "float64",
         "money",
         "equilibrium price of the period; it includes the tax, and a ceiling, floor or reserve price limits it; "
         "missing at step 0",
+        title="Equilibrium price (monetary units)",
     ),
-    "equilibrium_quantity": Column("int64", "units", "greatest number of units that trade at this price"),
+    "equilibrium_quantity": Column(
+        "int64",
+        "units",
+        "greatest number of units that trade at this price",
+        title="Equilibrium quantity (units)",
+    ),
     "equilibrium_surplus": Column(
-        "float64", "value", "surplus of the period's equilibrium; it includes the tax revenue"
+        "float64",
+        "value",
+        "surplus of the period's equilibrium; it includes the tax revenue",
+        title="Equilibrium surplus per period (monetary units)",
     ),
     "deadweight_loss": Column(
         "float64",
         "value",
         "surplus that ceiling, floor, reserve price and tax destroy in theory in the period",
+        title="Theoretical deadweight loss per period (monetary units)",
     ),
     "realised_loss": Column(
-        "float64", "value", "greatest surplus without interventions minus the period's surplus"
+        "float64",
+        "value",
+        "greatest surplus without interventions minus the period's surplus",
+        title="Realised loss of surplus per period (monetary units)",
     ),
 }
 """The columns for the frame `steps`."""

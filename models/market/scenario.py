@@ -68,44 +68,56 @@ class MarketScenario(DealingScenario, FittedScenario):
     valuation: Annotated[Valuation, *valuations.choice] = valuations.option(
         "smith",
         "values of the buyers' units and costs of the sellers' units; `shocks` changes them between periods",
+        "Values and costs",
     )
     institution: Annotated[Institution, *institutions.choice] = institutions.option(
-        "continuous-double-auction", "market institution, which turns prices into deals"
+        "continuous-double-auction", "market institution, which turns prices into deals", "Institution"
     )
     trader: Annotated[Trader, *strategies.choice] = strategies.option(
         "zero-intelligence",
         "strategy of the buyers, and of the sellers unless `sellers` is given; attribute(name=...) "
         "gives each trader its own",
+        "Strategy",
     )
     sellers: Annotated[Trader | None, *strategies.choice_or_none] = Field(
-        None, description="strategy of the sellers; none: the same strategy as the buyers"
+        None,
+        title="Sellers' own strategy",
+        description="strategy of the sellers; none: the same strategy as the buyers",
     )
     network: Annotated[Topology | None, *topologies.choice_or_none] = Field(
         None,
+        title="Trading network",
         description="network in which only neighbours can deal with each other; none: every buyer can deal with every "
         "seller; directions are ignored",
     )
     periods: int = Field(
         5,
         ge=1,
+        title="Number of trading periods",
         description="number of trading periods; at the start of each period, traders have all their units again",
     )
     shouts: int = Field(
         200,
         ge=1,
+        title="Limit on quotes per period",
         description="maximum number of bids and asks in a period of a continuous double auction, including the turns "
         "of banned traders; a low limit reduces efficiency",
     )
     tick: float = Field(
-        0.01, gt=0, description="smallest difference between two prices; all prices are multiples of the tick"
+        0.01,
+        gt=0,
+        title="Tick size (monetary units)",
+        description="smallest difference between two prices; all prices are multiples of the tick",
     )
     tolerance: float = Field(
         0.05,
         ge=0,
+        title="Relative price tolerance",
         description="greatest price difference that counts as agreement, as a share of the mean price",
     )
     roles: Annotated[str | None, BeforeValidator(name_in)] = Field(
         None,
+        title="Assigned roles",
         description="node attribute of the network with the values buyer and seller, such as attribute(name=role); "
         "none: the buyers and the sellers are placed at random",
     )
@@ -113,35 +125,56 @@ class MarketScenario(DealingScenario, FittedScenario):
         "{}",
         "strategies of single traders, by name, such as {ann: zip}; they replace all other strategies for these "
         "traders",
+        "Individual strategies",
     )
     mix: Annotated[Mix, *BY_SHARE] = strategies.option(
         "{}",
         "shares of strategies on each side of `mix_side`, such as {zip: 0.5, truthful: 0.5}; if the shares leave a "
         "rest, it uses `trader` and `sellers`",
+        "Mix of strategies",
     )
-    ceiling: float | None = Field(None, description="highest price that a buyer may pay; none: no ceiling")
-    floor: float | None = Field(None, description="lowest price that a buyer may pay; none: no floor")
-    tax: float = Field(0.0, ge=0, description="tax for each unit traded; the seller pays it out of the price")
+    ceiling: float | None = Field(
+        None,
+        title="Price ceiling (monetary units)",
+        description="highest price that a buyer may pay; none: no ceiling",
+    )
+    floor: float | None = Field(
+        None,
+        title="Price floor (monetary units)",
+        description="lowest price that a buyer may pay; none: no floor",
+    )
+    tax: float = Field(
+        0.0,
+        ge=0,
+        title="Tax per unit (monetary units)",
+        description="tax for each unit traded; the seller pays it out of the price",
+    )
     parties: Parties = declare_parties_field()
     mix_side: Literal["both", "buyers", "sellers"] = Field(
         "both",
+        title="Side with mixed strategies",
         description="side of the market to which `mix` applies; with both, an only seller keeps the strategy `sellers`",
     )
     escrow: bool = Field(
         True,
+        title="Escrow",
         description="whether a broken deal moves nothing; false: the trader that breaks it keeps what it received",
     )
     accidents: float = Field(
         0.0,
         ge=0,
         le=1,
+        title="Probability of an accidental breach",
         description="probability that a trader fails in a deal by accident, which looks like a breach",
     )
     reputation: Annotated[Reputation, *reputations.choice] = reputations.option(
-        "none", "rule by which traders refuse partners after broken deals; it needs a network"
+        "none",
+        "rule by which traders refuse partners after broken deals; it needs a network",
+        "Reputation system",
     )
     gang: bool = Field(
         True,
+        title="Collusion among traitors",
         description="whether traitors neither seek nor accuse each other, although they can still break their deals "
         "with each other; false: they treat each other like honest traders",
     )

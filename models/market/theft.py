@@ -24,6 +24,7 @@ THEFT_PROPERTIES = (
         "no honest trader is banned",
         "somebody was accused",
         violation="an honest trader was banned",
+        title="Protection from false bans",
     ),
     Property(
         "containment",
@@ -31,6 +32,7 @@ THEFT_PROPERTIES = (
         "traitors break no more deals with honest traders than the bound of the reputation system",
         "the rule has a bound, and a traitor broke such a deal",
         violation="the traitors broke more deals than the bound of the rule",
+        title="Containment of cheating",
     ),
 )
 
@@ -40,17 +42,39 @@ THEFT_OUTCOMES: dict[str, Column] = {
         "value",
         "prices that honest buyers paid to traitors without a delivery, plus costs of the units that honest sellers "
         "delivered to traitors without a payment; 0 with escrow",
+        title="Value stolen by traitors (monetary units)",
     ),
-    "cheated": Column("int64", "deals", "number of deals with honest traders that traitors broke"),
-    "mishaps": Column("int64", "deals", "number of times that an honest trader failed by accident"),
-    "traitor_names": Column("int64", "1", "number of names that the traitors have used"),
+    "cheated": Column(
+        "int64",
+        "deals",
+        "number of deals with honest traders that traitors broke",
+        title="Number of breaches against honest traders",
+    ),
+    "mishaps": Column(
+        "int64",
+        "deals",
+        "number of times that an honest trader failed by accident",
+        title="Number of accidental breaches",
+    ),
+    "traitor_names": Column(
+        "int64",
+        "1",
+        "number of names that the traitors have used",
+        title="Number of identities used by traitors",
+    ),
     "banned_honest": Column(
         "int64",
         "parties",
         "number of honest traders that were ever banned: by the record, or else by at least one other honest trader, "
         "even if that trader is no possible partner",
+        title="Number of honest traders banned",
     ),
-    "banned_traitors": Column("int64", "parties", "number of traitors that were ever banned, under any name"),
+    "banned_traitors": Column(
+        "int64",
+        "parties",
+        "number of traitors that were ever banned, under any name",
+        title="Number of traitors banned",
+    ),
 }
 
 NO_THEFT = {name: 0.0 if name == "stolen" else 0 for name in THEFT_OUTCOMES}

@@ -68,6 +68,7 @@ CONNECTIVITY = Column(
     "nodes",
     "vertex connectivity of the network, which is the smallest number of nodes whose removal disconnects it or "
     "leaves one node; missing without a relay",
+    title="Vertex connectivity",
 )
 
 
@@ -101,6 +102,7 @@ class MessageModel(AgreementModel[_Scenario_co]):
         Whether the run ended because no pending event matters to an honest party.
     """
 
+    step_noun = "round"
     reported_assumptions = MessageAssumptions()
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.MESSAGES)
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS,)

@@ -52,6 +52,7 @@ def declare_relay_field() -> Any:
     """Return the field `relay`, for the scenario of a model that also runs on incomplete networks."""
     return Field(
         None,
+        title="Relaying",
         description="whether parties relay messages between parties without a link, over disjoint routes; none: "
         "they do so if the network is not complete, unless the protocol is a class of agents",
     )
@@ -77,45 +78,56 @@ class MessageScenario(PartyScenario):
         None,
         ge=1,
         le=10_000_000,
+        title="Fixed time limit (rounds)",
         description="maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if "
         "termination is guaranteed",
     )
     network: Annotated[Topology, *topologies.choice] = topologies.option(
-        "complete(n=4)", "network of the parties: who can send to whom; messages travel along arcs only"
+        "complete(n=4)",
+        "network of the parties: who can send to whom; messages travel along arcs only",
+        "Network",
     )
     protocol: Annotated[Protocol, *protocols.choice] = protocols.option(
-        "bracha", "protocol that honest parties follow"
+        "bracha", "protocol that honest parties follow", "Protocol"
     )
-    traitors: int = Field(0, ge=0, description="number of traitors: parties that lie or fail")
-    conduct: Annotated[Conduct, *conducts.choice] = conducts.option("silent", "behaviour of the traitors")
+    traitors: int = Field(
+        0, ge=0, title="Number of traitors", description="number of traitors: parties that lie or fail"
+    )
+    conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
+        "silent", "behaviour of the traitors", "Conduct of traitors"
+    )
     placement: Annotated[Placement, *placements.choice] = placements.option(
-        "random", "placement of the traitors in the network"
+        "random", "placement of the traitors in the network", "Placement of traitors"
     )
     f: int | None = Field(
         None,
         ge=0,
+        title="Configured fault threshold f",
         description="number of traitors that the protocol is configured to tolerate; None: the number of traitors, or, "
         "if they recover completely, the largest number that is faulty at the same time",
     )
     channel: Annotated[Channel, *channels.choice] = channels.option(
-        "constant", "delays and faults of the network"
+        "constant", "delays and faults of the network", "Channel"
     )
     scheduler: Annotated[Scheduler, *schedulers.choice] = schedulers.option(
-        "earliest", "order in which pending events happen"
+        "earliest", "order in which pending events happen", "Scheduler"
     )
     pace: float = Field(
         1.0,
         gt=0,
+        title="Length of a protocol round (network rounds)",
         description="length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds",
         json_schema_extra={"unit": "rounds"},
     )
     allow_below_bound: bool = Field(
         True,
+        title="Runs outside the bounds allowed",
         description="whether to allow a run with too few parties or too many traitors for the protocol's guarantees",
     )
     max_events: int | None = Field(
         None,
         ge=1,
+        title="Fixed limit on events",
         description="maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps",
     )
     parties: Parties = declare_parties_field()

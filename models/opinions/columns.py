@@ -29,7 +29,7 @@ def sd_column(opinions: str) -> Column:
     meaning = (
         f"standard deviation of the {opinions}, with the divisor n - 1 for n opinions; 0 for a single one"
     )
-    return Column("float64", "opinion", meaning)
+    return Column("float64", "opinion", meaning, title=f"Standard deviation of {opinions}")
 
 
 def sd(disagreement: Any, n: int) -> Any:
@@ -38,27 +38,65 @@ def sd(disagreement: Any, n: int) -> Any:
 
 
 OUTCOMES: dict[str, Column] = {
-    "nodes": Column("int64", "parties", "parties in the network"),
-    "edges": Column("int64", "edges", "links in the network"),
-    "messages": Column("int64", "messages", "opinions that honest parties sent or received"),
-    "bytes": Column("int64", "bytes", "size of all messages, with 8 bytes for each"),
+    "nodes": Column("int64", "parties", "parties in the network", title="Number of parties"),
+    "edges": Column("int64", "edges", "links in the network", title="Number of links"),
+    "messages": Column(
+        "int64", "messages", "opinions that honest parties sent or received", title="Number of messages"
+    ),
+    "bytes": Column(
+        "int64",
+        "bytes",
+        "size of all messages, with 8 bytes for each",
+        title="Total size of messages (bytes)",
+    ),
     "value": Column(
         "float64",
         "opinion",
         "mean of the final honest opinions; missing if they do not agree",
         can_be_bit=True,
+        title="Consensus value",
     ),
-    "initial_mean": Column("float64", "opinion", "mean of the initial honest opinions"),
-    "initial_low": Column("float64", "opinion", "smallest initial honest opinion"),
-    "initial_high": Column("float64", "opinion", "largest initial honest opinion"),
-    "final_mean": Column("float64", "opinion", "mean of the final honest opinions", can_be_bit=True),
-    "final_low": Column("float64", "opinion", "smallest final honest opinion", can_be_bit=True),
-    "final_high": Column("float64", "opinion", "largest final honest opinion", can_be_bit=True),
+    "initial_mean": Column(
+        "float64", "opinion", "mean of the initial honest opinions", title="Mean initial honest opinion"
+    ),
+    "initial_low": Column(
+        "float64", "opinion", "smallest initial honest opinion", title="Lowest initial honest opinion"
+    ),
+    "initial_high": Column(
+        "float64", "opinion", "largest initial honest opinion", title="Highest initial honest opinion"
+    ),
+    "final_mean": Column(
+        "float64",
+        "opinion",
+        "mean of the final honest opinions",
+        can_be_bit=True,
+        title="Mean final honest opinion",
+    ),
+    "final_low": Column(
+        "float64",
+        "opinion",
+        "smallest final honest opinion",
+        can_be_bit=True,
+        title="Lowest final honest opinion",
+    ),
+    "final_high": Column(
+        "float64",
+        "opinion",
+        "largest final honest opinion",
+        can_be_bit=True,
+        title="Highest final honest opinion",
+    ),
     "initial_disagreement": Column(
-        "float64", "opinion", "Euclidean norm of the initial honest opinions' deviations from their mean"
+        "float64",
+        "opinion",
+        "Euclidean norm of the initial honest opinions' deviations from their mean",
+        title="Initial disagreement (Euclidean norm)",
     ),
     "final_disagreement": Column(
-        "float64", "opinion", "Euclidean norm of the final honest opinions' deviations from their mean"
+        "float64",
+        "opinion",
+        "Euclidean norm of the final honest opinions' deviations from their mean",
+        title="Final disagreement (Euclidean norm)",
     ),
     "initial_sd": sd_column("initial honest opinions"),
     "final_sd": sd_column("final honest opinions"),
@@ -66,6 +104,7 @@ OUTCOMES: dict[str, Column] = {
         "float64",
         "opinion",
         "largest distance between the mean of the honest opinions and its initial value, over all steps",
+        title="Largest drift of the honest mean",
     ),
     "traitor_nodes": TRAITOR_NODES,
 }
@@ -102,10 +141,13 @@ def outcome(
 
 STEP_OUTCOMES: dict[str, Column] = {
     "disagreement": Column(
-        "float64", "opinion", "Euclidean norm of the honest opinions' deviations from their mean"
+        "float64",
+        "opinion",
+        "Euclidean norm of the honest opinions' deviations from their mean",
+        title="Disagreement (Euclidean norm)",
     ),
-    "range": Column("float64", "opinion", "range of the honest opinions"),
-    "mean": Column("float64", "opinion", "mean of the honest opinions"),
+    "range": Column("float64", "opinion", "range of the honest opinions", title="Range of honest opinions"),
+    "mean": Column("float64", "opinion", "mean of the honest opinions", title="Mean honest opinion"),
     "sd": sd_column("honest opinions"),
 }
 
@@ -125,9 +167,7 @@ PARTY_OUTCOMES: dict[str, Column] = {
     "label": Column("str", "1", "the node's name"),
     "role": Column("str", "1", "negotiator or traitor"),
     "opinion": Column(
-        "float64",
-        "opinion",
-        "the party's own opinion; a traitor can quote other opinions",
+        "float64", "opinion", "the party's own opinion; a traitor can quote other opinions", title="Opinion"
     ),
 }
 

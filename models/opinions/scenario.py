@@ -47,32 +47,40 @@ class AveragingScenario(PartyScenario):
         "karate",
         "network of the parties; neighbours hear each other's opinions; by default the links of the trust matrix, if "
         "`weights` has one",
+        "Network",
     )
     rule: Annotated[Rule, *rules.choice] = rules.option(
-        "linear", "rule by which honest parties update their opinions"
+        "linear", "rule by which honest parties update their opinions", "Update rule"
     )
     weights: Annotated[Scheme, *schemes.choice] = schemes.option(
         "metropolis",
         "weights that parties give to their neighbours; if the network is directed, the default is uniform, and "
         "schemes for undirected networks treat each arc as an edge",
+        "Weights",
     )
-    initial: Annotated[Opening, *openings.choice] = openings.option("uniform", "initial opinions")
-    traitors: int = Field(0, ge=0, description="number of traitors: parties that lie or stay silent")
+    initial: Annotated[Opening, *openings.choice] = openings.option(
+        "uniform", "initial opinions", "Initial opinions"
+    )
+    traitors: int = Field(
+        0, ge=0, title="Number of traitors", description="number of traitors: parties that lie or stay silent"
+    )
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
-        "stubborn", "behaviour of the traitors: which opinions they quote"
+        "stubborn", "behaviour of the traitors: which opinions they quote", "Conduct of traitors"
     )
     placement: Annotated[Placement, *placements.choice] = placements.option(
-        "random", "placement of the traitors in the network"
+        "random", "placement of the traitors in the network", "Placement of traitors"
     )
     tolerance: float = Field(
         1e-6,
         gt=0,
+        title="Tolerance for agreement",
         description="largest range of honest opinions that counts as agreement, in units of opinion",
     )
     max_steps: int | None = Field(  # type: ignore[assignment]  # all other models have a number
         None,
         ge=1,
         le=10_000_000,
+        title="Fixed step limit",
         description="maximal number of steps in a run; none: 1,000, or up to 50,000 if theory expects agreement",
     )
     parties: Parties = declare_parties_field()

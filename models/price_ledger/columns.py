@@ -12,34 +12,69 @@ __all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "build_ag
 
 _ENTRIES = "of the entries of the honest servers that are not witnesses"
 MEASURES = {
-    "true_share": Column("float64", "1", f"share {_ENTRIES} that are within the tolerance of the true price"),
-    "false_share": Column("float64", "1", f"share {_ENTRIES} that have a false price"),
-    "missing_share": Column("float64", "1", f"share {_ENTRIES} that have no price"),
+    "true_share": Column(
+        "float64",
+        "1",
+        f"share {_ENTRIES} that are within the tolerance of the true price",
+        title="Share of true prices",
+    ),
+    "false_share": Column(
+        "float64", "1", f"share {_ENTRIES} that have a false price", title="Share of false prices"
+    ),
+    "missing_share": Column(
+        "float64", "1", f"share {_ENTRIES} that have no price", title="Share of missing prices"
+    ),
     "price_error": Column(
         "float64",
         "value",
         f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price",
+        title="Mean absolute price error (monetary units)",
     ),
 }
 RUN_COLUMNS = {
-    "nodes": Column("int64", "parties", "number of servers, including the traitors"),
-    "edges": Column("int64", "edges", "number of links in the network"),
-    "witnesses": Column("int64", "parties", "number of witnesses"),
-    "traitor_witnesses": Column("int64", "parties", "number of witnesses that are traitors"),
+    "nodes": Column(
+        "int64", "parties", "number of servers, including the traitors", title="Number of servers"
+    ),
+    "edges": Column("int64", "edges", "number of links in the network", title="Number of links"),
+    "witnesses": Column("int64", "parties", "number of witnesses", title="Number of witnesses"),
+    "traitor_witnesses": Column(
+        "int64",
+        "parties",
+        "number of witnesses that are traitors",
+        title="Number of traitors among the witnesses",
+    ),
     "traitor_nodes": TRAITOR_NODES,
-    "deals": Column("int64", "deals", "number of negotiations that ended with a deal"),
-    "price": Column("float64", "value", "mean price of the deals; missing without a deal"),
+    "deals": Column(
+        "int64", "deals", "number of negotiations that ended with a deal", title="Number of deals"
+    ),
+    "price": Column(
+        "float64",
+        "value",
+        "mean price of the deals; missing without a deal",
+        title="Mean transaction price (monetary units)",
+    ),
     **MEASURES,
     "messages": Column(
         "int64",
         "messages",
         "messages of all servers except liars, each with one price for one neighbour; lost messages count too",
+        title="Number of messages",
     ),
-    "rounds": Column("int64", "rounds", "last round in which a server recorded or revised a price"),
+    "rounds": Column(
+        "int64",
+        "rounds",
+        "last round in which a server recorded or revised a price",
+        title="Time to the last entry (rounds)",
+    ),
 }
 STEP_COLUMNS = {
     **MEASURES,
-    "disagreement": Column("float64", "value", "greatest difference between two honest entries for one deal"),
+    "disagreement": Column(
+        "float64",
+        "value",
+        "greatest difference between two honest entries for one deal",
+        title="Largest gap between honest entries (monetary units)",
+    ),
 }
 PARTY_COLUMNS = {
     "party": PARTY_POSITION,
@@ -47,13 +82,19 @@ PARTY_COLUMNS = {
     "role": Column("str", "1", "server, traitor, buyer or seller"),
     "witness": Column("bool", "1", "whether the agent is a witness"),
     "true_entries": Column(
-        "int64", "deals", "true prices in the ledger of an honest server; 0 for other agents"
+        "int64",
+        "deals",
+        "true prices in the ledger of an honest server; 0 for other agents",
+        title="Number of true prices",
     ),
-    "false_entries": Column("int64", "deals", "false prices in the ledger of an honest server"),
+    "false_entries": Column(
+        "int64", "deals", "false prices in the ledger of an honest server", title="Number of false prices"
+    ),
     "entry": Column(
         "float64",
         "value",
         "price of deal 0 in the server's ledger; missing if it has none; trajectories also have `entry_1` and so on",
+        title="Recorded price (monetary units)",
     ),
 }
 

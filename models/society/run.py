@@ -66,19 +66,32 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             "int64", "1", "seed of Mesa's generators; the network and the traitors follow `seed`"
         ),
         "nodes": DealingModel.shared_outcomes["nodes"],
-        "edges": Column("int64", "edges", "number of links at the end, including loops and double links"),
+        "edges": Column(
+            "int64",
+            "edges",
+            "number of links at the end, including loops and double links",
+            title="Number of links at the end",
+        ),
         "traitor_nodes": DealingModel.shared_outcomes["traitor_nodes"],
-        "honest_gain": Column("float64", "value", "mean `gain` of the agents that were honest at the start"),
+        "honest_gain": Column(
+            "float64",
+            "value",
+            "mean `gain` of the agents that were honest at the start",
+            title="Gain per honest agent",
+        ),
         "traitor_gain": Column(
             "float64",
             "value",
             "mean `gain` of the agents that were traitors at the start; missing without traitors",
+            title="Gain per traitor",
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = MesaModel.party_outcomes | {
         "label": DealingModel.shared_party_outcomes["label"],
         "traitor": Column("bool", "1", "whether the agent was a traitor at the start"),
-        "gain": Column("float64", "value", "`gain` of the agent; before the last step, it needs a reporter"),
+        "gain": Column(
+            "float64", "value", "`gain` of the agent; before the last step, it needs a reporter", title="Gain"
+        ),
     }
 
     def __init_subclass__(cls, **keywords: Any) -> None:

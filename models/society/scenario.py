@@ -37,7 +37,9 @@ SETTINGS = ("network", "traitors", "conduct", "placement", "parties")
 class SocietyScenario(DealingScenario):
     """The parameters of every society."""
 
-    network: Annotated[Topology, *topologies.choice] = topologies.option("complete(n=10)", "who meets whom")
+    network: Annotated[Topology, *topologies.choice] = topologies.option(
+        "complete(n=10)", "who meets whom", "Network"
+    )
     parties: Parties = declare_parties_field()
 
     acting: ClassVar[tuple[str, ...]] = ("conduct",)
@@ -190,7 +192,7 @@ class ChannelScenario(SocietyScenario):
     """The parameters of a society that takes accord's `channel`. Others can use this name for their own purposes."""
 
     channel: Annotated[Channel, *channels.choice, BeforeValidator(_replace_none)] = channels.option(
-        "constant", "losses and partitions of the links; spread also takes delays"
+        "constant", "losses and partitions of the links; spread also takes delays", "Channel"
     )
 
     _takes_channel: ClassVar[bool] = True

@@ -6,11 +6,21 @@ from ..records import PARTY_POSITION, Column
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
 
 OUTCOMES = {
-    "nodes": Column("int64", "parties", "number of servers"),
-    "edges": Column("int64", "edges", "links between servers"),
+    "nodes": Column("int64", "parties", "number of servers", title="Number of servers"),
+    "edges": Column("int64", "edges", "links between servers", title="Number of links"),
     "connectivity": CONNECTIVITY,
-    "f": Column("int64", "servers", "number of faulty servers that the protocol is configured to tolerate"),
-    "covered": Column("bool", "1", "whether the run is within the proven bounds for safety"),
+    "f": Column(
+        "int64",
+        "servers",
+        "number of faulty servers that the protocol is configured to tolerate",
+        title="Configured fault threshold f",
+    ),
+    "covered": Column(
+        "bool",
+        "1",
+        "whether the run is within the proven bounds for safety",
+        title="Within the proven bounds (share of runs)",
+    ),
     "uncovered": Column("str", "1", "reason why the run is outside the proven bounds; empty if it is within"),
     "ended": Column(
         "str",
@@ -19,43 +29,70 @@ OUTCOMES = {
         "answered), step-limit, event-limit, or schedule-limit (the run was repeated from a schedule, and the "
         "schedule ended)",
     ),
-    "asked": Column("int64", "commands", "commands of all honest clients"),
-    "answered": Column("int64", "commands", "answered commands of honest clients"),
+    "asked": Column("int64", "commands", "commands of all honest clients", title="Number of commands"),
+    "answered": Column(
+        "int64", "commands", "answered commands of honest clients", title="Number of answered commands"
+    ),
     "unanswered": Column(
-        "float64", "1", "share of the commands of honest clients that got no answer; latencies omit them"
+        "float64",
+        "1",
+        "share of the commands of honest clients that got no answer; latencies omit them",
+        title="Share of unanswered commands",
     ),
     "latency": Column(
         "float64",
         "rounds",
         "mean time from a command to its answer; missing if there are no answers, and a lower bound if some "
         "commands have none (see `unanswered`)",
+        title="Mean latency (rounds)",
     ),
     "latency_median": Column(
-        "float64", "rounds", "median time from a command to its answer; missing if there are no answers"
+        "float64",
+        "rounds",
+        "median time from a command to its answer; missing if there are no answers",
+        title="Median latency (rounds)",
     ),
     "latency_p95": Column(
         "float64",
         "rounds",
         "95th percentile of the time from a command to its answer; missing if there are no answers",
+        title="95th percentile of latency (rounds)",
     ),
     "latency_p99": Column(
         "float64",
         "rounds",
         "99th percentile of the time from a command to its answer; missing if there are no answers",
+        title="99th percentile of latency (rounds)",
     ),
     "latency_max": Column(
-        "float64", "rounds", "longest time from a command to its answer; missing if there are no answers"
+        "float64",
+        "rounds",
+        "longest time from a command to its answer; missing if there are no answers",
+        title="Maximum latency (rounds)",
     ),
     "throughput": Column(
         "float64",
         "commands / round",
         "answered commands per round after the warm-up; missing if no time passed",
+        title="Throughput (commands per round)",
     ),
-    "messages": Column("int64", "messages", "messages that all parties sent to others"),
-    "bytes": Column("int64", "bytes", "total size of the messages sent to others"),
-    "events": Column("int64", "events", "events of the run: starts, arrivals of messages and timers"),
+    "messages": Column(
+        "int64", "messages", "messages that all parties sent to others", title="Number of messages"
+    ),
+    "bytes": Column(
+        "int64", "bytes", "total size of the messages sent to others", title="Total size of messages (bytes)"
+    ),
+    "events": Column(
+        "int64",
+        "events",
+        "events of the run: starts, arrivals of messages and timers",
+        title="Number of events",
+    ),
     "accusations": Column(
-        "int64", "1", "number of times that an honest party accused another party of lying"
+        "int64",
+        "1",
+        "number of times that an honest party accused another party of lying",
+        title="Number of accusations",
     ),
     "traitor_nodes": Column(
         "str",
@@ -68,15 +105,26 @@ OUTCOMES = {
         "1",
         "whether a waiting client cannot reach a quorum without the servers that are silent or have crashed for good; "
         "False does not prove that it can, because other faults and the channel do not count",
+        title="Quorum lost (share of runs)",
     ),
 }
 
 STEP_OUTCOMES = {
-    "answered": Column("int64", "commands", "answered commands of honest clients so far"),
-    "throughput": Column(
-        "float64", "commands / round", "commands answered in this step, which lasts one round"
+    "answered": Column(
+        "int64",
+        "commands",
+        "answered commands of honest clients so far",
+        title="Cumulative number of answered commands",
     ),
-    "messages": Column("int64", "messages", "messages sent to others so far"),
+    "throughput": Column(
+        "float64",
+        "commands / round",
+        "commands answered in this step, which lasts one round",
+        title="Throughput (commands per round)",
+    ),
+    "messages": Column(
+        "int64", "messages", "messages sent to others so far", title="Cumulative number of messages"
+    ),
 }
 
 PARTY_OUTCOMES = {
@@ -89,7 +137,9 @@ PARTY_OUTCOMES = {
         "number of entries that a server stores, or in `servers` has ever committed; for a client, number of answered "
         "commands",
     ),
-    "messages": Column("int64", "messages", "messages that the party sent to others"),
+    "messages": Column(
+        "int64", "messages", "messages that the party sent to others", title="Number of messages sent"
+    ),
 }
 
 FRAME_OUTCOMES = {

@@ -34,41 +34,55 @@ class StoreScenario(MessageScenario):
         "complete(n=5)",
         "network of the n servers: who can send to whom; client k is linked with server k mod n and with its "
         "neighbours",
+        "Network",
     )
-    traitors: int = Field(0, ge=0, description="number of faulty servers, which lie or fail")
+    traitors: int = Field(
+        0, ge=0, title="Number of faulty servers", description="number of faulty servers, which lie or fail"
+    )
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
-        "silent", "behaviour of the faulty servers"
+        "silent", "behaviour of the faulty servers", "Conduct of faulty servers"
     )
     f: Annotated[int, Field(ge=0)] | Literal["traitors"] | None = Field(  # type: ignore[assignment]
         None,
+        title="Configured fault threshold f",
         description="number of faulty servers that the protocol is configured to tolerate; None: for ledgers and "
         "registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; "
         "traitors: always the number of faulty servers, which was the default in earlier versions",
     )
-    clients: int = Field(2, ge=1, le=10_000, description="number of clients")
+    clients: int = Field(2, ge=1, le=10_000, title="Number of clients", description="number of clients")
     liars: int = Field(
-        0, ge=0, description="number of faulty clients, which lie or fail; they have the highest node ids"
+        0,
+        ge=0,
+        title="Number of faulty clients",
+        description="number of faulty clients, which lie or fail; they have the highest node ids",
     )
     client_conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
-        "forging", "behaviour of the faulty clients"
+        "forging", "behaviour of the faulty clients", "Conduct of faulty clients"
     )
-    commands: int = Field(10, ge=1, description="number of commands of each client")
+    commands: int = Field(
+        10, ge=1, title="Number of commands per client", description="number of commands of each client"
+    )
     keys: int = Field(
         1,
         ge=1,
         le=1_000_000_000,
+        title="Number of keys",
         description="number of storage keys; each command writes or reads one of them",
     )
-    reads: float = Field(0.5, ge=0, le=1, description="probability that a command is a read")
+    reads: float = Field(
+        0.5, ge=0, le=1, title="Share of reads", description="probability that a command is a read"
+    )
     pause: float = Field(
         0.0,
         ge=0,
+        title="Client think time (rounds)",
         description="time that a client waits between an answer and its next command, in rounds",
         json_schema_extra={"unit": "rounds"},
     )
     warmup: float = Field(
         0.0,
         ge=0,
+        title="Warm-up time (rounds)",
         description="time before the clients' first commands, in rounds, for example for the first election; latency "
         "and throughput do not include it",
         json_schema_extra={"unit": "rounds"},
@@ -76,6 +90,7 @@ class StoreScenario(MessageScenario):
     rate: float | None = Field(
         None,
         gt=0,
+        title="Open-loop load (commands per round)",
         description="number of commands that all clients together send per round, at random times and without waiting "
         "for answers (open loop); None: each client sends its next command after an answer (closed loop)",
         json_schema_extra={"unit": "commands / round"},
@@ -83,6 +98,7 @@ class StoreScenario(MessageScenario):
     service: float = Field(
         0.0,
         ge=0,
+        title="Service time per message (rounds)",
         description="time that a server needs for each message from others, in rounds; it handles one at a time",
         json_schema_extra={"unit": "rounds"},
     )

@@ -18,6 +18,7 @@ RUNS = {
         "float64",
         "rounds",
         "round of the proposal that passed; the first round is 0; missing if no proposal passed",
+        title="Number of rounds before the deal",
     ),
     "proposer": Column(
         "float64", "1", "node of the member whose proposal passed; missing if no proposal passed"

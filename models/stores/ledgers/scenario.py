@@ -14,5 +14,5 @@ class ServersScenario(StoreScenario):
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.LEDGER})
 
     protocol: Annotated[Protocol, *protocols.choice] = protocols.option(
-        "raft", "protocol by which the servers replicate the ledger"
+        "raft", "protocol by which the servers replicate the ledger", "Protocol"
     )
