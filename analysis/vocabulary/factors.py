@@ -38,10 +38,8 @@ def find_built_in_fields(runs: pd.DataFrame, factor: str) -> list[FieldInfo]:
     """Return accord's own declarations of a factor; none if the parameter is the user's."""
     fields = []
     for kind, name in _find_declarations(runs, factor):
-        built_in_bases = [
-            base for base in kind.__mro__ if issubclass(base, Parameters) and is_of_accord(base)
-        ]
-        if any(name in base.model_fields for base in built_in_bases):
+        bases = [base for base in kind.__mro__ if issubclass(base, Parameters)]
+        if any(name in base.model_fields for base in filter(is_of_accord, bases)):
             fields.append(kind.model_fields[name])
     return fields
 
