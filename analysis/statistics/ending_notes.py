@@ -39,7 +39,7 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
 
 
 def separate_endings(table: pd.DataFrame, name: str = "") -> tuple[str, str, str]:
-    """Return the sentences of `describe_endings`: the counts, how a share treats undecided runs, and the lower bounds."""
+    """Return the sentences of `describe_endings`: on the counts, on undecided runs, and on lower bounds."""
     # drop the settings, which precede `runs`, so that a setting called `cut` is not taken for the count
     results = table.loc[:, "runs":]
     counts = _count_endings(results, name)

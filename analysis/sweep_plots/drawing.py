@@ -200,7 +200,7 @@ def _choose_entries(key: Mapping[str, Any], hue: Factor | None, options: Mapping
 
 
 def _join_notes(picture: Picture) -> str:
-    """Return the counts of unusual runs. If they differ between the results, each begins with the name of its result."""
+    """Return the counts of unusual runs. If the results have different ones, each begins with its title."""
     all_estimates = picture.estimates.values()
     notes = {estimates.note for estimates in all_estimates}
     if len(notes) == 1:

@@ -137,9 +137,10 @@ def colours(hue: Factor | None, options: Mapping[str, Any]) -> list[Any]:
         return [options.get("color") or usual[0]]
     count = len(hue.levels)
     if isinstance(user_palette, Mapping):
-        shades = []
-        for names in zip(hue.levels, hue.keys, hue.labels, strict=True):
-            shades.append(next((user_palette[name] for name in names if name in user_palette), None))
+        all_names = zip(hue.levels, hue.keys, hue.labels, strict=True)
+        shades = [
+            next((user_palette[name] for name in names if name in user_palette), None) for names in all_names
+        ]
         if any(shade is None for shade in shades):
             raise InputError(
                 f"palette={quote_value(user_palette)} needs a colour for each of {', '.join(hue.keys)}"
