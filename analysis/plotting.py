@@ -8,7 +8,7 @@
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, Literal, overload
+from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
 import mesa
 import pandas as pd
@@ -28,7 +28,7 @@ __all__ = ["plot"]
 
 @overload
 def plot(
-    drawn: Result | mesa.Model,
+    drawn: Result | mesa.Model | pd.DataFrame,
     *columns: str | Sequence[str],
     ax: "Axes",
     width: float | None = None,
@@ -36,7 +36,7 @@ def plot(
 ) -> "Axes": ...
 @overload
 def plot(
-    drawn: Result,
+    drawn: Result | pd.DataFrame,
     *columns: str | Sequence[str],
     figure: Literal[""] = "",
     ax: None = None,
@@ -67,7 +67,7 @@ def plot(
     Parameters
     ----------
     drawn
-        The result of a sweep, or an accord or Mesa model before, during or after its run.
+        The result of a sweep, its table ``result.tolerance()``, or an accord or Mesa model before, during or after its run.
     *columns
         For a result: the column to draw, such as "steps" or the name of a reporter, or a list of columns. By
         default, this is the first headline result of the model.
@@ -82,8 +82,8 @@ def plot(
     Returns
     -------
     matplotlib.figure.Figure, seaborn.FacetGrid or matplotlib.axes.Axes
-        A Figure for a run or for a figure from the catalogue, and a FacetGrid for a column of a result. If you pass
-        `ax`, it is returned instead.
+        A Figure for a run or for a figure from the catalogue, and a FacetGrid for a column of a result or for
+        the table of tolerance. The grid's `caption` has a text for a paper. If you pass `ax`, it is returned instead.
 
     Raises
     ------
@@ -120,6 +120,13 @@ def plot(
         raise InputError(
             f"{drawn.__name__} is a class; plot a model of it, as in accord.plot({drawn.__name__}())"
         )
+    if isinstance(drawn, pd.DataFrame) and hasattr(type(drawn), "_draw"):  # the table of `Result.tolerance`
+        if columns or options.keys() - {"shows_cautions"}:
+            raise InputError(
+                "the table of tolerance() has only one figure; select its rows, and give only ax, width or "
+                "shows_cautions"
+            )
+        return cast(Any, drawn)._draw(ax=ax, width=width, **options)
     given = "a DataFrame" if isinstance(drawn, pd.DataFrame) else quote_value(drawn)
     raise InputError(
         f"{given} cannot be drawn; plot a model, such as accord.models.Averaging(rng=1), or the result of "

@@ -7,7 +7,7 @@ decisions use the measured sizes of the texts, so they hold for every font.
 import math
 import re
 import warnings
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import pairwise
 from numbers import Real
@@ -50,6 +50,9 @@ _COMFORTABLE_WIDTH = 1.6  # width in inches that panels get if they can move to 
 _MARGIN = 0.6  # inches that the label and the numbers of a vertical axis need
 # Each word keeps the blank after it, and a setting such as "n = 10" counts as one word.
 _AFTER_BLANK = re.compile("(?<= )(?<!= )(?!= )")
+_OUTSIDE_BRACKETS = re.compile(
+    rf"{_AFTER_BLANK.pattern}(?![^()]*\))"
+)  # a unit such as "(monetary units)" stays whole
 # the points at which a long word can be broken
 _BREAKS = re.compile(
     r"(?<=\w)(?=\()"  # before a bracket
@@ -298,10 +301,16 @@ def _measure_words(text: Text, words: str) -> float:
     return float(probe.get_window_extent().width)
 
 
-def _split_words(text: Text, words: str, breaks: re.Pattern[str]) -> list[str]:
-    """Split words at some breaks, except within the markup of LaTeX."""
-    pieces = breaks.split(words)
-    return join_markup(pieces) if text.get_usetex() else pieces
+def _split_until_fitting(
+    text: Text, words: str, room: float, breaks: Sequence[re.Pattern[str]]
+) -> Iterator[str]:
+    """Split words at the first kind of break, and too long pieces at the next kinds. LaTeX's markup stays whole."""
+    if not breaks or _measure_words(text, words.rstrip()) <= room:
+        yield words
+        return
+    pieces = breaks[0].split(words)
+    for piece in join_markup(pieces) if text.get_usetex() else pieces:
+        yield from _split_until_fitting(text, piece, room, breaks[1:])
 
 
 def _wrap_words(text: Text, words: str, room: float) -> str:
@@ -311,13 +320,10 @@ def _wrap_words(text: Text, words: str, room: float) -> str:
     lines = []
     for paragraph in words.split("\n"):
         lines.append("")
-        for word in _split_words(text, paragraph, _AFTER_BLANK):
-            fits = _measure_words(text, word.rstrip()) <= room
-            pieces = [word] if fits else _split_words(text, word, _BREAKS)
-            for piece in pieces:
-                if lines[-1] and _measure_words(text, (lines[-1] + piece).rstrip()) > room:
-                    lines.append("")
-                lines[-1] += piece
+        for piece in _split_until_fitting(text, paragraph, room, [_OUTSIDE_BRACKETS, _AFTER_BLANK, _BREAKS]):
+            if lines[-1] and _measure_words(text, (lines[-1] + piece).rstrip()) > room:
+                lines.append("")
+            lines[-1] += piece
     return "\n".join(line.rstrip() for line in lines)
 
 
@@ -349,9 +355,11 @@ def _list_shown_ticks(ax: Axes, *, minor: bool = False) -> list[Text]:
 
 
 def _are_crowded(labels: Sequence[Text]) -> bool:
-    """Return whether two neighbouring labels overprint, or are less than 1/25 inch apart."""
+    """Return whether two neighbouring labels overprint, or are so close that they read as one."""
     boxes = sorted((label.get_window_extent() for label in labels), key=lambda box: box.x0)
-    return any(right.x0 - left.x1 < labels[0].figure.dpi / 25 for left, right in pairwise(boxes))
+    has_blanks = any(" " in label.get_text() for label in labels)
+    inches = 0.1 if has_blanks else 0.04
+    return any(right.x0 - left.x1 < inches * labels[0].figure.dpi for left, right in pairwise(boxes))
 
 
 def _thin_out_labels(fixed: Sequence[Text], labels: Sequence[Text]) -> list[Text]:

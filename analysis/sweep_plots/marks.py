@@ -54,12 +54,13 @@ class Group(NamedTuple):
     def line_look(self) -> dict[str, Any]:
         """The dashes and the width of the group's line. Where lines coincide, the earlier and broader ones show."""
         dashes = _DASHES[self.place % len(_DASHES)]
-        width = mpl.rcParams["lines.linewidth"] * self.grade(1.5, 0.85)
+        width = mpl.rcParams["lines.linewidth"] * (1 + 0.4 * self.depth)
         return {"linestyle": (0, dashes) if dashes else "-", "linewidth": width}
 
-    def grade(self, first: float, last: float) -> float:
-        """Return a factor for the size of the group's marks, which falls from the first group to the last one."""
-        return 1 if self.places == 1 else first + (last - first) * self.place / (self.places - 1)
+    @property
+    def depth(self) -> float:
+        """How far the group lies behind the others: 0 for the last one, and 1 for the first of at least three."""
+        return (self.places - 1 - self.place) / max(self.places - 1, 2)
 
 
 def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined_up_to: float | None) -> Line2D:
@@ -78,7 +79,7 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined_up_t
         places_from_middle = group.place - (group.places - 1) / 2
         x = x + places_from_middle * min(0.2, 0.7 / group.places)
     else:
-        size *= group.grade(1.6, 0.85)
+        size *= 1 + 0.6 * group.depth
     look: dict[str, Any] = {"color": group.colour, "marker": marker_of(group.place), "markersize": size}
     # a rim in the colour of the paper keeps overlapping marks apart
     rim: dict[str, Any] = {"markeredgecolor": ax.get_facecolor(), "markeredgewidth": 0.4}

@@ -140,7 +140,7 @@ def choose_result_scale(means: "pd.Series[float]") -> Scale:
     decades = np.log10(counted[0]) - lowest_power
     # With more decades, minor ticks would merge, and 0 needs more room to stand apart from the first power of ten.
     subs = range(2, 10) if decades <= 5 else None
-    options = {"linthresh": 10.0**lowest_power, "linscale": decades / 10, "subs": subs}
+    options = {"linthresh": 10.0**lowest_power, "linscale": decades / 6, "subs": subs}
     return Scale("symlog", options, f"is logarithmic above {options['linthresh']:g}")
 
 

@@ -16,6 +16,12 @@ from .title import Title
 __all__ = ["name_levels_in_words", "write_setting"]
 
 _MAX_EXACT_LENGTH = 8  # a longer number is rounded
+# the built-in parameters for which None does not mean that something is absent
+_WORDS_FOR_NONE = {
+    **dict.fromkeys(("f", "max_events", "max_steps", "relay", "witnesses"), "Default"),
+    "network": "Unrestricted",
+    "sellers": "Same as buyers",
+}
 
 
 def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
@@ -31,10 +37,17 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
     named = result._levels.get_names(factor) | result._levels.get_differences(factor)
     fields = find_built_in_fields(result.runs, factor)
     choices = {choice for field in fields for choice in _list_choices(field)}
-    words = {
-        level: label if str(level) in named else _write_level(level, label, choices)
-        for level, label in labels.items()
-    }
+    words = {}
+    for level, label in labels.items():
+        if str(level) in named:
+            words[level] = label
+        elif level is None or (level, label) == (
+            "None",
+            "none",
+        ):  # among other levels, a frame has None as a text
+            words[level] = _WORDS_FOR_NONE.get(factor.rpartition(".")[2], "None") if fields else "None"
+        else:
+            words[level] = _write_level(level, label, choices)
     return words if len(set(words.values())) == len(words) else labels
 
 
@@ -56,8 +69,6 @@ def write_setting(factor: Title, level: str) -> str:
 def _write_level(level: Any, label: str, choices: Collection[str]) -> str:
     if isinstance(level, bool):
         return "Yes" if level else "No"
-    if level is None or (level == "None" and label == "none"):
-        return "None"
     if isinstance(level, Real):  # a level such as 0.99999 must not read as 1
         exact = f"{float(level):.10g}"
         return exact if len(exact) <= _MAX_EXACT_LENGTH and "e" not in exact else label
