@@ -67,7 +67,8 @@ def plot(
     Parameters
     ----------
     drawn
-        The result of a sweep, its table ``result.tolerance()``, or an accord or Mesa model before, during or after its run.
+        The result of a sweep, its table ``result.tolerance()``, or an accord or Mesa model before, during or after
+        its run.
     *columns
         For a result: the column to draw, such as "steps" or the name of a reporter, or a list of columns. By
         default, this is the first headline result of the model.

@@ -34,7 +34,7 @@ _EXPLANATIONS = {
 def draw_tolerance(
     numbers: pd.DataFrame,
     words: Words,
-    method: Sequence[str],
+    method: str,
     cautions: Sequence[str],
     *,
     ax: Axes | None,
@@ -80,7 +80,7 @@ def draw_tolerance(
     subject = "Largest number of traitors up to which all runs succeeded"
     sentences = [f"{subject}, by {join_names(varied)}." if varied else f"{subject}."]
     sentences += [explanation for label, explanation in _EXPLANATIONS.items() if label in key]
-    drawn.caption = " ".join([*sentences, *method])
+    drawn.caption = " ".join([*sentences, method])
     return drawn
 
 
@@ -118,7 +118,7 @@ def _draw_bars(ax: Axes, numbers: pd.DataFrame, bars: Factor | None, most: int) 
 
     key: dict[str, Any] = {}
     if (is_open := np.isnan(failed) & ~np.isnan(passed)).any():
-        look: dict[str, Any] = {"color": colour, "markersize": 7, "markeredgewidth": 0, "clip_on": False}
+        look: dict[str, Any] = {"color": colour, "markersize": 11, "markeredgewidth": 0, "clip_on": False}
         (key[_AT_LEAST],) = ax.plot(ends[is_open], y[is_open], linestyle="none", marker=9, **look)
     if (has_gap := possible_ends > ends).any():
         gaps = (possible_ends - ends)[has_gap]
@@ -129,8 +129,8 @@ def _draw_bars(ax: Axes, numbers: pd.DataFrame, bars: Factor | None, most: int) 
 
     for row in range(len(numbers)):
         bracket = Bracket(*(None if np.isnan(end) else int(end) for end in (passed[row], failed[row])))
-        place = np.fmax(possible_ends[row], proven[row]), y[row]
-        offset = (9 if is_open[row] else 5, 0)
+        place = possible_ends[row], y[row]
+        offset = (13 if is_open[row] else 5, 0)
         text = _write_bracket(bracket)
         ax.annotate(text, place, offset, textcoords="offset points", va="center", fontsize=font_size(SMALL))
 
@@ -138,11 +138,14 @@ def _draw_bars(ax: Axes, numbers: pd.DataFrame, bars: Factor | None, most: int) 
     ax.set_yticks(range(len(labels)), labels)
     ax.tick_params(axis="y", length=0)
     ax.xaxis.set_major_locator(MaxNLocator(6, integer=True))
-    ax.set(xlim=(0, 1.25 * max(most, 1)), ylim=(len(labels) - 0.5, -0.5))  # with room for the last text
+    margin = max(0.5, 2 - len(labels) / 2)  # few bars must not fill a panel
+    ax.set(
+        xlim=(0, 1.3 * max(most, 1)), ylim=(len(labels) - 1 + margin, -margin)
+    )  # with room for the last text
     return key
 
 
 def _write_bracket(bracket: Bracket) -> str:
     if bracket.failed is None:
         return "not tried" if bracket.passed is None else f"≥ {bracket.passed}"
-    return "fails even with 0" if bracket == (None, 0) else str(bracket)
+    return "fails without traitors" if bracket == (None, 0) else str(bracket)

@@ -24,7 +24,7 @@ from .glossary import define_attacks_and_placements
 from .notes import Trials, write_notes
 from .rows import Row
 
-__all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
+__all__ = ["PaperNote", "define_success", "typeset_tolerance", "write_paper_note"]
 
 _CAPTION = "Numbers of traitors that each setting tolerated."
 _DEFINITIONS = (
@@ -68,7 +68,7 @@ def write_paper_note(
         factors=list(rows[0].levels),
         row_count=len(rows),
         sentences=[
-            *([_define_success(model)] if criterion is None else []),
+            *([define_success(model)] if criterion is None else []),
             *write_notes(model, result, rows, criterion, for_paper=True),
             *define_attacks_and_placements(trials),
             *_state_network_sizes(trials),
@@ -81,7 +81,7 @@ def write_paper_note(
     )
 
 
-def _define_success(model: type[AgreementModel]) -> str:
+def define_success(model: type[AgreementModel]) -> str:
     """Return a sentence on the model's own criterion."""
     criterion = model.Scenario.tolerance_criterion
     if criterion.meaning:
