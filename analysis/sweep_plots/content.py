@@ -16,6 +16,7 @@ from ...models.deals.party_gains import CHANGES
 from ...models.records import has_traitors
 from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
+from ..labels import join_names
 from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_headlines, find_stable_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
@@ -109,6 +110,7 @@ def plan_picture(
 
     hints += [
         describe_composition_effect(result.runs, names).replace("`", ""),
+        _refer_to_selection(roles, shows_worst=len(worst_ends) == len(names)),
         _refer_to_tolerance(shown, roles),
     ]
     return Picture(shown, roles, estimates, worst_ends, baseline, padding.note, [*filter(None, hints)])
@@ -147,18 +149,26 @@ def _refer_to_changes(result: Result, drawn: Sequence[str]) -> str:
     return f"To see who gains and who loses, use result.plot([{listed}])."
 
 
+def _refer_to_selection(roles: Roles, *, shows_worst: bool) -> str:
+    """Return a sentence on the factors whose levels are averaged, which only the caption would reveal."""
+    averaged = [factor for factor in roles.combined if not (shows_worst and factor in roles.attacks)]
+    if not averaged or roles.is_sample:
+        return ""
+    return f"The means cover all levels of {join_names(averaged)}. To draw one level, use result.select(...).plot()."
+
+
 def _refer_to_tolerance(result: Result, roles: Roles) -> str:
-    """Return a sentence with the call that combines the attacks, if these have many panels."""
+    """Return a sentence with the call that combines the attacks, if their picture has many panels."""
     runs = result.runs
     model = find_model_of_runs(runs)
     panel_count = prod(runs[factor].nunique() for factor in roles.panels)
-    has_attack_panels = bool(list_attack_factors(runs, roles.panels))
+    has_attacks = bool(list_attack_factors(runs, list_varied_factors(result)))
     varies_traitors = not {"traitors", SHARE}.isdisjoint(list_varied_factors(result))
     has_table = model is not None and bool(model.Scenario.standard_attacks) and varies_traitors
-    if panel_count <= _FEW_PANELS or not (has_attack_panels and has_table):
+    if panel_count <= _FEW_PANELS or not (has_attacks and has_table):
         return ""
     return (
-        f"These {panel_count} panels show each attack. To see how many traitors each setting withstands, use "
+        f"This figure has {panel_count} panels. To see how many traitors each setting withstands, use "
         "accord.plot(result.tolerance())."
     )
 

@@ -248,7 +248,7 @@ def _draw_estimates(
         elif along is None or (along.is_numeric and len(along.levels) > _MAX_BARS and _is_plain(estimates)):
             mark = marks.curve(*shown)
         else:
-            mark = marks.points(*shown, joined_up_to=along.values[-1] if along.values else None)
+            mark = marks.points(*shown, joined=bool(along.values), last_number=max(along.values, default=0))
         if hue is not None:
             key[hue.labels[place]] = mark
     if along is not None and _shows_runs(along.name, estimates):

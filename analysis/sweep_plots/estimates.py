@@ -80,10 +80,10 @@ class Estimates(NamedTuple):
         Whether the means are shares of runs.
     span
         Values that the vertical axis must include, so that small differences do not look large.
-    remarks
-        Sentences on the method, for the caption.
     is_magnitude
         Whether the result cannot be negative and has no upper bound, so that a logarithmic axis could suit it.
+    remarks
+        Sentences on the method, for the caption.
     """
 
     levels: pd.DataFrame
@@ -93,8 +93,8 @@ class Estimates(NamedTuple):
     note: str
     is_share: bool = False
     span: tuple[float, ...] = ()
-    remarks: tuple[str, ...] = ()
     is_magnitude: bool = False
+    remarks: tuple[str, ...] = ()
 
 
 def by_setting(
@@ -164,7 +164,9 @@ def by_setting(
         span = (0,) if (outcome.values > 0).any() else (0, 1)
 
     values = outcome.compute_range().lower.to_frame()  # inconclusive runs have their smallest possible value
-    estimates = Estimates(levels, numbers, values, str(title), note, outcome.is_share, span, tuple(remarks))
+    estimates = Estimates(
+        levels, numbers, values, str(title), note, outcome.is_share, span, remarks=tuple(remarks)
+    )
     if is_difference or can_be_negative(runs, name, find_declaration(runs, name), values):
         return estimates
     return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not span)
@@ -254,7 +256,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
 
     span = (0, 1) if is_share else ()
     note = describe_endings(table)
-    estimates = Estimates(levels, numbers, values, str(title), note, is_share, span, tuple(remarks))
+    estimates = Estimates(levels, numbers, values, str(title), note, is_share, span, remarks=tuple(remarks))
     if pairs is not None or can_be_negative(runs, name, column, values):
         return estimates
     return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not is_share and case is None)

@@ -63,11 +63,13 @@ class Group(NamedTuple):
         return (self.places - 1 - self.place) / max(self.places - 1, 2)
 
 
-def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined_up_to: float | None) -> Line2D:
+def points(
+    ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: bool, last_number: float = np.inf
+) -> Line2D:
     """Draw means with their intervals as bars, so that equal means of several groups stay visible.
 
     On an axis with names, the groups stand side by side. On an axis with numbers, a shift would falsify the levels, so
-    the marks of later groups are smaller instead. There, a line joins the points up to the last number.
+    the marks of later groups are smaller instead. There, a line joins the points up to the `last_number`.
 
     A lower bound has an open mark, and no upper end. A share that only some runs tested has their number next to it.
     Inconclusive runs give a broad bar up to the upper end. A setting without a mean has a cross on the horizontal axis.
@@ -75,7 +77,7 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined_up_t
     x = np.asarray(x, dtype=float)
     has_few_points = len(x) <= _FEW_POINTS
     size = 4.5 if has_few_points else 3
-    if joined_up_to is None:
+    if not joined:
         places_from_middle = group.place - (group.places - 1) / 2
         x = x + places_from_middle * min(0.2, 0.7 / group.places)
     else:
@@ -85,10 +87,10 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined_up_t
     rim: dict[str, Any] = {"markeredgecolor": ax.get_facecolor(), "markeredgewidth": 0.4}
 
     mean, low, high = (numbers[name].fillna(numbers["mean"]).to_numpy() for name in ("mean", "low", "high"))
-    if joined_up_to is None:
+    if not joined:
         (line,) = ax.plot(x, mean, linestyle="none", **look, **rim)
     else:
-        is_joined = x <= joined_up_to
+        is_joined = x <= last_number
         (line,) = ax.plot(x[is_joined], mean[is_joined], **group.line_look, **look, **rim)
         if not is_joined.all():
             ax.plot(x[~is_joined], mean[~is_joined], linestyle="none", **look, **rim)

@@ -23,7 +23,7 @@ __all__ = ["draw_tolerance"]
 _TITLE = "Number of traitors tolerated"
 _DEFENCES = ("mechanism", "protocol", "rule")
 _BAR_HEIGHT = 0.26  # inches
-_AT_LEAST, _NOT_TRIED, _PROVEN = "At least (no run failed)", "Not tried", "Within the proven bounds"
+_AT_LEAST, _NOT_TRIED, _PROVEN = "At least (no run failed)", "Not tried", "Proven safe"
 _EXPLANATIONS = {
     _AT_LEAST: "An arrow marks the largest number that was tried.",
     _NOT_TRIED: "The true number can lie anywhere in a pale part, which ends before the first number that failed.",

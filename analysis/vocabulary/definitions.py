@@ -41,20 +41,25 @@ def define_result(result: Result, name: str, title: str) -> str:
 
 
 def define_in_words(result: Result, name: str, *, is_over_time: bool = False) -> str:
-    """Return the definition of a result for a caption, without code; empty if there is none.
+    """Return the definition of a result for a caption, without code; empty if its title says as much.
 
     >>> from accord import sweep
     >>> define_in_words(sweep("generals"), "last_decision")
-    'The figure shows the time of the last decision by an honest party.'
+    'Time to the last decision: time of the last decision by an honest party.'
     """
-    if not is_over_time:
+    column = result.columns.get("steps" if is_over_time else "runs", {}).get(name)
+    if is_over_time:
+        title = name_step_result(result.runs, name)
+        meaning = "" if column is None or column.meaning == name else column.meaning
+    else:
         title = name_result(result.runs, name)
         meaning, _ = _find_meaning_and_unit(result, name)
-    else:
-        title = name_step_result(result.runs, name)
-        column = result.columns.get("steps", {}).get(name)
-        meaning = "" if column is None or column.meaning == name else column.meaning
-    return f"{title.words}: {_shorten_meaning(meaning, '')}." if meaning else ""
+        if not meaning and column is not None and "model_seed" in result.runs:
+            meaning = "last value that the model reported in each run"
+
+    clause = _shorten_meaning(meaning, "").replace("`", "").replace("_", " ")
+    new_words = {*clause.lower().split()} - {*title.words.lower().split(), "a", "in", "of", "that", "the"}
+    return f"{title.words}: {clause}." if new_words else ""
 
 
 def _shorten_meaning(meaning: str, unit: str) -> str:

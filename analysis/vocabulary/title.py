@@ -61,7 +61,7 @@ def lower_first_word(words: str) -> str:
     >>> [lower_first_word(words) for words in ("Number of nodes", "Nash product", "PBFT", "Q-learning")]
     ['number of nodes', 'Nash product', 'PBFT', 'Q-learning']
     """
-    is_plain_word = re.match(r"[A-Z][a-z]*( |$)|[A-Z][a-z]+[-'/,]", words) is not None
+    is_plain_word = re.match(r"[A-Z][a-z]*( |$)|[A-Z][a-z]+[-'/,:]", words) is not None
     if not is_plain_word or words.startswith(_PROPER_NOUNS):
         return words
     return words[0].lower() + words[1:]

@@ -520,7 +520,10 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "analysis.sweep_plots.estimates": {
         "Estimates": Arguments(
-            "bounds", "estimates:create_estimates", "Estimates with clipped intervals in numbers"
+            "bounds",
+            "estimates:create_estimates",
+            "Estimates with clipped intervals in numbers",
+            old_value=(8, lambda value: isinstance(value, tuple)),
         )
     },
 }

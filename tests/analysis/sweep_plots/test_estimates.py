@@ -35,7 +35,7 @@ def test_a_curve_ends_where_its_runs_were_cut() -> None:
     assert (result.runs["steps"] < 4).any()
     found = over_time(result, "range", ["max_steps"])
     assert found.levels.groupby("max_steps")["step"].max().tolist() == [4, result.runs["steps"].max()]
-    assert "A run that hit the step limit has no later values." in found.note
+    assert "A run that hit the step limit has no later values." in found.remarks
 
 
 def test_long_runs_are_thinned_out() -> None:
@@ -43,13 +43,13 @@ def test_long_runs_are_thinned_out() -> None:
     found = over_time(result, "range", ["model"])
     assert 500 <= len(found.levels) <= 1000
     assert found.levels["step"].iloc[[0, 1, -1]].tolist() == [0, 1, 1500]
-    assert "of 1,501 steps" in found.note
+    assert "of 1,501 steps" in " ".join(found.remarks)
 
 
 def test_the_axis_does_not_magnify_errors_of_convergence_or_small_changes_of_a_fraction() -> None:
     grid = sweep("biased-averaging", {"bias": [0, 0.2]}, replicates=3, record=()).plot()
     assert grid.ax.get_ylim()[1] >= 1e-6
-    assert "apart from errors" in " ".join(grid.figure.get_suptitle().split())
+    assert "apart from errors" in grid.caption
     assert sweep("negotiation", {"deadline": [9, 10]}, replicates=3, record=()).plot().ax.get_ylim()[0] <= 0
 
 
@@ -70,4 +70,4 @@ def test_numbers_of_runs_do_not_overlap(levels: int, labels: int) -> None:
     result.runs["agreement"], result.runs["vacuous"] = "held", ["", "agreement"] * levels
     grid = result.plot("agreement")
     assert len(grid.ax.texts) == labels
-    assert "rests on only 1 of 2 runs" in " ".join(grid.figure.get_suptitle().split())
+    assert "rests on only 1 of 2 runs" in grid.caption

@@ -2,7 +2,6 @@
 
 import numpy as np
 import pandas as pd
-import pytest
 from accord.analysis.sweep_plots.marks import Group, curve, dots, points, single_runs
 from matplotlib.figure import Figure
 
@@ -11,10 +10,22 @@ NUMBERS = pd.DataFrame(
 )
 
 
-@pytest.mark.parametrize("joined", [True, False])
-def test_equal_groups_stand_side_by_side(joined: bool) -> None:
+def test_equal_lines_keep_their_places_and_show_behind_each_other() -> None:
     ax = Figure().add_subplot()
-    lines = [points(ax, [0, 1, 2], NUMBERS, Group("red", place, 2), joined=joined) for place in (0, 1)]
+    lines = [points(ax, [0, 1, 2], NUMBERS, Group("red", place, 3), joined=True) for place in range(3)]
+    ax.autoscale_view()
+    for line in lines:
+        assert line.get_transform() is ax.transData
+        assert line.get_xdata().tolist() == [0, 1, 2]
+    assert lines[0].get_markersize() > lines[1].get_markersize() > lines[2].get_markersize()
+    assert lines[0].get_linewidth() > lines[1].get_linewidth() > lines[2].get_linewidth()
+    assert len({str(line._unscaled_dash_pattern) for line in lines}) == 3
+    assert ax.get_xlim()[1] > 2, "the setting without a mean is visible"
+
+
+def test_equal_groups_stand_side_by_side_on_an_axis_with_names() -> None:
+    ax = Figure().add_subplot()
+    lines = [points(ax, [0, 1, 2], NUMBERS, Group("red", place, 2), joined=False) for place in (0, 1)]
     ax.autoscale_view()
     left, right = (line.get_transform().transform(line.get_xydata()[0]) for line in lines)
     assert right[0] - left[0] > 3

@@ -44,5 +44,5 @@ def test_options_and_methods_of_seaborn_arrange_the_grid(result: accord.Result) 
 def test_levels_that_are_no_finite_numbers_are_names() -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": [None, 3]})
     ax = result.plot("steps").ax
-    assert [each.get_text() for each in ax.get_xticklabels()] == ["none", "3"]
-    assert ax.lines[0].get_ydata().tolist() == result.runs["steps"].tolist()
+    assert [each.get_text() for each in ax.get_xticklabels()] == ["3", "Default"]
+    assert ax.lines[0].get_ydata().tolist() == result.runs["steps"].tolist()[::-1]

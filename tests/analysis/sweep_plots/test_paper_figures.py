@@ -92,8 +92,8 @@ def test_rings_mark_the_points_outside_the_proven_bounds(generals, options, plac
 @pytest.mark.heavy
 def test_curves_have_rings_and_bars_have_a_count(generals):
     assert list_entries(generals.plot("messages", x="step")).count(RING) == 1
-    note = generals.plot("messages", kind="bar").figure.get_suptitle().replace("\n", " ")
-    assert note == f"The fault threshold f follows the number of traitors. {RING}: 3 of 6 points."
+    caption = generals.plot("messages", kind="bar").caption
+    assert caption.endswith(f"{RING}: 3 of 6 points. The fault threshold f follows the number of traitors.")
 
 
 def test_covered_runs_and_a_users_column_have_no_rings(generals, drift):
@@ -128,7 +128,7 @@ def test_a_tiny_difference_to_a_baseline_fills_the_axis(drift):
     grid = drift.plot("level", against={"push": 0})
     low, high = grid.ax.get_ylim()
     assert 0.0007 / (high - low) > 0.8
-    assert list_entries(grid) == ["Baseline: push = 0"]
+    assert list_entries(grid) == ["Baseline (push: 0)"]
 
 
 def test_the_short_form_of_a_caution_keeps_its_number_of_runs():

@@ -42,7 +42,7 @@ def test_means_and_intervals_are_those_of_accord(result: Result) -> None:
 def test_a_property_is_the_share_of_runs_in_which_it_held(result: Result) -> None:
     only = result.select(network="petersen", rule="linear")
     ax = draw(only, "validity", x="traitors").ax
-    assert ax.get_ylabel() == "Share of runs: validity"
+    assert ax.get_ylabel() == "Validity held (share of runs)"
     held = [int((part["validity"] == "held").sum()) for _, part in only.runs.groupby("traitors")]
     bars = [sorted(segment[:, 1]) for segment in ax.collections[0].get_segments()]
     for bar, count in zip(bars, held, strict=True):
@@ -53,7 +53,7 @@ def test_a_property_is_the_share_of_runs_in_which_it_held(result: Result) -> Non
 def test_further_factors_have_colours_and_panels(result: Result) -> None:
     grid = draw(result)
     assert grid.axes.size == 2  # by network
-    assert [each.get_text() for each in grid.legend.get_texts()] == ["linear", "w-msr"]
+    assert [each.get_text() for each in grid.legend.get_texts()] == ["Linear", "W-MSR"]
 
 
 @pytest.mark.heavy
@@ -104,7 +104,7 @@ def test_arguments_that_do_not_fit_are_refused(
 
 @pytest.mark.heavy
 def test_the_factor_of_the_colours_is_not_the_default_axis(result: Result) -> None:
-    assert draw(result.select(network="petersen"), "steps", by="traitors").ax.get_xlabel() == "Rule"
+    assert draw(result.select(network="petersen"), "steps", by="traitors").ax.get_xlabel() == "Update rule"
 
 
 @pytest.mark.heavy
@@ -116,6 +116,10 @@ def test_equal_replicates_have_no_interval_and_a_remark(result: Result) -> None:
     assert "one replicate is enough" not in result._repr_html_()
 
 
+def _list_entries(grid):
+    return [text.get_text() for text in grid.legend.get_texts()]
+
+
 def _note(grid: Any) -> str:
     return str(grid.figure.get_suptitle()).replace("\n", " ")
 
@@ -123,7 +127,7 @@ def _note(grid: Any) -> str:
 def test_the_default_is_the_first_headline_with_the_numbers_of_the_summary() -> None:
     market = accord.sweep("market", {"conduct": "breach", "traitors": [8, 0], "periods": 1}, replicates=4)
     ax, table = market.plot().ax, market.summary().sort_values("traitors")
-    assert ax.get_ylabel() == "Efficiency"
+    assert ax.get_ylabel() == "Allocative efficiency"
     assert ax.lines[0].get_xydata().tolist() == table[["traitors", "efficiency"]].to_numpy().tolist()
     bars = [segment[:, 1].tolist() for segment in ax.collections[0].get_segments()]
     assert bars == table[["efficiency_low", "efficiency_high"]].to_numpy().tolist()
@@ -136,22 +140,23 @@ def test_cut_runs_are_counted_and_marked() -> None:
     assert _note(grid).startswith(
         "Caution: the results include runs that were cut short. Of 6 runs, 3 hit the step or event limit."
     )
-    assert _note(grid).endswith("are lower bounds. They have open marks.")
+    assert _note(grid).endswith("are lower bounds.")
+    assert _list_entries(grid) == ["Lower bound"]
     assert grid.ax.lines[1].get_xydata().tolist() == [[2, 2]]
     grid = cut.plot()
     assert "3 were inconclusive" in _note(grid)
-    assert "Broad bars show the ranges" in _note(grid)
+    assert _list_entries(grid) == ["Range with inconclusive runs"]
     assert grid.ax.lines[0].get_xydata().tolist() == [[2, 0], [500, 1]]
     grid = accord.sweep("market", {"periods": 1, "traitors": [0, 2]}, record=()).plot("traitor_gain")
-    assert "A cross on the axis" in _note(grid)
+    assert _list_entries(grid) == ["No value"]
     assert [list(line.get_xdata()) for line in grid.ax.lines if line.get_marker() == "x"] == [[0]]
 
 
-def test_a_missing_headline_is_named(result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_headline_is_named(result, monkeypatch, caplog):
     monkeypatch.setattr(accord.models.Averaging, "headlines", ("later", "steps"))
-    assert _note(result.select(rule="linear", network="karate").plot(shows_cautions=False)).startswith(
-        "These runs lack the result later,"
-    )
+    grid = result.select(rule="linear", network="karate").plot()
+    assert "These runs lack the result later, so the next one is shown." in caplog.messages
+    assert "later" not in _note(grid) + grid.caption
 
 
 def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
@@ -159,7 +164,7 @@ def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
     ax = voters.plot("steps").ax
     assert ax.lines[0].get_ydata() == pytest.approx([voters.runs["steps"].mean()])
     assert ax.collections[-1].get_offsets()[:, 1].tolist() == sorted(voters.runs["steps"])
-    assert voters.plot("tolerated").ax.get_ylabel() == "Share of runs: agreed and stayed valid"
+    assert voters.plot("tolerated").ax.get_ylabel() == "Agreement and validity held\n(share of runs)"
 
 
 @pytest.mark.heavy
@@ -170,7 +175,7 @@ def test_only_samples_are_scattered() -> None:
     ranges = {"rule.epsilon": "0.1..0.9", "rule.mu": "0.1..0.5"}
     drawn = accord.sweep("averaging", {**fixed, **ranges}, design="random", points=14).plot("final_mean")
     assert (len(drawn.ax.lines), len(drawn.ax.collections[0].get_offsets())) == (0, 14)
-    assert "also differ in rule.mu" in _note(drawn)
+    assert "also differ in convergence parameter μ" in drawn.caption
 
 
 @pytest.mark.heavy
@@ -208,11 +213,12 @@ def test_a_list_of_results_and_their_paired_differences() -> None:
     table, grid = result.summary(names, against=against), result.plot(names, against=against)
     for name, ax in zip(names, grid.axes.flat, strict=True):
         assert ax.lines[0].get_xydata().tolist() == table[["traitors", name]].to_numpy().tolist()
-        assert ax.get_ylabel() == f"Change: {name.replace('_', ' ')}"
+    labels = [" ".join(ax.get_ylabel().split()) for ax in grid.axes.flat]
+    assert labels == ["Difference in allocative efficiency", "Difference in gain per honest party"]
 
 
 def test_a_report_draws_one_level_of_the_factors_that_have_no_room() -> None:
     factors = {"periods": [1, 2], "shouts": [1, 2], "escrow": [False, True], "traitors": [0, 1]}
     result = accord.sweep("market", {**factors, "conduct": ["bluff", "breach"]}, record=())
     some, levels = without_pooling(result)
-    assert (levels, len(some.runs)) == ("conduct = bluff", 16)
+    assert (levels, len(some.runs)) == ("conduct of traitors: Bluff", 16)

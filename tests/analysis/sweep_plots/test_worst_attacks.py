@@ -46,8 +46,9 @@ def test_each_point_is_the_worst_row_of_the_summary(attacked, name, choose):
 @pytest.mark.heavy
 def test_the_figure_names_the_worst_attack_and_seaborn_draws_its_runs(attacked):
     grid = attacked.plot(kind="line")
-    assert "worst conduct and placement: the lowest" in grid.figure.get_suptitle()
-    assert [ax.get_title() for ax in grid.axes.flat] == ["mechanism = quorum", "mechanism = merkle"]
+    assert "the conduct of traitors and placement of traitors with the lowest mean" in grid.caption
+    assert " ".join(grid.axes[0, 0].get_ylabel().split()) == "Share of true prices, worst attack"
+    assert [ax.get_title() for ax in grid.axes.flat] == ["Mechanism: Quorum", "Mechanism: Merkle proofs"]
     means = attacked.runs.groupby([*SHOWN, "conduct", "placement"])["true_share"].mean()
     worst = means.groupby(SHOWN).min()[:, "ring(n=9)", "quorum"]
     assert grid.axes[0, 0].lines[0].get_ydata() == pytest.approx(worst.to_numpy())
@@ -68,7 +69,10 @@ def test_attacks_stay_apart_if_they_are_chosen_or_have_room(attacked):
 
 def test_a_report_fixes_the_attack_only_if_it_cannot_show_the_worst(attacked):
     assert without_pooling(attacked, y="true_share") == (attacked, "")
-    assert without_pooling(attacked, y="messages")[1] == "conduct = silent, placement = random"
+    assert (
+        without_pooling(attacked, y="messages")[1]
+        == "conduct of traitors: Silent; placement of traitors: Random"
+    )
 
 
 def test_each_step_of_a_curve_has_its_own_worst_attack():

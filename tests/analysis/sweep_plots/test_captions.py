@@ -1,0 +1,94 @@
+"""A figure has words for its reader, a caption with the methods, and hints only in the log."""
+
+import accord
+import pytest
+
+ATTACKS = {"traitors": [0, 1], "rule": ["linear", "median"], "conduct": "byzantine", "max_steps": 3}
+
+
+@pytest.fixture(scope="module")
+def ledger():
+    mechanisms = ["quorum(size=2)", "trimmed-averaging(2)"]
+    networks = {"my_torus": "torus(rows=3, columns=3)", "pH-ring": "ring(n=9)"}
+    factors = {"traitors": [0, 1], "mechanism": mechanisms, "network": networks, "pairs": [1, 2]}
+    return accord.sweep("price-ledger", factors, replicates=2, seed=1)
+
+
+@pytest.mark.heavy
+def test_rows_and_columns_are_named_once_and_keep_their_keys(ledger):
+    grid = ledger.plot("true_share")
+    assert [ax.get_title() for ax in grid.axes.flat] == ["Network: my_torus", "Network: pH-ring", "", ""]
+    assert [text.get_text() for ax in grid.axes.flat for text in ax.texts] == [
+        "Bargaining pairs: 1",
+        "Bargaining pairs: 2",
+    ]
+    assert list(grid.axes_dict)[-1] == (2, "ring(n=9)")
+
+    grid.set_titles("{row_name}")
+    assert [ax.get_title() for ax in grid.axes.flat] == ["1", "1", "2", "2"]
+    assert not any(ax.texts for ax in grid.axes.flat)
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        ["trimmed-averaging(f=2)", "quorum"],
+        ["Trimmed averaging (f = 2)", "Quorum (size = 2)"],
+    ],
+)
+def test_levels_keep_typed_parameters_and_can_be_chosen_by_text_or_words(ledger, names):
+    palette = dict(zip(names, ["red", "green"], strict=True))
+    grid = ledger.select(pairs=1, network="ring(n=9)").plot(hue_order=names, palette=palette)
+    assert [text.get_text() for text in grid.legend.get_texts()] == [
+        "Trimmed averaging (f = 2)",
+        "Quorum (size = 2)",
+    ]
+    assert [line.get_color() for line in grid.ax.lines] == ["red", "green"]
+
+
+def test_the_caption_defines_the_result_and_the_method():
+    factors = {"channel": "loss", "channel.p": [0, 0.1], "protocol": "pbft", "commands": 2}
+    grid = accord.sweep("servers", factors, replicates=4, seed=1).plot("latency_median")
+    assert grid.ax.get_xlabel() == "Probability that a message is lost"
+    assert grid.ax.get_ylabel() == "Median latency (rounds)"
+    assert grid.caption == (
+        "Median latency, by probability that a message is lost. Median latency: median time from a command to its "
+        "answer. Means with 95 % confidence intervals, from 4 replicates."
+    )
+
+
+def test_a_hint_goes_to_the_log(caplog):
+    result = accord.sweep("market", traitors=[0, 4], conduct="bluff(share=0.3)", periods=1, seed=1)
+    caplog.clear()
+    grid = result.plot()
+    assert caplog.messages == [
+        'To see who gains and who loses, use result.plot(["honest_change", "traitor_change"]).'
+    ]
+    assert grid.figure.get_suptitle() == ""
+    assert "plot" not in grid.caption
+
+
+@pytest.mark.heavy
+def test_many_panels_of_attacks_fit_a_page_and_name_the_figure_of_tolerance(caplog):
+    result = accord.sweep("averaging", ATTACKS, network=["petersen", "ring(n=6)"])
+    grid = result.plot("final_error")
+    assert (grid.axes.shape, grid.figure.get_figwidth()) == ((2, 5), 7.2)
+    assert "accord.plot(result.tolerance())" in caplog.text
+
+    caplog.clear()
+    result.select(network="petersen").plot("final_error")
+    assert "tolerance" not in caplog.text
+
+
+@pytest.mark.heavy
+def test_the_log_and_the_caption_name_an_averaged_factor(caplog):
+    factors = {
+        "periods": [1, 2],
+        "shouts": [1, 2],
+        "escrow": [False, True],
+        "tax": [0, 1],
+        "tick": [0.01, 0.05],
+    }
+    grid = accord.sweep("market", factors, record=()).plot("trades")
+    assert "Means are taken over all levels of tick size." in grid.caption
+    assert "The means cover all levels of tick." in caplog.text
