@@ -12,7 +12,7 @@ from typing import Any, Self
 from .errors import NoEffectWarning, SettingWarning
 from .user_line import warn_at_user_line
 
-__all__ = ["Caution", "CautionKind", "collect_cautions", "issue_caution"]
+__all__ = ["Caution", "CautionKind", "Finding", "collect_cautions", "issue_caution"]
 
 
 class CautionKind(StrEnum):
@@ -38,6 +38,17 @@ class CautionKind(StrEnum):
     OUTDATED_RUNS = "outdated-runs"  # accord has corrected these results since
 
 
+class Finding(str):
+    """The text of a caution with its `plain` form. As with any string, the receiver gives it a kind and a subject."""
+
+    plain: str
+
+    def __new__(cls, text: str, *, plain: str = "") -> Self:
+        finding = super().__new__(cls, text)
+        finding.plain = plain
+        return finding
+
+
 class Caution(str):
     """A sentence about something that can make a conclusion false, followed by a fix.
 
@@ -54,8 +65,10 @@ class Caution(str):
         The results whose means could mislead. Their plots and LaTeX tables show the caution. If there are none, it
         concerns the whole sweep, and all plots and LaTeX tables show it.
     caption : str
-        A shorter text for plots and LaTeX tables. Without it, they show a long caution up to its first semicolon.
-        LaTeX tables leave out the fix, so they end every caution there.
+        A shorter text, by which printed tables name the caution.
+    plain : str
+        The finding as one sentence for a paper's reader, without code and without a fix. Plots and LaTeX tables show
+        it. Without it, they show the caption or the text up to its first semicolon.
 
     Examples
     --------
@@ -68,6 +81,7 @@ class Caution(str):
     subject: str
     results: tuple[str, ...]
     caption: str
+    plain: str = ""  # older pickles lack it
 
     def __new__(
         cls,
@@ -77,12 +91,14 @@ class Caution(str):
         subject: str = "",
         results: Iterable[str] = (),
         caption: str = "",
+        plain: str = "",
     ) -> Self:
         caution = super().__new__(cls, text)
         caution.kind = str(kind)
         caution.subject = subject
         caution.results = tuple(results)
         caution.caption = caption
+        caution.plain = text.plain if isinstance(text, Finding) else plain
         return caution
 
     @classmethod
@@ -91,9 +107,9 @@ class Caution(str):
         return sentence if isinstance(sentence, Caution) else cls(sentence, kind)
 
     @classmethod
-    def idle(cls, subject: str, text: str) -> "Caution":
+    def idle(cls, subject: str, text: str, *, plain: str = "") -> "Caution":
         """Return a caution that says that the parameter `subject` has no effect."""
-        return cls(text, CautionKind.IDLE_SETTING, subject=subject)
+        return cls(text, CautionKind.IDLE_SETTING, subject=subject, plain=plain)
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:
@@ -104,6 +120,7 @@ class Caution(str):
             subject=stored["subject"],
             results=stored["results"],
             caption=stored.get("caption", ""),
+            plain=stored.get("plain", ""),
         )
 
     def to_json(self) -> dict[str, Any]:
@@ -114,11 +131,12 @@ class Caution(str):
             "subject": self.subject,
             "results": list(self.results),
         }
-        return {**stored, "caption": self.caption} if self.caption else stored
+        short_forms = {"caption": self.caption, "plain": self.plain}
+        return stored | {key: text for key, text in short_forms.items() if text}
 
     def reword(self, text: str) -> "Caution":
         """Return a caution with the same attributes and another text."""
-        return Caution(text, self.kind, subject=self.subject, results=self.results, caption=self.caption)
+        return Caution.from_json({**self.to_json(), "text": str(text)})
 
     def to_warning(self) -> SettingWarning:
         """Return the caution as a Python warning, whose first argument is this caution."""

@@ -12,7 +12,7 @@ from ..core.advice import COUNTS, advise_on_settings
 from ..core.agent_classes import add_advice_on_misplaced_class
 from ..core.by_party import PerParty, walk_named_parts
 from ..core.calls import count_as_one_call
-from ..core.cautions import Caution, CautionKind, issue_caution
+from ..core.cautions import Caution, CautionKind, Finding, issue_caution
 from ..core.dotted_parameters import merge_dotted_parameters
 from ..core.errors import InputError
 from ..core.fields import list_entry_names
@@ -356,8 +356,11 @@ class Scenario(Parameters):
             return []  # another limit than the default is a cut that the user has chosen
         limit = self._find_step_limit()
         return [
-            f"{name}={getattr(self, name)} plans a longer run than max_steps={limit} allows; use "
-            f"max_steps={ceil(min(steps, _MAX_STEP_LIMIT))} or more"
+            Finding(
+                f"{name}={getattr(self, name)} plans a longer run than max_steps={limit} allows; use "
+                f"max_steps={ceil(min(steps, _MAX_STEP_LIMIT))} or more",
+                plain="the step limit is too low for the planned length of a run",
+            )
             for name, steps in self.count_planned_steps().items()
             if steps > limit
         ]

@@ -15,7 +15,6 @@ from ...experiments.frames.interval_choice import use_interval
 from ...experiments.frames.proven_zeros import mark_proven_zeros
 from ...experiments.result import Result
 from ..labels import heading, number
-from ..runs.cautions import list_paper_cautions
 from ..runs.headlines import find_headlines
 from ..runs.missing_runs import describe_missing_runs
 from ..runs.renamed_columns import find_meant_column
@@ -35,6 +34,7 @@ from ..statistics.of_result import (
 from ..statistics.pairs import list_varied_factors
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
+from ..vocabulary.cautions import list_paper_cautions
 from ..vocabulary.definitions import define_result
 from .latex.content import Table
 from .latex.floats import typeset_floats

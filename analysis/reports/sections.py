@@ -21,12 +21,12 @@ from ...experiments.user_code.file_paths import without_folders
 from ..figures import figures
 from ..labels import heading, show_names
 from ..measures import measures
-from ..runs.cautions import list_paper_cautions
 from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
 from ..statistics import by_factor
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
 from ..sweep_plots import main_effects
+from ..vocabulary.cautions import list_paper_cautions
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels

@@ -10,6 +10,7 @@ from ...core.cautions import Caution, CautionKind
 from ...models.scenario import Scenario
 from ...models.stores.scenario import StoreScenario
 from ..labels import join_names
+from .missing_values import join_results
 
 __all__ = ["list_election_cautions"]
 
@@ -49,9 +50,10 @@ def list_election_cautions(
     if not affected:
         return []
 
-    finding = f"the wait for Raft's first election distorts {join_names(affected)}"
-    text = f"{finding}; {_suggest_warmup(early)}"
-    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=affected, caption=finding)]
+    finding = "the wait for Raft's first election distorts"
+    text = f"{finding} {join_names(affected)}; {_suggest_warmup(early)}"
+    caption = f"{finding} {join_results(runs, affected)}"
+    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=affected, caption=caption)]
 
 
 def _suggest_warmup(stores: Sequence[StoreScenario]) -> str:

@@ -17,9 +17,10 @@ from ...experiments.frames.outcomes import is_ok, is_property, marks
 from ...experiments.frames.populations import list_gains
 from ..labels import join_names, plural, share
 from ..runs.frames import number_groups
+from ..vocabulary.results import name_result
 from .endings import Outcome, read_outcome
 
-__all__ = ["describe_missing_values", "list_selection_cautions", "read_incomplete_outcomes"]
+__all__ = ["describe_missing_values", "join_results", "list_selection_cautions", "read_incomplete_outcomes"]
 
 # Two settings are not comparable if their shares of runs with a value differ by at least this much, and this many runs.
 _MIN_GAP = 0.2
@@ -59,8 +60,10 @@ def read_incomplete_outcomes(runs: pd.DataFrame, names: Iterable[str]) -> dict[s
     return outcomes
 
 
-def describe_missing_values(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:
-    """Return why some runs lack the results `names`, if the runs show it.
+def describe_missing_values(
+    runs: pd.DataFrame, names: Iterable[str], *, for_paper: bool = False
+) -> list[str]:
+    """Return why some runs lack the results `names`, if the runs show it. With `for_paper`, these are named in words.
 
     >>> runs = pd.DataFrame({"deals": [1, 0], "price": [40.0, None]})
     >>> describe_missing_values(runs, ["deals", "price"])
@@ -73,9 +76,14 @@ def describe_missing_values(runs: pd.DataFrame, names: Iterable[str]) -> list[st
         if event := _find_lacking_event(runs, name, outcome):
             names_by_event.setdefault(event, []).append(name)
     return [
-        f"The means of {join_names(affected)} omit runs without {event}."
+        f"The means of {join_results(runs, affected) if for_paper else join_names(affected)} omit runs without {event}."
         for event, affected in names_by_event.items()
     ]
+
+
+def join_results(runs: pd.DataFrame, names: Iterable[str]) -> str:
+    """Return the titles of some results as a part of a sentence, such as "the median latency and the throughput"."""
+    return join_names([f"the {name_result(runs, name).phrase}" for name in names])
 
 
 def list_selection_cautions(
@@ -91,27 +99,30 @@ def list_selection_cautions(
     The `factors` distinguish the settings. With `are_changes`, each outcome is the difference from a baseline.
     """
     settings = number_groups(runs, factors)
-    names_by_finding: dict[tuple[str, str], list[str]] = {}
+    names_by_finding: dict[tuple[str, str, str], list[str]] = {}
     for name, outcome in outcomes.items():
         coverage = _find_uneven_coverage(runs, outcome, settings)
         if coverage is None:
             continue
         shares = f"{share(coverage.least, short=True)} to {share(coverage.most, short=True)}"
         if are_changes:
-            scope = f"the pairs with both values ({shares} of a setting's pairs)"
+            unit, event = "pairs", "both values"
             fix = "each change compares the same replicates, but to compare two rows, make one of them the baseline"
         else:
-            event = _find_lacking_event(runs, name, outcome) or "a value"
-            scope = f"the runs with {event} ({shares} of a setting's runs)"
+            unit, event = "runs", _find_lacking_event(runs, name, outcome) or "a value"
             fix = _suggest_baseline(runs, factors, coverage, level_names or {})
-        names_by_finding.setdefault((scope, fix), []).append(name)
+        scope = f"the {unit} with {event} ({shares} of a setting's {unit})"
+        short_scope = f"{unit} with {event} ({shares} per setting)"
+        names_by_finding.setdefault((scope, short_scope, fix), []).append(name)
 
     cautions = []
     statistics = "changes" if are_changes else "means"
-    for (scope, fix), names in names_by_finding.items():
+    for (scope, short_scope, fix), names in names_by_finding.items():
         finding = f"the {statistics} of {join_names(names)} cover only {scope}, so a trend could be due to selection"
+        titles = join_results(runs, names)
+        caption = f"the {statistics} of {titles} cover only {short_scope}, which can bias comparisons"
         cautions.append(
-            Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=names, caption=finding)
+            Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=names, caption=caption)
         )
     return cautions
 

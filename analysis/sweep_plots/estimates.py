@@ -148,7 +148,7 @@ def by_setting(
     counts, method, bounds = separate_endings(table, _SHOWN)
     sentences = [
         counts,
-        *describe_missing_values(all_runs, [name]),
+        *describe_missing_values(all_runs, [name], for_paper=True),
         bounds,
         describe_misleading_times(all_runs, name, f"the {title.phrase}"),
     ]

@@ -13,7 +13,6 @@ from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_trade_names
 from ...experiments.result import Result
 from ..figures import figures
-from ..runs.cautions import list_caption_cautions
 from ..runs.frames import number_groups
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
@@ -23,6 +22,7 @@ from ..statistics.pairs import list_varied_factors
 from ..statistics.result_cautions import list_result_captions
 from ..styles.fitting import add_cautions, check_place, wrap_titles
 from ..styles.style import style
+from ..vocabulary.cautions import list_paper_cautions
 from .content import list_step_columns, name_setting, plan_picture
 from .drawing import draw_picture
 from .roles import Choice, assign_roles, choose_factors
@@ -92,7 +92,7 @@ def draw(
         has_one_panel=ax is not None,
         wraps_columns=bool(options.get("col_wrap")),
     )
-    cautions = list_caption_cautions(result, picture.estimates) if shows_cautions else []
+    cautions = list_paper_cautions(result, picture.estimates) if shows_cautions else []
     cautions += list_result_captions(result, picture.estimates, against)
     drawn = draw_picture(picture, cautions, ax=ax, width=width, options=options)
     for hint in picture.hints:
@@ -111,7 +111,7 @@ def _draw_from_catalogue(
     result: Result, name: str, *, ax: "Axes | None", width: float | None, shows_cautions: bool
 ) -> "Figure | Axes":
     drawn = figures[name](result, ax=ax, width=width)
-    cautions = list_caption_cautions(result, figures[name].needs) if shows_cautions else []
+    cautions = list_paper_cautions(result, figures[name].needs) if shows_cautions else []
     cautions += list_result_captions(result, figures[name].needs)
     with style():
         add_cautions(drawn, cautions)

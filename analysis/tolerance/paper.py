@@ -15,10 +15,11 @@ from ..reports.latex.floats import typeset_floats
 from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
 from ..reports.latex.proper_names import spell_levels, write_level_in_note
 from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
-from ..runs.cautions import list_paper_cautions, select_placed_runs
+from ..runs.cautions import select_placed_runs
 from ..runs.frames import select_finished_runs
 from ..runs.withstanding import list_success_columns
 from ..statistics.by_factor import MAX_LISTED_LEVELS
+from ..vocabulary.cautions import list_paper_cautions
 from .criteria import list_criterion_cautions
 from .glossary import define_attacks_and_placements
 from .notes import Trials, write_notes

@@ -61,6 +61,7 @@ def list_scenario_notes(plan: Plan) -> list[str]:
                 "compare the column traitor_nodes, or use placement=given(nodes=...)",
                 CautionKind.UNFAIR_COMPARISON,
                 subject="placement",
+                plain="the worst placement is chosen anew in each run, so a control run can have other traitors",
             )
         )
 

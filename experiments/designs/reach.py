@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from itertools import product
 from typing import Any, Self
 
+from ...core.cautions import Finding
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import Parameters, list_changed_parameters
 from ...models.agreement import AgreementModel
@@ -165,8 +166,9 @@ class Reach:
         if size is not None and all(size[0] == asked for asked in sizes):
             return
         kept = "its size" if size is None else f"its {size[0]:.0f} nodes"
-        sentence = (
-            f"{SIZE} does not apply to {shorten_text(level_to_label(network))}, which keeps {kept}: {reason}"
+        sentence = Finding(
+            f"{SIZE} does not apply to {shorten_text(level_to_label(network))}, which keeps {kept}: {reason}",
+            plain="one of the networks keeps its own size, whatever number of nodes is stated",
         )
         if sentence not in self.warnings:
             self.warnings.append(sentence)

@@ -41,14 +41,20 @@ def merge_run_cautions(
             if tried and set(attacks) <= tried | LATER_ATTACKS:
                 settings = _pool_idle_attacks(settings, tried)
             if settings:
-                merged.append(caution.reword(f"with {_describe_settings(settings)}, {caution}"))
+                located = caution.reword(f"with {_describe_settings(settings)}, {caution}")
+                scope = "these runs" if has_caution.all() else "some settings"
+                located.plain = f"no lie reached an honest agent in {scope}, so they say nothing about liars"
+                merged.append(located)
         elif has_caution.all():
             merged.append(caution)
         else:
             runs = _describe_runs(finished[has_caution].tolist(), design, replicates)
             counted = caution.reword(f"{caution} ({runs})")
             finding = caution.caption or caution.partition("; ")[0]
-            counted.caption = f"in {has_caution.sum():,} of {len(finished):,} runs, {finding}"
+            scope = f"in {has_caution.sum():,} of {len(finished):,} runs"
+            counted.caption = f"{scope}, {finding}"
+            if caution.plain:
+                counted.plain = f"{scope}, {caution.plain}"
             merged.append(counted)
     return merged
 

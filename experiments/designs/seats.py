@@ -72,6 +72,7 @@ def list_seating_notes(design: Design) -> list[str]:
             "compare the same parties, use the control conduct=honest",
             CautionKind.UNFAIR_COMPARISON,
             subject="conduct",
+            plain="one conduct chooses its own traitors, so the compared runs can have different traitors",
         )
     ]
 

@@ -188,7 +188,9 @@ class SettingCautions:
     def of_default_sizes(self) -> list[Caution]:
         """Return a caution if a topology has its default size, and another topology has a different size."""
         sentence = self._describe_unequal_sizes()
-        return [Caution(sentence, CautionKind.DECISIVE_SETTING, subject="network")] if sentence else []
+        plain = "the networks differ in size, so the results mix the effects of size and topology"
+        caution = Caution(sentence, CautionKind.DECISIVE_SETTING, subject="network", plain=plain)
+        return [caution] if sentence else []
 
     def _describe_unequal_sizes(self) -> str:
         """Return the sentence for `of_default_sizes`; empty if no caution is needed."""
@@ -243,7 +245,10 @@ class SettingCautions:
             if name in parameters and self._max_traitors.get(count_parameter) == 0:
                 advice = self._advise_adding_traitors(count_parameter, has_share=SHARE in parameters)
                 sentence = f"{name} has no effect, because all runs have {count_parameter}=0; {advice}"
-                sentences.append(Caution.idle(name, sentence))
+                side, _, choice = name.rpartition("_")  # as in client_conduct
+                parties = f"faulty {side}s" if side else "traitors"
+                plain = f"no run has {parties}, so their {choice} has no effect"
+                sentences.append(Caution.idle(name, sentence, plain=plain))
         return sentences
 
     def _advise_adding_traitors(self, count_parameter: str, *, has_share: bool) -> str:

@@ -18,6 +18,7 @@ SEED_COLUMNS = ("run", "model_seed", *STATE_COLUMNS.values())
 
 _Columns = Mapping[Any, Sequence[Any]]
 _CONSEQUENCE = "so they are not independent and intervals are too narrow"
+_PLAIN = f"some runs use the same random numbers, {_CONSEQUENCE}"
 
 
 def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> list[Caution]:
@@ -29,10 +30,10 @@ def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> li
         listing = (
             "to choose the seeds, list them in place of replicates, as in accord.sweep(..., seed=[3, 7])"
         )
-        return [Caution(f"{finding}; {fix}; {listing}", CautionKind.SHARED_SEEDS)]
+        return [Caution(f"{finding}; {fix}; {listing}", CautionKind.SHARED_SEEDS, plain=_PLAIN)]
     if finding := _describe_shared_global_seed(columns, replicates):
         fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
-        return [Caution(f"{finding}; {fix}", CautionKind.SHARED_SEEDS)]
+        return [Caution(f"{finding}; {fix}", CautionKind.SHARED_SEEDS, plain=_PLAIN)]
     return []
 
 
@@ -50,7 +51,7 @@ def list_sample_cautions(design: Design) -> list[Caution]:
         f"the {point_count} points of the sample share {seeds} with their control runs, {_CONSEQUENCE}; "
         "remove control, or use a grid with replicates"
     )
-    return [Caution(text, CautionKind.SHARED_SEEDS)]
+    return [Caution(text, CautionKind.SHARED_SEEDS, plain=_PLAIN)]
 
 
 def describe_shared_seeds(columns: _Columns, replicates: int) -> str:

@@ -20,7 +20,7 @@ from typing import Any
 
 import numpy as np
 
-from ...core.cautions import Caution, CautionKind, issue_caution
+from ...core.cautions import Caution, CautionKind, Finding, issue_caution
 from ...core.errors import SettingWarning, shorten_text
 from ...core.parameters import is_of_accord
 from ...core.user_line import warn_at_user_line
@@ -344,8 +344,11 @@ def warn_of_carried_state(
         changing = ", ".join(sorted(names))
         effect = ", and repeated runs give different results" if repeat.difference else ""
         issue_caution(
-            f"the runs change {changing}{effect}; if later runs read {changing}, results depend on the number of "
-            "workers; create this state in __init__, or use functools.cache for a cache",
+            Finding(
+                f"the runs change {changing}{effect}; if later runs read {changing}, results depend on the number of "
+                "workers; create this state in __init__, or use functools.cache for a cache",
+                plain="the runs change values that they share, so one run can affect later ones",
+            ),
             CautionKind.SHARED_STATE,
         )
     return repeat

@@ -23,12 +23,14 @@ _WEAK_BLUFF = Caution(
     "part, so under discounting it does not act like a false price; use conduct=misreport",
     CautionKind.DECISIVE_SETTING,
     subject="conduct",
+    plain="a bluff changes only the reservation utility, so under discounting it does not act like a false price",
 )
 _MISSED_PARTNER = Caution(
     "the member of a ring bargained only with its first partners and missed a better one, so the order of the parties "
     "decides the gains; set conduct.active to the number of a member's partners",
     CautionKind.DECISIVE_SETTING,
     subject="conduct",
+    plain="a member of the bidding ring missed a better partner, so the order of the parties decides the gains",
 )
 
 

@@ -132,7 +132,8 @@ def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:
         CautionKind.DECISIVE_SETTING,
         subject="deadline",
         results=_RESULTS,
-        caption=f"the default deadline prevented deals; use {fix}",
+        caption="the default deadline prevented deals",
+        plain="the deadline stopped parties that concede step by step, although a deal was possible",
     )
 
 
@@ -144,7 +145,8 @@ def _describe_stuck_tactics() -> Caution:
         CautionKind.DECISIVE_SETTING,
         subject="tactic",
         results=_RESULTS,
-        caption=f"the default tactic gets stuck; use {fix}",
+        caption="the default tactic gets stuck",
+        plain="monotonic concession missed possible deals, because the parties' tactic concedes too late for it",
     )
 
 
@@ -158,5 +160,6 @@ def _describe_sealed_hagglers(*, has_other_procedures: bool) -> Caution:
         CautionKind.DECISIVE_SETTING,
         subject="tactic",
         results=_RESULTS,
-        caption=f"tactics that haggle make no deal with sealed offers; use {fix}",
+        caption="tactics that haggle make no deal with sealed offers",
+        plain="sealed offers led to no deal, because a tactic made for haggling submits its highest demand",
     )

@@ -13,6 +13,7 @@ import numpy as np
 from pydantic import BeforeValidator, PlainSerializer, WithJsonSchema
 
 from ...core.by_party import FromAttribute, name_in
+from ...core.cautions import Finding
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import Parameters
 from ...core.text_form import text_to_value, written
@@ -176,18 +177,20 @@ def unclear_roles(network: Network, domain: Domain) -> str:
         reason = f"only some of them ({listed(alike)}) are roles of the domain"
         if len(alike) == len(labels):
             reason = f"the domain spells its roles {' and '.join(names)}"
-        return (
+        return Finding(
             f"the names of the nodes have no effect on their roles, because {reason}; "
             f"{_describe_sessions(network, names, suggested)}; use "
-            f'roles="{roles}", or roles=attribute(name=COLUMN)'
+            f'roles="{roles}", or roles=attribute(name=COLUMN)',
+            plain="the parties do not play the roles that their names suggest",
         )
 
     for column, cells in (network.attributes or {}).items():
         suggested = [_match_role(str(cell), names) for cell in cells]
         if {*suggested} == {*names} and suggested != [*names]:
-            return (
+            return Finding(
                 f"the column {quote_value(column)} has no effect on the roles; "
-                f"{_describe_sessions(network, names, suggested)}; use roles=attribute(name={written(column)})"
+                f"{_describe_sessions(network, names, suggested)}; use roles=attribute(name={written(column)})",
+                plain="the parties do not play the roles that the data give them",
             )
     return ""
 

@@ -19,7 +19,7 @@ from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
 from ...agents.conducts.stubborn import Stubborn
 from ...core.by_party import FromAttribute, PerParty, numbers_in, serialised
-from ...core.cautions import Caution
+from ...core.cautions import Caution, Finding
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ...core.row_labels import USE_DICT
@@ -278,8 +278,12 @@ class NegotiationScenario(DealingScenario):
         sentences = [*super().cautions(), *of_domain, *of_split, *sealed_cautions(self)]
         if self._replaced_rivals not in (None, self.tactic) and "rivals" in self.model_fields_set:
             sentences.append(
-                f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a capacity "
-                "and no roles; omit rivals, or add roles, or use tactics={NAME: TACTIC} for single parties"
+                Finding(
+                    f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a "
+                    "capacity and no roles; omit rivals, or add roles, or use tactics={NAME: TACTIC} for single "
+                    "parties",
+                    plain="all parties use the same tactic, so the rivals' stated tactic has no effect",
+                )
             )
         return sentences
 
@@ -287,10 +291,12 @@ class NegotiationScenario(DealingScenario):
         """Return whether a capacity gives `tactic` to the rivals, if they have another tactic without it."""
         rules = super().switched_rules()
         if self.rivals != self.tactic if self.capacity is None else self._replaced_rivals:
-            rules[
+            sentence = Finding(
                 "capacity also changes the tactics, because all parties use tactic if they have a capacity and no "
-                "roles; give rivals the same level as tactic, or add roles"
-            ] = self.capacity is not None
+                "roles; give rivals the same level as tactic, or add roles",
+                plain="the settings with a limit on deals also differ in the rivals' tactic",
+            )
+            rules[sentence] = self.capacity is not None
         return rules
 
     @property
@@ -372,6 +378,7 @@ class NegotiationScenario(DealingScenario):
                     "rival_offers",
                     f"rival_offers={self.rival_offers} has no effect, "
                     f"because a party that can sign all its deals has no rival offers; use {fix}",
+                    plain="a party that can sign all its deals has no rival offers, so disclosing them has no effect",
                 )
             )
 
@@ -385,9 +392,12 @@ class NegotiationScenario(DealingScenario):
 
         if type(self.procedure) is SealedOffers and len(seating.whole.space.shape) > 1:
             sentences.append(
-                f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
-                "there are several issues; use domain=trade with tactic=chatterjee-samuelson and "
-                "rivals=chatterjee-samuelson, or procedure=alternating-offers"
+                Finding(
+                    f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
+                    "there are several issues; use domain=trade with tactic=chatterjee-samuelson and "
+                    "rivals=chatterjee-samuelson, or procedure=alternating-offers",
+                    plain="sealed offers never lead to a deal on several issues, whatever the tactics and conducts",
+                )
             )
         if type(self.procedure) is SingleText:
             sentences += [
@@ -395,6 +405,8 @@ class NegotiationScenario(DealingScenario):
                     name,
                     f"{name}={getattr(self, name)} has no effect, because parties only vote with "
                     f"procedure={self.procedure}; use {name}=annealing, or procedure=alternating-offers",
+                    plain="parties only vote on a single negotiating text, so their tactic for making offers has no "
+                    "effect there",
                 )
                 for name in sorted(list_changed_parameters(self) & {"tactic", "rivals"})
                 # `stubborn` is the usual name for a party that accepts no loss

@@ -6,6 +6,7 @@ import numpy as np
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
+from ...core.cautions import Finding
 from ..networks.built import build
 from .bargain import Bargain
 from .domains.trade import Trade
@@ -32,9 +33,12 @@ def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
         return []
 
     sentences = [
-        f"the tactic {tactic} does not play the equilibrium, because the buyer's bid has the weight "
-        f"{_find_buyer_weight(scenario, scenario.procedure.k):g} with procedure={scenario.procedure}; "
-        "omit the k of the tactic"
+        Finding(
+            f"the tactic {tactic} does not play the equilibrium, because the buyer's bid has the weight "
+            f"{_find_buyer_weight(scenario, scenario.procedure.k):g} with procedure={scenario.procedure}; "
+            "omit the k of the tactic",
+            plain="a tactic assumes another pricing rule than the procedure has, so its offers are not in equilibrium",
+        )
         for tactic in _list_bidders(scenario)
         if tactic.has_k and not np.isclose(tactic.weight, _find_buyer_weight(scenario, scenario.procedure.k))
     ]
@@ -42,8 +46,11 @@ def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
     issues = () if isinstance(scenario.domain, Trade) else _build_example_bargain(scenario).space.issues
     if len(issues) == 1 and not issues[0].is_ordered and 0 < scenario.procedure.k < 1:
         sentences.append(
-            f"procedure={scenario.procedure} takes a value between two offers, so the order in which the values of "
-            f"{issues[0].name} are listed decides the deal; use ordered values, or procedure=alternating-offers"
+            Finding(
+                f"procedure={scenario.procedure} takes a value between two offers, so the order in which the values of "
+                f"{issues[0].name} are listed decides the deal; use ordered values, or procedure=alternating-offers",
+                plain="the deal lies between two offers, so it depends on the arbitrary order of the issue's values",
+            )
         )
     return list(dict.fromkeys(sentences))
 

@@ -40,6 +40,6 @@ def list_side_cautions(scenario: "NegotiationScenario") -> list[Caution]:
         CautionKind.DECISIVE_SETTING,
         subject="roles",
         results=SPLIT_RESULTS,
-        caption=f"{finding}; set roles",
+        caption=finding,
     )
     return [caution]

@@ -270,7 +270,8 @@ class Averaging(AgreementModel[AveragingScenario]):
         if may_move_again or not undeclared or self.verdict.termination is not Status.INCONCLUSIVE:
             return []
         finding = f"{', '.join(undeclared)}: runs reached the step limit although the opinions were at rest"
-        return [Caution(f"{finding}; {SETTLES_ADVICE}", CautionKind.CUT_RUNS)]
+        plain = "the step limit was reached although the opinions were already at rest"
+        return [Caution(f"{finding}; {SETTLES_ADVICE}", CautionKind.CUT_RUNS, plain=plain)]
 
     def outcome(self) -> dict[str, Any]:
         return self.add_reporter_means(

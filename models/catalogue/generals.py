@@ -29,7 +29,7 @@ from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.server import General
 from ...agents.traitor import Traitor
-from ...core.cautions import Caution
+from ...core.cautions import Caution, Finding
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
@@ -93,6 +93,7 @@ class GeneralsScenario(MessageScenario):
                     f"initial={shorten_text(self.initial)}: only the input of party 0 has an effect, because "
                     f"protocol={self.protocol} broadcasts it; give all parties the same input, or use a protocol for "
                     "consensus, such as phase-king",
+                    plain="in a broadcast, only the sender's input has an effect",
                 )
             )
         return sentences
@@ -101,9 +102,10 @@ class GeneralsScenario(MessageScenario):
         """Return whether the default relays messages, which it does for all protocols except classes of agents."""
         if "relay" in self.model_fields_set or not self._may_lack_links():
             return {}
-        sentence = (
+        sentence = Finding(
             "a class of agents reaches only its neighbours, but the other protocols relay messages where links are "
-            "missing; set relay=True for all"
+            "missing; set relay=True for all",
+            plain="only some of the compared protocols relay messages where links are missing",
         )
         return {sentence: bool(self.relay)}
 

@@ -31,6 +31,7 @@ def list_mild_conduct_cautions(
         CautionKind.MILD_CONDUCT,
         subject="conduct",
         results=HARMED_RESULTS,
-        caption='the default traitors misreport by only 10 %; try conduct="breach"',
+        caption="the default traitors misreport by only 10 %",
+        plain="the traitors misreport by only 10 %, so stronger attacks could do more harm",
     )
     return [caution]

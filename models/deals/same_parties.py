@@ -60,7 +60,13 @@ def choose_nodes_by_loss(model: "DealingModel[Any]", placement: Placement) -> Ch
 
     other_harms = [harm for _, harm in measures]
     text = _HAS_FAILED if baseline is None else _HAS_OTHER_PARTIES
-    caution = Caution(text, CautionKind.DECISIVE_SETTING, subject="placement")
+    caution = Caution(
+        text,
+        CautionKind.DECISIVE_SETTING,
+        subject="placement",
+        plain="the worst placement minimises the honest parties' gain, so it may merely turn the best earners into "
+        "traitors",
+    )
     return Choice(np.sort(candidates[other_harms.index(max(other_harms))]), (caution,))
 
 

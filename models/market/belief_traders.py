@@ -29,4 +29,6 @@ def generate_belief_cautions(scenario: MarketScenario) -> Iterator[Caution]:
             "trades in other institutions; use institution=continuous-double-auction, or the strategy shaded",
             CautionKind.DECISIVE_SETTING,
             subject="trader",
+            plain="Gjerstad-Dickhaut traders are designed for the continuous double auction, and can miss most "
+            "trades in other institutions",
         )

@@ -9,7 +9,7 @@ import numpy as np
 
 from ...agents.market.traders import Trader, traders
 from ...core.by_party import PerParty
-from ...core.cautions import Caution
+from ...core.cautions import Caution, Finding
 from ..networks.built import build
 from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction
@@ -31,6 +31,7 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
                 "shouts has no effect outside the continuous double auction, "
                 "because other institutions ask all traders for their prices; omit shouts, "
                 "or use institution=continuous-double-auction",
+                plain="the limit on bids and asks has no effect outside the continuous double auction",
             )
         )
     has_mix, has_tolerance = bool(scenario.mix.shares), scenario.tolerance != scenario.default_of("tolerance")
@@ -38,6 +39,7 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
         yield Caution.idle(
             "mix_side",
             "mix_side has no effect without a mix; give one, such as mix={zip: 0.5}, or omit mix_side",
+            plain="without a mix of strategies, the choice of the mixed side has no effect",
         )
     later, valuation = range(2, min(scenario.periods, scenario.max_steps) + 1), scenario.valuation
     if valuation.redraws and not any(valuation.redrawn(period, UNUSED) for period in later):
@@ -56,6 +58,7 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
                 "tolerance",
                 "tolerance has no effect if a period has only one price, "
                 "as in a call auction or with a single unit; omit tolerance",
+                plain="the tolerance for differences between prices has no effect if a period has only one price",
             )
         )
     widest = schedules.stages[-1]
@@ -107,13 +110,17 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
         share and strategy not in buyers + sellers
         for strategy, share in zip(mix.strategies, mix.shares, strict=True)
     ):
-        yield "a share of mix has no effect, because it is rounded to no trader; raise it, or add traders"
+        yield Finding(
+            "a share of mix has no effect, because it is rounded to no trader; raise it, or add traders",
+            plain="a share in the mix of strategies is so small that no trader has this strategy",
+        )
     if scenario.sellers is not None and scenario.sellers not in sellers:
         yield (
             Caution.idle(
                 "sellers",
                 "sellers has no effect, because mix or traders gives all sellers other strategies; omit sellers, use "
                 "mix_side=buyers, or name fewer traders",
+                plain="where other strategies replace it for all sellers, the sellers' stated strategy has no effect",
             )
         )
     if scenario.trader == traders.choose(scenario.default_of("trader")):
@@ -124,6 +131,7 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
                 "trader",
                 "trader has no effect, because mix or traders gives all its traders other strategies; "
                 "omit trader, lower the shares, or name fewer traders",
+                plain="where other strategies replace it for all traders, the stated strategy has no effect",
             )
         )
     elif scenario.mix_side == "both" and scenario.sellers is None:
@@ -137,6 +145,7 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
                         "mix",
                         f"mix replaces the strategy of the only {side}, so trader has no effect on it; use "
                         f"mix_side={other}, or give the {side} its strategy in traders",
+                        plain=f"the only {side} has a strategy from the mix, and not the stated one",
                     )
                 )
 

@@ -33,7 +33,7 @@ import numpy as np
 from ...agents.market.traders import ROUNDING
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zip import Zip
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution, CautionKind, Finding
 from ..deals.ranges import range_text
 from ..networks.built import Same, build
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
@@ -134,9 +134,10 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
     few = _FEW_TICKS if tick == scenario.default_of("tick") else _FEW_CHOSEN_TICKS
     coarse = min(stages, key=lambda stage: stage.span)
     if coarse.span / tick < few + ROUNDING and not (_is_truthful(scenario) and _is_on_grid(scenario)):
-        yield (
+        yield Finding(
             f"{coarse.text} span only {coarse.span / tick:.2g} times the tick of {tick:g}, so rounding can "
-            f"decide the results; use tick={10.0 ** floor(log10(coarse.span / 100)):g}"
+            f"decide the results; use tick={10.0 ** floor(log10(coarse.span / 100)):g}",
+            plain="the tick size is large for the spread of values and costs, so rounding can decide the results",
         )
     elif coarse.span / tick < _FEW_TICKS + ROUNDING and _has_slow_zip_traders(scenario):
         yield Caution(
@@ -144,6 +145,7 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
             f"{coarse.span / tick:.2g} ticks; use zip(nudge=5), or a smaller tick",
             CautionKind.DECISIVE_SETTING,
             subject="trader",
+            plain="ZIP traders can miss many trades, because the values and costs span only a few ticks",
         )
     for stage in stages:
         low, high = _find_permitted_range(scenario, stage)
@@ -154,6 +156,7 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
                 f"results; {_narrower(scenario.valuation, tick)}",
                 CautionKind.DECISIVE_SETTING,
                 subject="valuation",
+                plain="the price range is much wider than the spread of values and costs, which can decide the results",
             )
             return
 

@@ -38,4 +38,6 @@ def generate_sealed_zip_cautions(scenario: MarketScenario) -> Iterator[Caution]:
             "trade stops for good; use institution=continuous-double-auction, or the strategy shaded",
             CautionKind.DECISIVE_SETTING,
             subject="trader",
+            plain="ZIP traders do not learn from rejected orders in a call auction, so their margins can grow until "
+            "trade stops",
         )

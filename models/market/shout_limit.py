@@ -105,7 +105,8 @@ def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenari
         CautionKind.DECISIVE_SETTING,
         subject="shouts",
         results=["honest_gain", "clearing", *(name for name in OUTCOMES if name not in _OF_THEORY)],
-        caption=f"the default of {default} shouts cut trading short; {fix}",
+        caption=f"the default of {default} shouts cut trading short",
+        plain="the limit on bids and asks ended some trading periods while traders were still making deals",
     )
     return [caution]
 

@@ -19,4 +19,5 @@ def generate_value_cautions(unread_columns: Sequence[str]) -> Iterator[Caution]:
             f"the market uses the default valuation, and ignores the column {ignored[0]} of parties; {USE_VALUATION}",
             CautionKind.DECISIVE_SETTING,
             subject="valuation",
+            plain="the traders have default values and costs, and not those in the data",
         )

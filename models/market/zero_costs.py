@@ -48,7 +48,8 @@ def generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
         CautionKind.DECISIVE_SETTING,
         subject="sellers",
         results=("price", "price_at_end", "alpha", "revenue", "buyer_surplus", "seller_surplus"),
-        caption=f"zip sellers with a cost of 0 never learn; {fix}",
+        caption="zip sellers with a cost of 0 never learn",
+        plain="ZIP sellers without a positive cost never raise their asks, so prices can stay far below equilibrium",
     )
 
 

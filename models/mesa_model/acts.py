@@ -12,6 +12,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.replaying import Replaying
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
+from ...core.cautions import Finding
 from ...core.parameters import get_public_name
 from ..dissemination.lies import can_server_follow_conduct
 from ..mesa_bridge.versions import count_steps_begun
@@ -19,6 +20,8 @@ from .cautions import get_caution_counts
 from .talk import can_fall_silent, is_misreport, is_silent_in_step, quotes_lies, read_lies_in_talk
 
 __all__ = ["Acts", "can_act", "can_affect_price_spreading", "count_acts", "count_offers", "keeps_silent"]
+
+_NEVER_ACTED = "a conduct of the traitors never came into play, and had no effect"
 
 
 class Acts:
@@ -47,7 +50,11 @@ class Acts:
     def note_heard_conduct(self, society: object, conduct: Conduct) -> None:
         """Warn if a speaker's conduct needs `lies_in_talk` to lie in `hear`, and the society has not set it."""
         if read_lies_in_talk(society) is None and any(map(is_misreport, conduct.singles)):
-            _advise_switch(society, "conduct=misreport tells the truth in hear; to let it lie there")
+            _advise_switch(
+                society,
+                "conduct=misreport tells the truth in hear; to let it lie there",
+                "misreporting traitors lie only in deals, and tell their neighbours the truth",
+            )
 
     def note_offers(self, society: object, conduct: Conduct) -> None:
         """Take note of a conduct in `bargain`."""
@@ -61,6 +68,7 @@ class Acts:
             _advise_switch(
                 society,
                 f"conduct={name} also changes a traitor's offers in bargain; to let it lie only in talk",
+                "the traitors lie in their offers as well as in what they tell their neighbours",
             )
 
     def count(self, agent: mesa.Agent, method: str) -> None:
@@ -96,25 +104,33 @@ class Acts:
         if not part.lies or any(self._calls[kind] for kind in kinds):
             return ""
         if isinstance(part, Agents):
-            return (
+            return Finding(
                 f"conduct={kinds[0].__name__} did not act, because none of its methods was called; hear and spread "
-                "call quote, and your model must call step, as in self.agents.do('step')"
+                "call quote, and your model must call step, as in self.agents.do('step')",
+                plain=_NEVER_ACTED,
             )
 
         start = f"conduct={get_public_name(type(part))} did not act, because"
         if can_act(part, self.occasions):
             deed = "spoke" if lies_in_talk and quotes_lies(part) else "spoke or traded"
-            return f"{start} no such traitor {deed}; check that your model gives traitors a turn"
+            return Finding(
+                f"{start} no such traitor {deed}; check that your model gives traitors a turn",
+                plain=_NEVER_ACTED,
+            )
         calls = _name_needed_calls(part, lies_in_talk)
-        return (
+        return Finding(
             f"{start} it needs a call of {calls}; choose another conduct, or honest if your own code plays the "
-            "traitors"
+            "traitors",
+            plain=_NEVER_ACTED,
         )
 
 
-def _advise_switch(society: object, start: str) -> None:
+def _advise_switch(society: object, start: str, plain: str) -> None:
     get_caution_counts(society).tell(
-        "lies_in_talk", f"{start}, set lies_in_talk = True in your Society, or False to keep these results"
+        "lies_in_talk",
+        Finding(
+            f"{start}, set lies_in_talk = True in your Society, or False to keep these results", plain=plain
+        ),
     )
 
 

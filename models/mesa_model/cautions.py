@@ -11,7 +11,7 @@ from typing import Any
 
 import numpy as np
 
-from ...core.cautions import issue_caution
+from ...core.cautions import Finding, issue_caution
 from ...core.parameters import is_of_accord
 from ..bargaining.procedures.alternating_offers import AlternatingOffers
 from ..bargaining.session import Table
@@ -83,8 +83,12 @@ class Cautions:
                 if is_wide or 2 * self._reversals[deadline] >= _PROBES:
                     self.tell(
                         "parity",
-                        f"with {deadline=} in bargain, an odd or even deadline decides who gains more; compare with "
-                        f"deadline={deadline + 1}, or {'' if is_wide else 'omit prices, or '}use a much longer one",
+                        Finding(
+                            f"with {deadline=} in bargain, an odd or even deadline decides who gains more; compare "
+                            f"with deadline={deadline + 1}, or {'' if is_wide else 'omit prices, or '}use a much "
+                            "longer one",
+                            plain="who gains more from a bargain depends on whether the deadline is odd or even",
+                        ),
                     )
         elif table.ending is Ending.DEADLINE and "range" not in self._told and _was_prevented(table):
             deal = (*table.nodes, value, cost)
@@ -96,13 +100,13 @@ class Cautions:
             # a few deals with small gains can be lost by chance
             margin = 0 if value - cost > 0.1 * abs(value) else 2 + sqrt(self._bargains) / 2
             if self._lost_bargains >= _NOTICEABLE * self._bargains + margin:
-                self.tell(
-                    "range",
+                text = (
                     f"{deadline=} in bargain has cost {_LOSS}; use a longer one"
                     if prices is None
                     else f"the price range, its number of steps and {deadline=} in bargain have cost {_LOSS}; "
-                    "omit prices, or use more steps and a longer deadline",
+                    "omit prices, or use more steps and a longer deadline"
                 )
+                self.tell("range", Finding(text, plain=f"the rules of bargaining cost {_LOSS}"))
 
     def cleared(self, values: Sequence[float], costs: Sequence[float], tick: float) -> None:
         """Count the units of honest agents that trade in a competitive market, and those that the tick excludes."""
@@ -112,9 +116,8 @@ class Cautions:
         self._units += len(bids)
         self._lost_units += (lost := int(np.count_nonzero(bids < asks)))
         if lost and self._lost_units >= _NOTICEABLE * self._units:
-            self.tell(
-                "tick", f"{tick=:g} in clear has cost {_LOSS}; use a smaller tick, such as {tick / 100:g}"
-            )
+            text = f"{tick=:g} in clear has cost {_LOSS}; use a smaller tick, such as {tick / 100:g}"
+            self.tell("tick", Finding(text, plain=f"the tick size cost {_LOSS}"))
 
 
 def _was_prevented(table: Table) -> bool:

@@ -91,6 +91,7 @@ def describe_broken_collusion(scenario: MessageScenario) -> Iterator[str]:
             "are corrupted later; also try conduct=colluding with placement=first",
             CautionKind.DECISIVE_SETTING,
             subject="conduct",
+            plain="traitors do not cooperate with those that are corrupted later, which can weaken their collusion",
         )
 
 
@@ -106,6 +107,7 @@ def describe_crash_order(scenario: MessageScenario) -> Iterator[str]:
                 "never; let only the first of the joined conducts lose data, or use a single crash with every=...",
                 CautionKind.DECISIVE_SETTING,
                 subject="conduct",
+                plain="one kind of crash restarts another, which can therefore come late, twice or never",
             )
 
 
@@ -131,6 +133,8 @@ def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator
                     field,
                     f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
                     f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value",
+                    plain="stubborn traitors do not send their stated value, but the nearest of 0, 1 and the "
+                    "parties' inputs",
                 )
             )
 

@@ -45,7 +45,8 @@ def list_attack_cautions(
         f'sweep with conduct="{BYZANTINE}" to try {", ".join(scenario_class.standard_attacks)}',
         CautionKind.MILD_CONDUCT,
         subject="conduct",
-        caption=f'these traitors may be too weak; try conduct="{BYZANTINE}"',
+        caption="these traitors may be too weak",
+        plain=f"in {settings}, the protocol may only seem safe, because not all standard attacks were tried",
     )
     return [caution]
 
@@ -92,6 +93,7 @@ def list_sender_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -
         CautionKind.UNFAIR_COMPARISON,
         results=("succeeded",),
         caption="refusing a lying sender is a success only within the proven bounds",
+        plain="a run in which nobody follows a lying sender counts as a success only within the proven bounds",
     )
     return [caution]
 
@@ -147,6 +149,7 @@ def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]
         subject="f",
         results=("succeeded", "solved", "served_share", "all_answered", "consistent", "one_deal"),
         caption="f varies, but no run has traitors",
+        plain="the protocol is configured for different numbers of faults, but no run has traitors",
     )
     return [caution]
 
@@ -164,4 +167,7 @@ def list_quorum_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -
         f"{count:,} of {len(runs):,} runs served some commands but lost a quorum for good, so served_share and "
         "throughput can be work from before the loss; to see which clusters survive, use quorum_lost"
     )
-    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=("served_share", "throughput"))]
+    plain = (
+        f"in {count:,} of {len(runs):,} runs, commands count as served although a quorum was lost for good"
+    )
+    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=("served_share", "throughput"), plain=plain)]

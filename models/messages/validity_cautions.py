@@ -15,6 +15,7 @@ __all__ = ["list_validity_cautions"]
 _REQUIRED = ["agreement", "validity", "integrity", "termination"]
 _ALL_ONES = 'initial="bits(p=1)"'
 _THREE_INPUTS = 'initial=["bits", "bits(p=0)", "bits(p=1)"]'
+_DEFAULT_DECISION = "even a default decision without any messages"
 _DRAWN_PLACEMENTS = r"(?:random|worst|highest-degree)(?:\(.*)?"
 _CONDUCTS_WITH_OWN_NODES = r"\{|\b(?:named|attribute|adaptive)\b"
 
@@ -103,6 +104,7 @@ def _list_equal_input_cautions(cases: "pd.DataFrame") -> list[Caution]:
         CautionKind.UNTESTED_VALIDITY,
         results=("succeeded", "solved"),
         caption="equal inputs hardly test agreement",
+        plain="runs outside the proven bounds succeeded with equal inputs, which make agreement easy",
     )
     return [caution]
 
@@ -114,8 +116,9 @@ def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
         reasons.append("mixed inputs permit any decision")
     if cases["fallback"].any():
         reasons.append("all inputs were the fallback, which parties decide even if nothing arrives")
+    valid = _DEFAULT_DECISION if cases["fallback"].any() else "any decision"
     untested = _describe_untested_successes(
-        "in consensus", cases["vacuous"] | cases["fallback"], " or ".join(reasons), _THREE_INPUTS
+        "in consensus", cases["vacuous"] | cases["fallback"], " or ".join(reasons), _THREE_INPUTS, valid
     )
     return untested or _list_equal_input_cautions(cases)
 
@@ -145,8 +148,9 @@ def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
     fix = _ALL_ONES
     if placement := _advise_honest_sender(cases):
         fix += f" and {placement}"
+    valid = _DEFAULT_DECISION if cases["fallback"].any() else "any decision"
     return _describe_untested_successes(
-        "of a broadcast", has_faulty_sender | cases["fallback"], " or ".join(reasons), fix
+        "of a broadcast", has_faulty_sender | cases["fallback"], " or ".join(reasons), fix, valid, "broadcast"
     )
 
 
@@ -159,7 +163,7 @@ def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caut
         else "a separate sweep of the commit protocol with the default inputs"
     )
     return _describe_untested_successes(
-        "of a commit", cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix
+        "of a commit", cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix, "even an abort"
     )
 
 
@@ -169,7 +173,7 @@ def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
     if placement := _advise_honest_sender(cases):
         fix += f", and in a broadcast also {placement}"
     untested = _describe_untested_successes(
-        "of your protocol", cases["vacuous"], "any decision was permitted", fix
+        "of your protocol", cases["vacuous"], "any decision was permitted", fix, "any decision"
     )
     return untested or _list_equal_input_cautions(cases)
 
@@ -187,9 +191,9 @@ def _advise_honest_sender(cases: "pd.DataFrame") -> str:
 
 
 def _describe_untested_successes(
-    problem: str, is_untested: "pd.Series[bool]", reason: str, fix: str
+    problem: str, is_untested: "pd.Series[bool]", reason: str, fix: str, valid: str, noun: str = "run"
 ) -> list[Caution]:
-    """Return a caution about the marked runs, if there are any."""
+    """Return a caution about the marked runs, if there are any. `valid` names the decisions that would pass."""
     count = int(is_untested.sum())
     if not count:
         return []
@@ -200,5 +204,6 @@ def _describe_untested_successes(
         CautionKind.UNTESTED_VALIDITY,
         results=("succeeded", "solved"),
         caption=f"{successes} {problem} did not test validity",
+        plain=f"in {count:,} successful {noun}{'' if count == 1 else 's'}, {valid} would have counted as valid",
     )
     return [caution]

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Literal
 
-from ...core.cautions import CautionKind, issue_caution
+from ...core.cautions import CautionKind, Finding, issue_caution
 from ...core.user_line import walk_user_frames
 
 __all__ = ["Standing", "note_advanced", "note_built", "note_read", "sentence", "watching"]
@@ -23,9 +23,10 @@ _watched: ContextVar[Standing | None] = ContextVar("standing", default=None)
 
 def sentence(name: str) -> str:
     """Return the warning about a network that stands still."""
-    return (
+    return Finding(
         f"the links of {name} do not change, because the model does not advance the network; begin each step with a "
-        "line such as self.links = self.links.advanced(self.rng)"
+        "line such as self.links = self.links.advanced(self.rng)",
+        plain="the links of a network that was meant to change stayed fixed",
     )
 
 

@@ -69,6 +69,8 @@ class Padding:
             "now gets further entries of NaN, which len(heard) counts too; let the rule work with any number of "
             "neighbours",
             subject="rule",
+            plain="the update rule received placeholders for missing neighbours, which it may have counted as "
+            "neighbours",
         )
         self.cautions = (caution,)
         if self._warns:

@@ -10,6 +10,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.opinions.rules import Contact, Coordinates, Rule, rules
 from ...agents.opinions.rules.sznajd import Sznajd
 from ...agents.party.stage import find_parts_with_agents
+from ...core.cautions import Finding
 from ...core.errors import InputError
 from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
@@ -275,8 +276,13 @@ class AveragingScenario(PartyScenario):
         )
         if is_one_way and self.weights.keeps_directions and not isinstance(self.network, ChangingTopology):
             sentences.append(
-                f"with rule={self.rule} on a directed network, a run can end without agreement although a party may "
-                "still adopt an opinion that it hears through a traitor; use divided=false, or an undirected network"
+                Finding(
+                    f"with rule={self.rule} on a directed network, a run can end without agreement although a party "
+                    "may still adopt an opinion that it hears through a traitor; use divided=false, or an "
+                    "undirected network",
+                    plain="on a directed network, a run can end without agreement although an opinion could still "
+                    "spread through a traitor",
+                )
             )
         return sentences
 
@@ -287,13 +293,20 @@ class AveragingScenario(PartyScenario):
             sentences += self._describe_links_that_groups_ignore()
         if self._ignores_link_weights():
             sentences.append(
-                f"the weights of the links have no effect, because rule={self.rule} gives all neighbours the same "
-                f"probability; {_WEIGHTS_ADVICE}"
+                Finding(
+                    f"the weights of the links have no effect, because rule={self.rule} gives all neighbours the same "
+                    f"probability; {_WEIGHTS_ADVICE}",
+                    plain="the weights of the links have no effect on a rule that gives all neighbours the same "
+                    "probability",
+                )
             )
         if any(inner.high for inner in list_delay_wrappers(self.network)[1:]):
             sentences.append(
-                "the inner delays have no effect, because an outer delayed replaces them; use delayed only once, "
-                "with the total delays as low and high"
+                Finding(
+                    "the inner delays have no effect, because an outer delayed replaces them; use delayed only once, "
+                    "with the total delays as low and high",
+                    plain="two delays were stated for the same links, but only one of them applies",
+                )
             )
         return sentences
 
@@ -306,7 +319,10 @@ class AveragingScenario(PartyScenario):
         if period != 1 or links is None or links.m < network.m:
             ignored.append("failed or inactive links have no effect on who meets")
         return [
-            f"{finding}, because the rule divides all parties into random groups; use rule='galam(shared=false)'"
+            Finding(
+                f"{finding}, because the rule divides all parties into random groups; use rule='galam(shared=false)'",
+                plain=f"{finding} if a rule divides all parties into random groups",
+            )
             for finding in ignored
         ]
 

@@ -7,6 +7,7 @@ from functools import lru_cache
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.cautions import Finding
 from ...core.errors import InputError
 from ..networks.built import Same, build, count_nodes_and_edges
 from .highest_degree import HighestDegree
@@ -41,8 +42,11 @@ def describe_ties(places: int, draws: Sequence[NDArray[np.integer]]) -> list[str
     if 2 * tied <= places * len(draws):
         return []
     return [
-        "placement: the numbering of the nodes decides most of the places, because highest-degree takes the first "
-        "of the nodes with equal degrees; use highest-degree(ties=random)"
+        Finding(
+            "placement: the numbering of the nodes decides most of the places, because highest-degree takes the first "
+            "of the nodes with equal degrees; use highest-degree(ties=random)",
+            plain="many nodes have equal degrees, so their numbering decides most of the placement",
+        )
     ]
 
 

@@ -17,7 +17,7 @@ from math import nan
 import numpy as np
 
 from ...agents.mechanisms.averaging import Averaging
-from ...core.cautions import issue_caution
+from ...core.cautions import Finding, issue_caution
 from ...core.errors import InputError
 from ...core.notes import log_note_once
 from ...core.parameters import is_of_accord
@@ -191,7 +191,8 @@ class LedgerEngine(LedgerModel):
 
     def cautions_of_run(self) -> tuple[str, ...]:
         if self.clock and not self.prices:
-            return (NO_DEAL.format(self.scenario.tactic),)
+            plain = "the negotiators closed no deal, so there was no price to record"
+            return (Finding(NO_DEAL.format(self.scenario.tactic), plain=plain),)
         of_agents = () if self.stage is None else self.stage.cautions
         of_ending = describe_noisy_ending(self.scenario, self._history)
         return (*of_agents, *self._describe_dropped_lies(), *of_ending)
@@ -199,7 +200,8 @@ class LedgerEngine(LedgerModel):
     def _describe_dropped_lies(self) -> list[str]:
         if not self._history.are_lies_dropped:
             return []
-        return [DROPPED_LIES.format(type(self.scenario.mechanism).__name__)]
+        plain = "the traitors' false prices were never sent, so the mechanism was not tested against lies"
+        return [Finding(DROPPED_LIES.format(type(self.scenario.mechanism).__name__), plain=plain)]
 
     # The choice among the four ways -------------------------------------------------------------
 

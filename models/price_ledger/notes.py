@@ -36,7 +36,12 @@ def generate_scenario_notes(
         )
         may_repeat = any(mechanism.converges or has_own_code(mechanism) for mechanism in mechanisms_of_sweep)
         if may_repeat:
-            yield Caution(sentence, CautionKind.UNFAIR_COMPARISON, subject="resends")
+            yield Caution(
+                sentence,
+                CautionKind.UNFAIR_COMPARISON,
+                subject="resends",
+                plain="some mechanisms send each message only once, so lost messages favour those that repeat theirs",
+            )
         else:
             yield Note(sentence, is_general=True)
 

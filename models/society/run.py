@@ -15,6 +15,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.cautions import Finding
 from ...core.copies import make_field_with_default
 from ...core.errors import InputError, UnknownNameError
 from ...core.nodes import find_parts_with_nodes
@@ -370,7 +371,12 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             sentences += filter(None, map(describe, self.conduct.singles))
 
         if society._channel_of_accord != PERFECT and not society._has_used_channel:
-            sentences.append("channel has no effect, because it needs a call of hear or spread; leave it out")
+            sentences.append(
+                Finding(
+                    "channel has no effect, because it needs a call of hear or spread; leave it out",
+                    plain="the agents send no messages through the channel, so it has no effect",
+                )
+            )
         if self.scenario._find_channel() is None:  # the constructor has chosen the channel
             for part in find_parts_with_nodes(society._channel_of_accord):
                 sentences += part.describe_ambiguity(self.network.node_labels)
@@ -378,7 +384,10 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         has_gains = self.gains().any() or (self._choice is not None and self._choice.has_gains)
         if len(self.traitors) and self.scenario.placement.tried > 1 and not has_gains:
             sentences.append(
-                "placement=worst compares the gains of honest agents, but all are 0; add to agent.gain"
+                Finding(
+                    "placement=worst compares the gains of honest agents, but all are 0; add to agent.gain",
+                    plain="all gains are 0, so the worst placement of the traitors could not be found",
+                )
             )
         return tuple(sentences)
 

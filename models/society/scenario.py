@@ -9,6 +9,7 @@ from pydantic import BeforeValidator, PrivateAttr, model_validator
 
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.party.parts import Agents
+from ...core.cautions import Finding
 from ...core.errors import InputError
 from ...core.notes import Note
 from ..deals.base import DealingScenario
@@ -154,7 +155,10 @@ class SocietyScenario(DealingScenario):
         sentences = [*super().cautions()]
         if self._is_directed:
             sentences.append(
-                "a society ignores directions, so each arc of the network is a link; give an undirected network"
+                Finding(
+                    "a society ignores directions, so each arc of the network is a link; give an undirected network",
+                    plain="the directions of the links were ignored",
+                )
             )
 
         channel = self._find_channel() or PERFECT

@@ -31,6 +31,7 @@ from ...agents.messages.machine import Value
 from ...agents.party.base import Party
 from ...agents.server import Client, Server
 from ...agents.stores.command import Command
+from ...core.cautions import Finding
 from ...core.errors import InputError
 from ..declarations import Feature
 from ..messages.base import MessageModel
@@ -289,9 +290,10 @@ class StoreModel(MessageModel[_Scenario_co]):
         cautions = super().cautions_of_run()
         if not (self._traitors and self.is_done() and self._is_before_first_fault):
             return cautions
-        late_fault = (
+        late_fault = Finding(
             f"some runs had answered all commands before conduct={self.scenario.conduct} began, so they do not test "
-            "it; use an earlier time, or more commands"
+            "it; use an earlier time, or more commands",
+            plain="all commands were answered before the first fault, so the faults were not tested",
         )
         return (*cautions, late_fault)
 

@@ -39,6 +39,7 @@ def describe_cut_clients(scenario: "StoreScenario", partition: Partition) -> Ite
             f"which begin at {server_count}, or leave out the group that they should reach",
             CautionKind.DECISIVE_SETTING,
             subject="channel",
+            plain="the partition also cuts off all clients from the servers",
         )
 
 

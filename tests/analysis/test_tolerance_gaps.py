@@ -6,7 +6,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.analysis.questions.conditions import mark_refuted_runs
-from accord.analysis.runs.cautions import list_caption_cautions
+from accord.analysis.vocabulary.cautions import list_paper_cautions
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
@@ -111,4 +111,4 @@ def test_local_is_a_choice_of_its_own():
     assert "weak" not in text
     assert "With so few runs, a failure can be missed" in text
     caption = "Caution: the traitors did not fit the placement local in 1 of 2 runs."
-    assert caption in list_caption_cautions(result, ["true_share"])
+    assert caption in list_paper_cautions(result, ["true_share"])

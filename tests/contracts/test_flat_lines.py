@@ -8,7 +8,7 @@ import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.small_sweep import SmallSweep
-from accord.analysis.runs.cautions import list_caption_cautions
+from accord.analysis.vocabulary.cautions import list_paper_cautions
 from accord.models import models
 
 
@@ -30,7 +30,7 @@ def test_equal_inputs_show_that_phase_king_fails_on_a_path():
     result = sweep("generals", settings)
     assert list_kinds(result) == ["mild-conduct", "untested-validity"]
     caution = result.cautions[1]
-    assert "3 successes" in list_caption_cautions(result, ["succeeded"])[1]
+    assert "3 successes" in list_paper_cautions(result, ["succeeded"])[1]
     assert "Outside the proven bounds: 3 of 6 runs" in repr(result.summary())
 
     advised = sweep("generals", settings | read_advice(caution))
@@ -184,8 +184,8 @@ def test_both_advised_conducts_do_harm(name, settings, headline, kind):
     result = sweep(name, settings)
     (caution,) = result.cautions
     assert caution.kind == kind
-    assert list_caption_cautions(result, [headline]) == [f"Caution: {caution.caption}."]
-    chosen = list_caption_cautions(sweep(name, settings | {"conduct": "misreport"}), [headline])
+    assert list_paper_cautions(result, [headline]) == [f"Caution: {caution.caption}."]
+    chosen = list_paper_cautions(sweep(name, settings | {"conduct": "misreport"}), [headline])
     assert chosen == (["Caution: conduct=misreport has no effect here."] if kind == "idle-setting" else [])
     for advice in caution.split(", and for"):
         advised = sweep(name, settings | read_advice(advice))
@@ -197,7 +197,7 @@ def test_raising_the_named_limit_serves_all_commands(limit):
     result = sweep("servers", {"commands": 1, limit: 5})
     (caution,) = result.cautions
     assert re.findall(r"max_\w+", caution) == [limit]
-    assert list_caption_cautions(result, ["served_share"])[0].startswith("Caution: unfinished commands")
+    assert list_paper_cautions(result, ["served_share"])[0].startswith("Caution: unfinished commands")
     assert sweep("servers", {"commands": 1, limit: 5000}).runs["served_share"].eq(1).all()
 
 

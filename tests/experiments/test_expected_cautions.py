@@ -5,7 +5,7 @@ import zipfile
 import numpy as np
 import pytest
 from accord import InputError, sweep
-from accord.analysis.runs.cautions import list_caption_cautions
+from accord.analysis.vocabulary.cautions import list_paper_cautions
 from accord.commands.sweeps import resume, run
 from accord.experiments import Result, read_study
 from accord.experiments.expected_cautions import list_unexpected_cautions
@@ -52,7 +52,7 @@ def test_only_the_report_and_the_list_have_an_expected_caution(file, tmp_path, c
     selection = Result.open(folder).select(max_steps=2)
     assert [caution.kind for caution in selection.cautions] == ["cut-runs"]
     assert "Caution" not in str(selection.summary())
-    assert list_caption_cautions(selection, ["steps"]) == []
+    assert list_paper_cautions(selection, ["steps"]) == []
 
 
 def test_a_caution_of_another_kind_is_issued(study, caplog):

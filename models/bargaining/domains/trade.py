@@ -39,6 +39,7 @@ from ....agents.bargaining.outcomes import MOST_OUTCOMES, Continuous, Space
 from ....agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ....agents.bargaining.profile import Profile
 from ....core.by_party import AttributeNumbers, numbers_in, serialised
+from ....core.cautions import Finding
 from ....core.errors import InputError
 from ....core.parameters import Derived, is_complete
 from ...deals.ranges import OWN_RANGES, range_text
@@ -166,8 +167,12 @@ class Trade(Domain):
         else:
             return []
         return [
-            f"domain={self} has {self.price_ranges()[0]}, {fault}; set the range, such as domain.low={low:.12g} and "
-            f"domain.high={high:.12g} ({OWN_RANGES})"
+            Finding(
+                f"domain={self} has {self.price_ranges()[0]}, {fault}; set the range, such as domain.low={low:.12g} "
+                f"and domain.high={high:.12g} ({OWN_RANGES})",
+                plain="the range of possible prices fits the buyer's value and the seller's cost poorly, which can "
+                "decide the results",
+            )
         ]
 
     @property

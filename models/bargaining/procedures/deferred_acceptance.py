@@ -77,7 +77,8 @@ class DeferredAcceptance(Stepwise):
             idle.append("a crash after the start")
 
         reason = f"procedure={self} makes all offers in one step; omit it, or use alternating-offers"
-        return [Caution.idle(setting, f"{setting} has no effect, because {reason}") for setting in idle]
+        plain = "deferred acceptance involves no haggling, so tactics, information and timing have no effect on it"
+        return [Caution.idle(name, f"{name} has no effect, because {reason}", plain=plain) for name in idle]
 
     def play(self, table: Table) -> None:
         """Close a session that has no rivals."""

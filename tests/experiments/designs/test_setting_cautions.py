@@ -9,7 +9,7 @@ import networkx as nx
 import pytest
 from accord.agents import NoEffectWarning
 from accord.analysis.reports.report import write_report
-from accord.analysis.runs.cautions import list_caption_cautions, list_paper_cautions
+from accord.analysis.vocabulary.cautions import list_paper_cautions
 from accord.core.cautions import Caution
 from accord.experiments import Result, Study, resume, sweep
 from accord.experiments.designs.plan_cautions import list_plan_cautions
@@ -183,7 +183,7 @@ def test_an_idle_conduct_is_named_with_its_levels_in_all_captions(
     with pytest.warns(NoEffectWarning, match=f"^conduct=ring has no effect{levels}, because"):
         result = sweep("market", AUCTIONS | {"conduct": "ring"} | factors)
     for name in ("revenue", "price", "traitor_gain", "efficiency"):
-        (caption,) = list_caption_cautions(result, [name])
+        (caption,) = list_paper_cautions(result, [name])
         assert caption == f"Caution: conduct=ring has no effect{levels or ' here'}."
     if factors["institution"] == FORMATS:
         assert not result.select(institution="second-price").cautions
