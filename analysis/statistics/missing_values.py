@@ -120,7 +120,7 @@ def list_selection_cautions(
     for (scope, short_scope, fix), names in names_by_finding.items():
         finding = f"the {statistics} of {join_names(names)} cover only {scope}, so a trend could be due to selection"
         titles = join_results(runs, names)
-        caption = f"the {statistics} of {titles} cover only {short_scope}, which can bias comparisons"
+        caption = f"the {statistics} of {titles} cover only {short_scope}, which risks selection bias"
         cautions.append(
             Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=names, caption=caption)
         )

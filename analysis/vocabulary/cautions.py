@@ -25,6 +25,7 @@ _SENTENCES_BY_KIND: dict[str, str] = {
     CautionKind.DIFFERING_REPEAT: "the runs were made in several batches, which may not be comparable",
     CautionKind.OUTDATED_RUNS: "these runs may have an error that the software has since corrected",
 }
+_UNKNOWN_RUNS = "some or all of these runs"
 _CODE = re.compile(r"[=_`]|[a-z]\.[a-z]")
 # such as "conduct=extreme(reach=2): reach has no effect with traitors=1 or 2, because ..."
 _IDLE_SETTING = re.compile(
@@ -55,7 +56,7 @@ def _write_plainly(result: Result, caution: Caution) -> str:
         if idle["level"] and find_idle_conduct(caution):
             return _describe_idle_conduct(result._find_whole(), idle)
         has_plain_condition = idle["scope"] and not _CODE.search(idle["scope"])
-        scope = idle["scope"] if has_plain_condition else " in some or all of these runs"
+        scope = idle["scope"] if has_plain_condition else f" in {_UNKNOWN_RUNS}"
         return f"the setting “{name_factor(result.runs, idle['name']).phrase}” has no effect{scope}"
 
     finding, _, _ = shorten_caution(caution).partition("; ")
@@ -80,7 +81,9 @@ def _describe_idle_conduct(whole: Result, idle: re.Match[str]) -> str:
         subject = f"the {idle['parameter']} of {subject}"
 
     if not scope:
-        return f"{subject} has no effect in these runs"
+        # up to version 0.13.0, a stored caution had no key "plain", and did not name its levels
+        would_name_levels = any("plain" in stored for stored in whole.manifest.get("cautions", ()))
+        return f"{subject} has no effect in {'these runs' if would_name_levels else _UNKNOWN_RUNS}"
     clauses = re.findall(r"(?: with | and )([\w.]+)=(.+?)(?= and [\w.]+=|$)", scope)
     is_short_list = scope.startswith(" with ") and len(clauses) <= 2 and scope.count(" or ") <= 3
     if not is_short_list or any(factor not in factors for factor, _ in clauses):

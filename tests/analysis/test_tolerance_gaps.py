@@ -110,5 +110,8 @@ def test_local_is_a_choice_of_its_own():
     text = read_text(result.tolerance())
     assert "weak" not in text
     assert "With so few runs, a failure can be missed" in text
-    caption = "Caution: the traitors did not fit the placement local in 1 of 2 runs."
+    caption = (
+        "Caution: 1 of 2 runs gave no results, because the traitors did not fit within the limit per "
+        "neighbourhood."
+    )
     assert caption in list_paper_cautions(result, ["true_share"])

@@ -181,7 +181,7 @@ def test_a_caption_has_the_cautions_about_its_result(monkeypatch):
     caution = Caution("prices mislead; try again", results=["price"])
     monkeypatch.setattr(accord.models.Market.Scenario, "cautions", lambda self: [caution])
     result = accord.sweep("market", periods=[1, 2])
-    assert caution in result.plot("price").figure.get_suptitle()
+    assert result.plot("price").figure.get_suptitle() == "Caution: prices mislead."
     assert "Caution: prices mislead." in result.latex("price")
     assert "mislead" not in result.latex("efficiency")
-    assert caution not in result.plot("efficiency").figure.get_suptitle()
+    assert "mislead" not in result.plot("efficiency").figure.get_suptitle()

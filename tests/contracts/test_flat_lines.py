@@ -30,7 +30,7 @@ def test_equal_inputs_show_that_phase_king_fails_on_a_path():
     result = sweep("generals", settings)
     assert list_kinds(result) == ["mild-conduct", "untested-validity"]
     caution = result.cautions[1]
-    assert "3 successes" in list_paper_cautions(result, ["succeeded"])[1]
+    assert "in 3 successful" in list_paper_cautions(result, ["succeeded"])[1]
     assert "Outside the proven bounds: 3 of 6 runs" in repr(result.summary())
 
     advised = sweep("generals", settings | read_advice(caution))
@@ -184,9 +184,11 @@ def test_both_advised_conducts_do_harm(name, settings, headline, kind):
     result = sweep(name, settings)
     (caution,) = result.cautions
     assert caution.kind == kind
-    assert list_paper_cautions(result, [headline]) == [f"Caution: {caution.caption}."]
+    idle = "Caution: the conduct “Misreport” has no effect in these runs."
+    mild = "Caution: the traitors misreport by only 10 %, so stronger attacks could do more harm."
+    assert list_paper_cautions(result, [headline]) == [idle if kind == "idle-setting" else mild]
     chosen = list_paper_cautions(sweep(name, settings | {"conduct": "misreport"}), [headline])
-    assert chosen == (["Caution: conduct=misreport has no effect here."] if kind == "idle-setting" else [])
+    assert chosen == ([idle] if kind == "idle-setting" else [])
     for advice in caution.split(", and for"):
         advised = sweep(name, settings | read_advice(advice))
         assert advised.runs[headline].mean() < result.runs[headline].mean() - 0.2
@@ -197,7 +199,9 @@ def test_raising_the_named_limit_serves_all_commands(limit):
     result = sweep("servers", {"commands": 1, limit: 5})
     (caution,) = result.cautions
     assert re.findall(r"max_\w+", caution) == [limit]
-    assert list_paper_cautions(result, ["served_share"])[0].startswith("Caution: unfinished commands")
+    assert list_paper_cautions(result, ["served_share"])[0].startswith(
+        "Caution: commands that were unfinished"
+    )
     assert sweep("servers", {"commands": 1, limit: 5000}).runs["served_share"].eq(1).all()
 
 

@@ -207,9 +207,11 @@ def test_the_compiler_notices_each_kind_of_problem(tmp_path):
     assert list(compile_tables(tables, tmp_path)) == ["wide", "tall", "error"]
 
 
-def test_the_note_names_each_setting_with_failed_runs():
+def test_the_rows_show_each_setting_with_failed_runs():
     latex = accord.sweep(Product, x=[1, 13], y=[2, 3]).latex("product")
-    assert "1 of 1 with x=13, y=2 and 1 of 1 with x=13, y=3" in latex
+    header, *rows = read_rows(latex)
+    assert [row[:2] for row in rows if row[header.index("Failed")] == "1"] == [["13", "2"], ["13", "3"]]
+    assert "Caution: 2 of 4 runs failed to execute, and gave no results." in latex
 
 
 def test_the_caption_names_the_columns_and_the_kind_of_differences():

@@ -152,6 +152,12 @@ def test_the_note_names_the_reason_that_the_runs_show(columns, name, reason):
     assert describe_missing_values(runs, [name]) == expected
 
 
+def test_the_note_for_a_paper_names_the_results_in_words():
+    runs = pd.DataFrame({"deals": [1, 0], "final_price": [40.0, None], "pH": [7.0, None]})
+    (note,) = describe_missing_values(runs, ["final_price", "pH"], for_paper=True)
+    assert note == "The means of the final price and the pH omit runs without a deal."
+
+
 @pytest.mark.heavy
 @pytest.mark.filterwarnings("ignore:conduct=misreport has no effect")
 @pytest.mark.parametrize(

@@ -59,7 +59,7 @@ def list_entries(grid):
 
 @pytest.mark.heavy
 def test_a_caution_about_the_sweep_is_short_and_bold(unequal, flaws):
-    short = f"Caution: {unequal.cautions[0].split(';')[0]}."
+    short = "Caution: the networks differ in size, so the results mix the effects of size and topology."
     figure = unequal.plot(width=3.25).figure
     assert figure.get_suptitle().replace("\n", " ") == short
     assert figure.texts[0].get_fontweight() == "bold"
@@ -72,7 +72,9 @@ def test_a_caution_about_the_sweep_is_short_and_bold(unequal, flaws):
 def test_a_figure_of_the_catalogue_has_the_cautions():
     with pytest.warns(SettingWarning, match="no effect"):
         result = accord.sweep("averaging", network="petersen", conduct="extreme")
-    assert result.plot(figure="disagreement").get_suptitle().startswith("Caution: conduct has no effect")
+    assert (
+        result.plot(figure="disagreement").get_suptitle().startswith("Caution: no run has traitors, so their")
+    )
     assert not result.plot(figure="disagreement", shows_cautions=False).get_suptitle()
 
 
@@ -132,8 +134,9 @@ def test_a_tiny_difference_to_a_baseline_fills_the_axis(drift):
 
 
 def test_the_short_form_of_a_caution_keeps_its_number_of_runs():
-    caution = Caution("the conduct did not act; give traitors a turn")
+    caution = Caution("the conduct did not act; give traitors a turn", plain="nobody lied")
     (merged,) = merge_run_cautions(
         {caution: {1, 4}}, np.arange(20), Design({"traitors": (2,)}), replicates=20
     )
     assert merged.caption == "in 2 of 20 runs, the conduct did not act"
+    assert merged.plain == "in 2 of 20 runs, nobody lied"

@@ -169,22 +169,30 @@ FORMATS = ["first-price", "second-price", "dutch"]
 
 
 @pytest.mark.parametrize(
-    ("factors", "levels"),
+    ("factors", "levels", "words"),
     [
-        ({"institution": FORMATS, "traitors": [0, 3]}, " with institution=first-price or dutch"),
-        ({"institution": "second-price", "traitors": [0, 1, 2]}, " with traitors=1"),
-        ({"institution": "dutch", "traitors": [0, 2, 3]}, ""),
-        ({"institution": "dutch", "traitors": 2, "conduct": ["ring", "bluff"]}, ""),
+        (
+            {"institution": FORMATS, "traitors": [0, 3]},
+            " with institution=first-price or dutch",
+            "some settings (institution: First price or Dutch)",
+        ),
+        (
+            {"institution": "second-price", "traitors": [0, 1, 2]},
+            " with traitors=1",
+            "some settings (number of traitors: 1)",
+        ),
+        ({"institution": "dutch", "traitors": [0, 2, 3]}, "", "these runs"),
+        ({"institution": "dutch", "traitors": 2, "conduct": ["ring", "bluff"]}, "", "these runs"),
     ],
 )
 def test_an_idle_conduct_is_named_with_its_levels_in_all_captions(
-    factors: dict[str, Any], levels: str
+    factors: dict[str, Any], levels: str, words: str
 ) -> None:
     with pytest.warns(NoEffectWarning, match=f"^conduct=ring has no effect{levels}, because"):
         result = sweep("market", AUCTIONS | {"conduct": "ring"} | factors)
     for name in ("revenue", "price", "traitor_gain", "efficiency"):
         (caption,) = list_paper_cautions(result, [name])
-        assert caption == f"Caution: conduct=ring has no effect{levels or ' here'}."
+        assert caption == f"Caution: the conduct “Ring” has no effect in {words}."
     if factors["institution"] == FORMATS:
         assert not result.select(institution="second-price").cautions
 
@@ -252,7 +260,9 @@ def test_the_levels_reach_the_summary_latex_and_the_report_of_a_folder(tmp_path:
     finding = "conduct=ring has no effect with institution=first-price"
     for shown in (result, result.select(institution="first-price")):
         assert finding in " ".join(str(shown.summary("revenue")).split())
-        assert list_paper_cautions(shown, ["revenue"]) == [f"Caution: {finding}."]
+        assert list_paper_cautions(shown, ["revenue"]) == [
+            "Caution: the conduct “Ring” has no effect in some settings (institution: First price)."
+        ]
     assert not result.select(traitors=0).cautions
 
     study = Study(name="ring", question="", model="market", factors=factors)
