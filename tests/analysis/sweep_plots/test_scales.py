@@ -120,7 +120,7 @@ def test_intervals_end_at_zero_only_if_the_result_cannot_be_negative():
 
 
 def test_the_interval_of_a_gain_can_be_negative_although_no_run_is():
-    result = accord.sweep("market", traitors=[3], conduct="bluff", periods=1, replicates=2, seed=3)
+    result = accord.sweep("market", traitors=[1], conduct="bluff(share=0.3)", periods=1, replicates=3, seed=5)
     (low,) = result.summary("traitor_gain")["traitor_gain_low"]
     assert low < 0 <= result.runs["traitor_gain"].min()
     assert list_lows(result.plot("traitor_gain")) == [low]
