@@ -38,7 +38,7 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     return " ".join(filter(None, separate_endings(table, name)))
 
 
-def separate_endings(table: pd.DataFrame, name: str = "") -> tuple[str, str, str]:
+def separate_endings(table: pd.DataFrame, name: str = "", *, for_paper: bool = False) -> tuple[str, str, str]:
     """Return the sentences of `describe_endings`: on the counts, on undecided runs, and on lower bounds."""
     # drop the settings, which precede `runs`, so that a setting called `cut` is not taken for the count
     results = table.loc[:, "runs":]
@@ -48,7 +48,7 @@ def separate_endings(table: pd.DataFrame, name: str = "") -> tuple[str, str, str
     verbs = {
         "failed": "failed",
         "cut": "hit the step or event limit",
-        "untested": "did not test this",
+        "untested": "gave no evidence on this property" if for_paper else "did not test this",
         "inconclusive": "was inconclusive" if counts.get("inconclusive") == 1 else "were inconclusive",
         "missing": "has no value" if counts.get("missing") == 1 else "have no value",
     }
@@ -61,7 +61,11 @@ def separate_endings(table: pd.DataFrame, name: str = "") -> tuple[str, str, str
     if counts.get("inconclusive") and is_shown_as_range:
         method = RANGE_NOTE
     elif counts.get("untested") or counts.get("inconclusive"):
-        method = "Only the runs that decided it count."
+        method = (
+            "Runs without clear evidence do not count."
+            if for_paper
+            else "Only the runs that decided it count."
+        )
 
     bounds = ""
     if counts.get("unfinished"):

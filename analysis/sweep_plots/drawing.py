@@ -122,8 +122,7 @@ def _build_grid(
     if len(frames) > 1:
         factors.append(Factor(RESULT, [*frames], [picture.estimates[y].label for y in frames]))
     data = pd.concat(frames.values(), ignore_index=True)
-    needed = 0 if look.along is None else look.along.needed
-    return Panels(data, factors, width, options, needed, rows_first=roles.rows_first)
+    return Panels(data, factors, width, options, look.along, rows_first=roles.rows_first)
 
 
 @contextmanager

@@ -145,7 +145,7 @@ def by_setting(
         title = _name_share_of_runs(title)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     all_runs = runs if compared_runs is None else compared_runs
-    counts, method, bounds = separate_endings(table, _SHOWN)
+    counts, method, bounds = separate_endings(table, _SHOWN, for_paper=True)
     sentences = [
         counts,
         *describe_missing_values(all_runs, [name], for_paper=True),

@@ -86,6 +86,14 @@ class Factor(NamedTuple):
         longest = max(map(len, self.labels))
         return len(self.labels) * letter_width * min(longest, 10)  # at most 10 letters of a name count
 
+    @property
+    def preferred(self) -> float:
+        """The width in inches at which the names of the levels need not be turned. Each can have three lines."""
+        if self.values:
+            return 0
+        letters = max(max(len(label) / 2.5, *map(len, label.split()), 1) for label in self.labels)
+        return len(self.labels) * font_size(0.06) * (letters + 2)
+
     def label_axis(self, ax: Axes, scale: Scale) -> NDArray[np.float64]:
         """Give a horizontal axis the scale and the ticks of the levels, and return their coordinates."""
         if not self.values:

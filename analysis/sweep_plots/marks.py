@@ -34,10 +34,11 @@ __all__ = [
 
 # The lengths of dashes and gaps, in line widths. They differ, so that a line shows through the gaps of another one.
 _DASHES = ((), (4, 2), (1, 1.6), (5.5, 1.5, 1, 1.5), (2, 2.6), (8, 2.5), (3, 1.2, 1, 1.2, 1, 1.2))
+_MARKER_SCALES = {"s": 0.85, "D": 0.8}  # at the same size, these markers would cover a circle
 _ANNOTATION = "runs that tested a share"  # the label by which annotations are found
 _CAP = "_cap"
 _RING = "_ring"  # the label by which rings are found
-_RING_SIZE = 10  # diameter in points
+_RING_SIZE = 11  # diameter in points
 _RINGS_ON_CURVE = 15  # more rings would merge
 _MAX_SINGLE_RUNS = 500  # largest number of single runs that are drawn
 _FEW_POINTS = 15  # more points get smaller marks and no annotations
@@ -60,7 +61,7 @@ class Group(NamedTuple):
     @property
     def depth(self) -> float:
         """How far the group lies behind the others: 0 for the last one, and 1 for the first of at least three."""
-        return (self.places - 1 - self.place) / max(self.places - 1, 2)
+        return (self.places - 1 - self.place) / max(self.places - 1, 1.5)
 
 
 def points(
@@ -76,13 +77,14 @@ def points(
     """
     x = np.asarray(x, dtype=float)
     has_few_points = len(x) <= _FEW_POINTS
-    size = 4.5 if has_few_points else 3
+    marker = marker_of(group.place)
+    size = (4.8 if has_few_points else 3) * _MARKER_SCALES.get(marker, 1)
     if not joined:
         places_from_middle = group.place - (group.places - 1) / 2
         x = x + places_from_middle * min(0.2, 0.7 / group.places)
     else:
         size *= 1 + 0.6 * group.depth
-    look: dict[str, Any] = {"color": group.colour, "marker": marker_of(group.place), "markersize": size}
+    look: dict[str, Any] = {"color": group.colour, "marker": marker, "markersize": size}
     # a rim in the colour of the paper keeps overlapping marks apart
     rim: dict[str, Any] = {"markeredgecolor": ax.get_facecolor(), "markeredgewidth": 0.4}
 

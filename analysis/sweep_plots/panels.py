@@ -56,8 +56,8 @@ class Panels(sns.FacetGrid):
     """Seaborn's grid with a fixed width. Its legend is below the panels, and its layout follows later changes.
 
     The first factor has the columns, and the second one the rows. More factors have one sequence of panels. `options`
-    has some of `GRID_OPTIONS`. The `width` is in inches, and by default depends on the number of panels. A panel needs
-    `needed` inches for the names on its horizontal axis. With `rows_first`, the first factor has the rows.
+    has some of `GRID_OPTIONS`. The `width` is in inches, and by default depends on the number of panels. `along` is the
+    factor on the horizontal axis, whose names need room. With `rows_first`, the first factor has the rows.
     """
 
     caption = ""
@@ -71,10 +71,11 @@ class Panels(sns.FacetGrid):
         factors: Sequence[Factor],
         width: float | None,
         options: Mapping[str, Any],
-        needed: float = 0,
+        along: Factor | None = None,
         *,
         rows_first: bool = False,
     ) -> None:
+        needed = 0 if along is None else along.needed
         self._factors = list(factors)
         self._has_several_results = bool(factors) and factors[-1].name == RESULT
         self._rows_first = rows_first
@@ -116,7 +117,8 @@ class Panels(sns.FacetGrid):
         if (
             width is None
         ):  # one or two columns of a journal, unless the names of the levels need more than one
-            width = min(max(COLUMN, needed + _MARGIN), PAGE) if across == 1 else PAGE
+            preferred = 0 if along is None else along.preferred
+            width = min(max(COLUMN, preferred + _MARGIN), PAGE) if across == 1 else PAGE
         if options.keys().isdisjoint(["aspect", "height"]):
             self._aspect = _choose_aspect(width, across, rows=ceil(self.axes.size / across))
         self.figure.set_figwidth(width)

@@ -158,8 +158,10 @@ class _PowerFormatter(ScalarFormatter):
     """The labels of a logarithmic axis. Unlike matplotlib's own, it lets programs call `ticklabel_format`."""
 
     def __call__(self, x: float, pos: int | None = None) -> str:
-        """Write a number in full, unless it has many zeros."""
-        if x == 0 or not self._scientific or 1e-4 <= abs(x) <= 1e5:  # type: ignore[attr-defined]
+        """Write a number in full, unless some number on the axis has many zeros."""
+        axis: Any = self.axis
+        are_short = axis.get_transform().linthresh >= 1e-4 and max(axis.get_view_interval()) < 1e6
+        if x == 0 or are_short or not self._scientific:  # type: ignore[attr-defined]
             return self.fix_minus(np.format_float_positional(x, precision=6, fractional=False, trim="-"))
         digits, exponent = f"{x:e}".split("e")
         factor = "" if float(digits) == 1 else rf"{float(digits):g}\times"
