@@ -39,11 +39,24 @@ _PROPER = {
     "friedkin-johnsen": "Friedkin-Johnsen",
     "hegselmann-krause": "Hegselmann-Krause",
     "push-sum": "Push-sum",
-    "q-voter": "Q-voter",
+    "q-voter": "q-voter",
     "wood-wollenberg": "Wood-Wollenberg",
     "ieee": "IEEE",
     "les-miserables": "Les Misérables",
-    "davis-women": "Davis women",
+    "davis-southern-women": "Davis Southern Women",
+    "karate": "Karate club",
+    "gnm": "Uniform random graph",
+    "stochastic-block": "Stochastic block model",
+    "max-degree": "Maximum degree",
+    "heavy-tailed": "Heavy-tailed",
+    "chatterjee-samuelson": "Chatterjee-Samuelson",
+    "negmas": "NegMAS",
+    "cobb-douglas": "Cobb-Douglas",
+    "zero-intelligence": "Zero-intelligence",
+    **{
+        name: f"{name.capitalize()} auction"
+        for name in ("all-pay", "first-price", "second-price", "uniform-price")
+    },
     "erdos-renyi": "Erdős-Rényi",
     "watts-strogatz": "Watts-Strogatz",
     "barabasi-albert": "Barabási-Albert",
@@ -77,6 +90,14 @@ _PROPER = {
     "ricart-agrawala": "Ricart-Agrawala",
     "wait-die": "Wait-die",
     "wound-wait": "Wound-wait",
+}
+# as the name of a column or of a user's level, these words mean something else
+_PARTS = {
+    "dutch": "Dutch auction",
+    "english": "English auction",
+    "max": "Maximum",
+    "min": "Minimum",
+    "merkle": "Merkle proofs",
 }
 _GREEK = {"alpha": "α", "beta": "β", "gamma": "γ", "delta": "δ", "epsilon": "ε", "mu": "μ", "omega": "ω"}
 _TRUTH_VALUES = {"True": "yes", "False": "no", "None": "none"}
@@ -133,7 +154,7 @@ def axis_label(quantity: str, unit: str = "1") -> str:
     >>> axis_label("Disagreement", "opinion"), axis_label("Traitors")
     ('Disagreement (opinion)', 'Traitors')
     """
-    return quantity if unit in ("", "1") else f"{quantity} ({unit})"
+    return quantity if unit in ("", "1") else f"{quantity} ({'monetary units' if unit == 'money' else unit})"
 
 
 def caption(doc: str | None) -> str:
@@ -150,7 +171,10 @@ _level_names: ContextVar[Mapping[str, Mapping[Any, str]]] = ContextVar("level_na
 
 @contextmanager
 def show_names(names: Mapping[str, Mapping[Any, str]]) -> Iterator[None]:
-    """Let labels show the user's names, given by factor and level, while a figure is drawn from a plain frame."""
+    """Let labels show the user's names, given by factor and level, while a figure is drawn from a plain frame.
+
+    The entry "" has the labels of other texts, which `level_labels` uses unless they are ambiguous.
+    """
     token = _level_names.set(names)
     try:
         yield
@@ -166,7 +190,7 @@ def find_name(level: Any, factor: str | None = None) -> str:
     by_factor = _level_names.get({})
     if factor is not None:
         return by_factor.get(factor, {}).get(level, "")
-    found = {names[level] for names in by_factor.values() if level in names}
+    found = {names[level] for owner, names in by_factor.items() if owner and level in names}
     return found.pop() if isinstance(level, str) and len(found) == 1 else ""
 
 
@@ -176,9 +200,9 @@ def level_labels(levels: Iterable[Any]) -> dict[Any, str]:
     The label is the name of the level. If several levels have the same name, their labels also contain the parameters.
 
     >>> level_labels(["ring(n=10)", "karate", "w-msr"])
-    {'ring(n=10)': 'Ring', 'karate': 'Karate', 'w-msr': 'W-MSR'}
+    {'ring(n=10)': 'Ring', 'karate': 'Karate club', 'w-msr': 'W-MSR'}
     >>> level_labels(["ring(n=10)", "ring(n=20)", 0.5])
-    {'ring(n=10)': 'Ring (n=10)', 'ring(n=20)': 'Ring (n=20)', 0.5: '0.5'}
+    {'ring(n=10)': 'Ring (n = 10)', 'ring(n=20)': 'Ring (n = 20)', 0.5: '0.5'}
     >>> level_labels(["silent liars", "given(kite#a73ac29c)"])  # free text, and a graph from Python
     {'silent liars': 'Silent liars', 'given(kite#a73ac29c)': 'Kite'}
     >>> level_labels(["Don't give in.", "Tough, but fair."])
@@ -220,7 +244,7 @@ def write_text_form(text: str, built_in: Collection[str]) -> str:
 def _write_call(call: str) -> str:
     name, _, arguments = call.partition("(")
     settings = [setting.strip() for setting in split_outside_brackets(arguments.removesuffix(")"), ",")]
-    words = heading(name)
+    words = _PARTS.get(name) or heading(name)
     # the user's file or graph is known by its own name
     if name == "file" and settings and settings[0].startswith("path="):
         words = settings.pop(0).removeprefix("path=").strip("'\"")
@@ -250,7 +274,8 @@ def panel_title(column: str, label: str) -> str:
     if column == "traitors" and label.isdecimal():
         return plural(int(label), "traitor")
     if column == "placement":
-        return "Around one victim" if label == "Around" else f"{label} placement"
+        name, bracket, parameters = label.partition(" (")
+        return ("Around one victim" if name == "Around" else f"{name} placement") + bracket + parameters
     if column in ("nodes", "discount") or (column == "quota" and label.isdecimal()):
         return f"{column[0]} = {label}"
     if column in ("tax", "debt", "ceiling", "floor"):
@@ -354,6 +379,8 @@ def share(value: float, *, short: bool = False) -> str:
 def _name_level(level: Any, text: str, *, with_parameters: bool) -> str:
     if own := find_name(level):
         return own
+    if not with_parameters and (words := find_name(level, "")):
+        return words
     text = text if isinstance(level, str) else number(level)
     if not with_parameters and (given := _GIVEN.match(text)):
         text = given[1]
@@ -365,9 +392,9 @@ def _name_level(level: Any, text: str, *, with_parameters: bool) -> str:
         return text[:1].upper() + text[1:]
     if not _PARAMETERS.fullmatch(rest):  # a free text or a path has no name
         return text
-    proper = _PROPER.get(name, name.replace("-", " ").replace("_", " "))
-    proper = proper[:1].upper() + proper[1:]
-    return f"{proper} {rest}".strip() if with_parameters and rest else proper
+    if with_parameters and rest:
+        return write_text_form(text, _NAME.findall(text))
+    return _PROPER.get(name, name[:1].upper() + name[1:].replace("-", " ").replace("_", " "))
 
 
 def span(lower: str, upper: str) -> str:

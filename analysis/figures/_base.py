@@ -1,6 +1,6 @@
 """The class of all figures, and the decorator that turns a function into one."""
 
-from collections import ChainMap
+from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager
 from functools import update_wrapper
@@ -271,9 +271,10 @@ class Figure:
         """Draw a single panel with its legend. `selection_note` names the runs that are shown."""
         from ..styles.lettering import formulas_in, keep_as_text
         from ..styles.pages import add_legend, wrap_text
-        from ..styles.style import COLUMN, SMALL, font_size, recolour, style
+        from ..styles.style import COLUMN, SMALL, font_size, recolour, style, use_print_settings
 
         page = cast("Page", ax.figure)
+        use_print_settings(page.figure, keeps_resolution=True)
         # The page can be the user's own figure. What it already contains keeps its colours and its formulas.
         earlier_artists = page.findobj()
         formulas = formulas_in(page)
@@ -474,15 +475,25 @@ def _find_texts_with_dollars(frame: "DataFrame") -> set[str]:
 
 
 def _show_names_of(result: "Result") -> AbstractContextManager[None]:
-    """Return a context in which labels use the names that the user gave to the levels of a result."""
+    """Return a context in which the labels of a result's levels are the user's names, or the vocabulary's words."""
+    from ...experiments.user_code.loading import find_known_model
     from ..labels import show_names
     from ..runs.level_names import find_level_names
+    from ..runs.spelling import spell_out_texts
+    from ..vocabulary.levels import name_levels_in_words
 
-    by_factor = find_level_names(result)
-    # `cases` can write a name such as "near-by" into a column of titles. The entry "" keeps its spelling there.
-    name_of_level = ChainMap(*by_factor.values())
-    unchanged = {name: name for name in name_of_level.values() if name not in name_of_level}
-    return show_names({**by_factor, "": unchanged})
+    names = find_level_names(result)
+    # `cases` can write a name such as "near-by" into a column of titles, where it must keep its spelling.
+    candidates = defaultdict(set, {name: {name} for by_level in names.values() for name in by_level.values()})
+    for factor in result.factors:
+        words = name_levels_in_words(result, factor)
+        texts = [level for level in result.factors[factor] if isinstance(level, str)]
+        for short, long in spell_out_texts(find_known_model(result.model), factor, texts).items():
+            candidates[short].add(words[short])
+            candidates[long].add(words[short])
+    # two factors can have different words for the same text
+    unambiguous = {text: labels.pop() for text, labels in candidates.items() if len(labels) == 1}
+    return show_names({**names, "": unambiguous})
 
 
 def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:

@@ -46,11 +46,11 @@ def tabulate_worst_attacks(
     return cells.assign(undecided=cells["untested"] + inconclusive * tested)
 
 
-def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _TOLERATED.title) -> None:
+def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _TOLERATED.mean_title) -> None:
     """Add a colour bar, and explain the colour of undecided runs if there are any."""
     mesh = drawn[0].collections[0]  # the coloured cells of the first map
     bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
-    bar.set_label(f"{title} (share of runs)")
+    bar.set_label(title)
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
     if any(patch.get_label() == UNDECIDED_LABEL for ax in drawn for patch in ax.patches):
@@ -94,7 +94,6 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
     ax.set_xticks(column_centres[::stride], tick_labels[::stride])
     ax.set_yticks(np.arange(len(labels)) + 0.5, list(labels.values()))
     ax.tick_params(axis="both", length=0)
-    ax.set_xlabel("Traitors")
     ax.set_ylabel("")
 
 

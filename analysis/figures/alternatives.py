@@ -68,4 +68,4 @@ def alternatives(runs: DataFrame, *, ax: Axes) -> None:
         ends = runs.groupby("buyers")[["least_stable", "most_stable"]].mean()
         ax.fill_between(ends.index, *ends.to_numpy().T, color=GREY, alpha=0.25, label="Stable range")
     ax.xaxis.set_major_locator(FixedLocator(sorted(set(runs["buyers"])), nbins=8))
-    ax.set(xlabel="Buyers", ylabel="Gain of the seller")
+    ax.set(xlabel="Number of buyers", ylabel="Gain of the seller")

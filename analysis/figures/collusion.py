@@ -11,6 +11,8 @@ from ..labels import level_labels, plural
 from ..runs.frames import require_rows_and_columns
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.market import is_last, last_prices
+from ..vocabulary.results import name_step_result, name_time
+from ..vocabulary.title import lower_first_word
 from . import Overview, figure
 
 __all__ = ["collusion"]
@@ -60,10 +62,10 @@ def collusion(steps: DataFrame, *, ax: Axes) -> None:
         ax.plot(lines.index, lines.to_numpy(), color=colour, linewidth=0.5, alpha=0.35)
         ax.plot(lines.mean(axis=1), color=colour, linewidth=2.4, marker="o", markevery=[-1], label=label)
         if last["price"].notna().any():
-            ends.append(f"{last['price'].mean():.2f} ({names[name].lower()})")
+            ends.append(f"{last['price'].mean():.2f} ({lower_first_word(names[name])})")
     title = f"Prices end at {' and '.join(ends)}" if ends else "The last periods have no deals"
     ax.set_title(fill(title, 76), loc="left", fontweight="bold", fontsize=font_size(9.5))
     ax.xaxis.set_major_formatter("{x:,.10g}")
-    ax.set(xlabel="Period", ylabel="Price")
+    ax.set(xlabel=str(name_time(steps)), ylabel=str(name_step_result(steps, "price")))
     ax.update_datalim([(0, 0)])
     ax.autoscale_view()

@@ -16,6 +16,7 @@ from ..runs.scenarios import require_finished_runs
 from ..styles.levels import log_axis
 from ..styles.style import GREY, colour_of, marker_of
 from ..subjects.messages import label_complete_network_theory
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["command_cost"]
@@ -97,6 +98,6 @@ def command_cost(runs: DataFrame, *, ax: Axes) -> None:
         ax.yaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))
         ax.yaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
         ax.yaxis.set_minor_formatter(NullFormatter())
-    ax.set_xlabel("Servers n")
+    ax.set_xlabel(str(name_result(runs, "nodes")))
     if "cost" not in runs.columns:  # otherwise the panel's title names the cost
         ax.set_ylabel(heading(cost))

@@ -24,7 +24,7 @@ from . import Overview, figure
 
 __all__ = ["concession"]
 
-_ROW_TITLES = {"deals": "Runs with a deal", "share-of-the-first": "First party's share"}
+_ROW_TITLES = {"deals": "Runs with a deal", "share-of-the-first": "First party's share of the gains"}
 _NO_DEAL = "No deal in any run"
 _MAX_COLUMN_LABELS = 5
 

@@ -94,5 +94,5 @@ def condition_number(runs: DataFrame, *, ax: Axes) -> None:
     for axis in (ax.xaxis, ax.yaxis):
         axis.set_major_formatter("{x:,g}")
     ax.set_xlabel("Condition number λₙ/λ₂")
-    ax.set_ylabel("Steps until agreement")
+    ax.set_ylabel("Time to agreement (steps)")
     note(ax, describe_gaps(table, "agreed"))

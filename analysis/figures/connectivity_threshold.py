@@ -101,5 +101,5 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     ax.set_xlabel("Vertex connectivity")
-    ax.set_ylabel("Runs solved, worst conduct and inputs")
+    ax.set_ylabel("Problem solved under the worst\nattack (share of runs)")
     note(ax, describe_gaps(attacks, "solved"))

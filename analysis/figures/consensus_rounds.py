@@ -16,6 +16,8 @@ from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
 from ..subjects.messages import label_complete_network_theory
 from ..subjects.messages import rounds as predicted
+from ..vocabulary.factors import name_factor
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["consensus_rounds"]
@@ -84,8 +86,8 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.set_minor_formatter(NullFormatter())
     ax.xaxis.set_major_locator(FixedLocator(fs))
     ax.set_xlim(fs[0] - 0.4, fs[-1] + 0.4)
-    ax.set_xlabel("Tolerated crashes f")
-    ax.set_ylabel("Rounds")
+    ax.set_xlabel(str(name_factor(runs, "f")))
+    ax.set_ylabel(str(name_result(runs, "rounds")))
 
 
 rounds = consensus_rounds  # the name in earlier versions

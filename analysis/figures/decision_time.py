@@ -14,6 +14,7 @@ from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
 from ..subjects.messages import label_complete_network_theory
 from ..theory.message_cost import delays
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["decision_time"]
@@ -116,7 +117,7 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
 
     ax.set_xticks(stable_times)
     ax.set_xlabel("Stabilisation time (rounds)")
-    ax.set_ylabel("Last decision after stabilisation (rounds)")
+    ax.set_ylabel(str(name_result(runs, "after")))
 
 
 def _label_runs(runs: DataFrame) -> list[str]:

@@ -4,6 +4,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
+from ..labels import level_labels, panel_title
 from ..subjects.reputation import kept_gains, with_profits
 from . import Overview, figure
 from ._baselines import note_missing_baseline
@@ -36,13 +37,16 @@ def deterrence(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.update_units(rules)  # type: ignore[no-untyped-call]
     table = table.assign(row=ax.yaxis.convert_units(rules))  # type: ignore[no-untyped-call]
     kinds = table.groupby(_KINDS[2:], sort=False, observed=True)
+    placements, institutions = level_labels(table["placement"]), level_labels(table["institution"])
     for place, ((nodes, institution), rows) in enumerate(kinds):
         heights = rows["row"] + 0.7 * ((place + 0.5) / len(kinds) - 0.5)
-        label = f"placement={nodes}\n{str(institution).replace('call-auction(', '(')}"
+        label = f"{panel_title('placement', placements[nodes])}\n{institutions[institution]}"
         ax.hlines(heights, rows[f"{name}_low"], rows[f"{name}_high"], color=f"C{place % 2}", linewidth=0.8)
         ax.plot(rows[name], heights, "osD^v<"[place % 6], color=f"C{place % 2}", markersize=3, label=label)
     ax.axvline(0, color="grey", linestyle=":", linewidth=0.8, zorder=0)
-    ax.set_xlabel("Gain from lying" if name == "profit" else "Share of gains that honest traders keep")
+    ax.set_xlabel(
+        "Gain from lying (monetary units)" if name == "profit" else "Share of gains that honest traders keep"
+    )
     ax.yaxis.set_inverted(True)
     if name == "profit":
         note_missing_baseline(ax, runs, "profit")

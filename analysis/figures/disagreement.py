@@ -10,7 +10,7 @@ from pandas import DataFrame, Index, concat
 
 from ...experiments.result import Result
 from ...models.declarations import Theory
-from ..labels import axis_label, plural
+from ..labels import plural
 from ..runs.frames import select_marked_rows
 from ..runs.scenarios import join_run_settings, require_finished_runs
 from ..runs.setting_columns import find_model_class, list_origin_columns
@@ -18,6 +18,7 @@ from ..runs.sizes import number_networks
 from ..runs.starts import generate_starts
 from ..styles.style import BLACK, colour_of
 from ..subjects.opinions import Decay, decay
+from ..vocabulary.results import name_step_result, name_time
 from . import figure
 
 __all__ = ["disagreement"]
@@ -113,10 +114,8 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
             top = max(top, 2 * slowest[0])  # leaves room above the start of the dashed line
     ax.set_ylim(bottom, top)
 
-    ax.set_xlabel("Step")
-    model_class = find_model_class(steps)
-    declaration = None if model_class is None else model_class.step_outcomes.get("disagreement")
-    ax.set_ylabel(axis_label("Disagreement", declaration.unit if declaration else "1"))  # "1": no unit
+    ax.set_xlabel(str(name_time(steps)))
+    ax.set_ylabel(str(name_step_result(steps, "disagreement")))
 
 
 def _split_by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:

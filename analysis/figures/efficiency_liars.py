@@ -22,7 +22,6 @@ _GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
 _GROUP_WEIGHTS = {"all": (1, 1), "honest": (1, 0), "liars": (0, 1)}
 _COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE, "#56B4E9", GREY)
 _MARKERS = "osD^vPX"
-_MARK_DISTANCE = 0.012  # between the marks of two conducts, as a fraction of the greatest share of liars
 _MAX_LINEAR_GAIN = 2  # the scale is logarithmic if a gain or loss exceeds this multiple of the benchmark
 _INSTITUTIONS = ("institution", "matching", "procedure", "payment", "exchange", "protocol")
 """Fields that define how deals are made. The figure uses the first of these fields that the model has."""
@@ -93,7 +92,6 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
     runs = runs.assign(share=runs["traitors"] / runs["nodes"])
 
     conducts = level_labels(runs["conduct"])
-    greatest_share = runs["share"].max() or 1.0
     greatest_magnitude = 0.0
     for index, (conduct, label) in enumerate(conducts.items()):
         colour = _COLOURS[index % len(_COLOURS)]
@@ -106,9 +104,7 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
         terms = compute_ratio_terms(of_conduct["gain"], of_conduct["due"], [of_conduct["share"]])
         points = summarise(of_conduct, ["share"], means={"gain": terms})
 
-        # the marks of the conducts are side by side, except at the share 0
-        shift = _MARK_DISTANCE * greatest_share * (index - (len(conducts) - 1) / 2)
-        x = points["share"].mask(points["share"] > 0, points["share"] + shift)
+        x = points["share"]
         ax.vlines(x, points["gain_low"], points["gain_high"], color=colour, linewidth=1.2)
         ax.plot(x, points["gain"], marker=marker, color=colour, markersize=3, linewidth=0.9, label=label)
         greatest_magnitude = max(greatest_magnitude, points["gain"].abs().max())
@@ -120,5 +116,5 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
     ax.axhline(1, color=GREY, linestyle="--", linewidth=0.8, zorder=0, label="Benchmark")
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    ax.set_xlabel("Share of liars")
-    ax.set_ylabel(f"Gain{whose_gain}, share of benchmark")
+    ax.set_xlabel("Share of traitors")
+    ax.set_ylabel(f"Gain{whose_gain} (share of benchmark)")

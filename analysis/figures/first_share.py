@@ -10,6 +10,7 @@ from ..runs.scenarios import require_finished_runs
 from ..styles.style import BLACK
 from ..subjects.bargaining import division, is_equilibrium
 from ..subjects.bargaining import first_share as predicted
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["first_share"]
@@ -77,4 +78,4 @@ def first_share(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     ax.set_ylim(-0.03, 1.03)
     ax.set_xlabel("Second party's discount factor d₂")
-    ax.set_ylabel("First party's share")
+    ax.set_ylabel(str(name_result(runs, "share")))

@@ -10,6 +10,7 @@ from ..measures.gode_sunder import select_paper_markets
 from ..runs.scenarios import require_finished_runs
 from ..styles.levels import draw_means
 from ..styles.style import GREY
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["gode_sunder"]
@@ -64,4 +65,4 @@ def gode_sunder(runs: DataFrame, *, ax: Axes) -> None:
         )
     ax.set_xticks(table["market"].unique())
     ax.set_xlabel("Market")
-    ax.set_ylabel("Efficiency (%)")
+    ax.set_ylabel(f"{name_result(runs, 'efficiency').words} (%)")

@@ -14,11 +14,13 @@ from ..runs.spelling import spell_out_objects
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.price_ledger import mechanism_names, topology_names
+from ..vocabulary.factors import name_factor
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["ledger_entries"]
 
-_SHARES = {"True price": "true_share", "False price": "false_share"}
+_SHARES = ("true_share", "false_share")
 _SKY, _BROWN = "#56B4E9", "#8C510A"
 # Colour, marker and dashes. A mechanism looks the same in all figures, and needs no colour to be recognised.
 _LOOKS = {
@@ -38,11 +40,11 @@ _OTHER_LOOKS = [
 
 def _cases(result: Result) -> DataFrame:
     """Return each run twice, for the panels of the true and of the false price."""
-    runs = spell_out_objects(require_finished_runs(result, _SHARES.values(), "figure ledger-entries"))
+    runs = spell_out_objects(require_finished_runs(result, _SHARES, "figure ledger-entries"))
     runs = _with_lines(runs).assign(
-        topology=topology_names(runs).str.replace(r", (?!\w+=)", ",\n", regex=True)
+        topology=topology_names(runs).str.replace(r", (?!\w+ =|\d)", ",\n", regex=True)
     )
-    return concat([runs.assign(shown=title) for title in _SHARES], ignore_index=True)
+    return concat([runs.assign(shown=share) for share in _SHARES], ignore_index=True)
 
 
 def _with_lines(runs: DataFrame) -> DataFrame:
@@ -60,7 +62,7 @@ def _with_lines(runs: DataFrame) -> DataFrame:
 
 
 def _key(page: Page, drawn: Sequence[Axes]) -> None:
-    """Name the mechanisms below the panels, and name the rows on their left, where readers begin."""
+    """Name the mechanisms below the panels."""
     marks = {label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)}
     if len(drawn) == 1:
         drawn[0].legend(marks.values(), marks.keys(), handlelength=3)
@@ -71,18 +73,16 @@ def _key(page: Page, drawn: Sequence[Axes]) -> None:
         loc="outside lower center",
         ncols=3,
         handlelength=3.2,
-        fontsize=font_size(9),
+        fontsize=font_size(8),
     )
     margins = [text for ax in page.axes for text in ax.texts]
-    for row, margin in enumerate(margins):
-        first = page.axes[row * len(page.axes) // len(margins)]
-        first.set_ylabel(f"{margin.get_text()}\n(share of ledger entries)")
+    for margin in margins:  # the vertical axes name the rows
         margin.remove()
     page.set_figheight(4.3 if margins else 3.2)  # a few panels would otherwise be very tall
 
 
 @figure(
-    needs=("mechanism", "traitors", *_SHARES.values()),
+    needs=("mechanism", "traitors", *_SHARES),
     cases=_cases,
     rows="shown",
     columns="topology",
@@ -99,7 +99,7 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     nor false are missing. Averaging always has an estimate, so its false share includes servers that never learned the
     price. The traitors are random servers, unless the title of a panel says otherwise. If hubs lie, they are the
     servers with the most neighbours. The false share has no band where accord's own mechanisms rule out false prices:
-    with Merkle proofs, and with votes but no traitors.
+    with Merkle proofs, which assume a trusted root, and with votes but no traitors.
 
     Parameters
     ----------
@@ -107,7 +107,7 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
         `mechanism`, `traitors`, `true_share` and `false_share`. A single panel shows the true share.
     """
     is_page = "shown" in runs.columns
-    column = _SHARES[runs["shown"].iloc[0]] if is_page else "true_share"
+    column = runs["shown"].iloc[0] if is_page else "true_share"
     runs = runs if is_page else _with_lines(runs)
     points = summarise(runs, ["line", "look", "traitors"], means=[column], ranges={column: (0.0, 1.0)})
 
@@ -137,6 +137,6 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     ax.set(ylim=(-0.05, 1.05), yticks=[0, 0.25, 0.5, 0.75, 1])
     ax.tick_params(labelsize=font_size(8))
     ax.grid(axis="y")
-    among = f" among {runs['nodes'].iloc[0]:g}" if "nodes" in runs and runs["nodes"].nunique() == 1 else ""
-    ax.set_xlabel(f"Traitors{among}")
-    ax.set_ylabel("Share of ledger entries" if is_page else "Share of true ledger entries")
+    among = f" (of {runs['nodes'].iloc[0]:g})" if "nodes" in runs and runs["nodes"].nunique() == 1 else ""
+    ax.set_xlabel(f"{name_factor(runs, 'traitors')}{among}")
+    ax.set_ylabel(str(name_result(runs, column)))

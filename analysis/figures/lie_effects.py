@@ -17,16 +17,7 @@ from ._baselines import note_missing_baseline
 __all__ = ["lie_effects"]
 
 _NEEDS = ("institution", "conduct", "honest_gain", "honest_due")
-_SIDES = {"traitor": "Liars", "honest": "Honest traders"}
-_MARKET_TERMS = {
-    "Misreport": "Misreporting",
-    "Bluff": "Bluffing",
-    "Ring": "Bidding ring",
-    "Equivocating": "Equivocation",
-    "Silent": "Silence",
-    "Breach": "Defaulting",
-    "Shill": "Shill bidding",
-}
+_SIDES = {"traitor": "Traitors", "honest": "Honest traders"}
 
 
 def _list_cases(result: Result) -> DataFrame:
@@ -95,9 +86,9 @@ def lie_effects(runs: DataFrame, *, ax: Axes) -> None:
     ax.axvline(0, color=GREY, linewidth=0.8, zorder=1)
     for row in range(0, len(rows), 2):
         ax.axhspan(row - 0.5, row + 0.5, color="#f3f3f3", linewidth=0, zorder=0)
-    ax.set_yticks(range(len(rows)), [_MARKET_TERMS.get(label, label) for label in conducts.values()])
+    ax.set_yticks(range(len(rows)), list(conducts.values()))
     ax.set_ylim(len(rows) - 0.5, -0.5)
     ax.tick_params(axis="y", length=0)
     quantity = "Change in gain" if "control" in runs.columns else "Gain above theory"
-    ax.set_xlabel(f"{quantity} per {trader} (units of money)")
+    ax.set_xlabel(f"{quantity} per {trader} (monetary units)")
     note_missing_baseline(ax, runs, "change")

@@ -15,9 +15,10 @@ from ...experiments.result import Result
 from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
 from ..styles.fitting import spread_apart
-from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, SMALL, VERMILION, font_size
 from ..subjects.messages import label_complete_network_theory
 from ..theory.message_cost import messages
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["message_cost"]
@@ -109,7 +110,7 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
     ax.xaxis.set_minor_locator(FixedLocator(party_counts))
     ax.xaxis.set_minor_formatter(NullFormatter())
     _label_lines(ax, line_ends)
-    ax.set_xlabel("Parties n")
+    ax.set_xlabel(str(name_result(runs, "nodes")))
     ax.set_ylabel("Messages per decision")
 
 
@@ -130,7 +131,7 @@ def _label_lines(ax: Axes, ends: list[_LineEnd]) -> None:
     """
     low, high = np.log(ax.get_ylim())
     greatest_n = max(end.n for end in ends)
-    font: dict[str, Any] = {"fontsize": 6.5}
+    font: dict[str, Any] = {"fontsize": font_size(SMALL)}
     for n in {end.n for end in ends}:
         ends_at_n = sorted((end for end in ends if end.n == n), key=lambda end: end.messages)
         # heights are shares of the axes' height, on the logarithmic scale

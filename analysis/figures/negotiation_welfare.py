@@ -14,6 +14,7 @@ from ..runs.stored_fields import read_field_values
 from ..statistics.summary import summarise
 from ..styles.style import colour_of, marker_of
 from ..subjects.tournaments import require_two_sides
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["negotiation_welfare"]
@@ -83,8 +84,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
         with_issues = runs[runs["issues"] == issues]
         points = summarise(with_issues, ["domain"], means=["opposition", "efficiency"])
         points = points.dropna(subset="efficiency").sort_values("opposition", kind="stable")
-        shift = 0.004 * (index - (len(issue_counts) - 1) / 2)  # puts the intervals of the lines side by side
-        x = points["opposition"] + shift
+        x = points["opposition"]
         _draw_intervals(ax, x, points, colour)
         label = plural(issues, "issue") if issues else "Other domains"
         ax.plot(
@@ -99,8 +99,8 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
         )
 
     ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
-    ax.set_xlabel("Opposition")
-    ax.set_ylabel("Efficiency of deals")
+    ax.set_xlabel(str(name_result(runs, "opposition")))
+    ax.set_ylabel(str(name_result(runs, "efficiency")))
 
 
 efficiency = negotiation_welfare  # the name in earlier versions

@@ -6,24 +6,21 @@ from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..labels import axis_label, level_labels, plural
+from ..labels import level_labels, plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..styles.undecided import note
 from ..subjects.stores import nemeses
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["nemesis"]
 
 _COLOURS = (BLUE, ORANGE, GREEN, PURPLE)
 _MARKERS = "osD^"
-_QUANTITIES = {
-    "latency": axis_label("Mean latency of a run", "rounds"),
-    "throughput": axis_label("Throughput", "commands / round"),
-    "reigns": "Leader terms or views",
-}
+_QUANTITIES = ("latency", "throughput", "reigns")
 
 
 def _repeat_for_panels(result: Result) -> DataFrame:
@@ -100,7 +97,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
         ax.xaxis.set_minor_formatter(NullFormatter())
     else:
         ax.set_xlim(left=0)
-    ax.set_xlabel(_QUANTITIES[quantity])
+    ax.set_xlabel(str(name_result(runs, quantity)))
 
 
 def _draw_runs(ax: Axes, runs: DataFrame, quantity: str, y: float, colour: str) -> None:

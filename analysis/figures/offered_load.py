@@ -6,11 +6,13 @@ from pandas import DataFrame, concat
 
 from ...core.errors import InputError
 from ...experiments.result import Result
-from ..labels import axis_label, level_labels, plural
+from ..labels import level_labels, plural
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import note
+from ..vocabulary.factors import name_factor
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["offered_load"]
@@ -103,6 +105,6 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
         axis.set_major_locator(LogLocator(subs=(1, 2, 5)))
         axis.set_major_formatter("{x:g}")
         axis.set_minor_formatter(NullFormatter())
-    ax.set_xlabel(axis_label("Load", "commands / round"))
+    ax.set_xlabel(str(name_factor(runs, "rate")))
     if not panel_title:  # otherwise the panel's title names the quantity
-        ax.set_ylabel(axis_label("Throughput", "commands / round"))
+        ax.set_ylabel(str(name_result(runs, "throughput")))

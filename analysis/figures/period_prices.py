@@ -7,6 +7,7 @@ from pandas import DataFrame
 from ...models.declarations import Theory
 from ..styles.period_bands import LINES, period_bands
 from ..styles.style import GREY
+from ..vocabulary.results import name_step_result
 from . import figure
 
 __all__ = ["period_prices"]
@@ -45,4 +46,4 @@ def period_prices(steps: DataFrame, *, ax: Axes) -> None:
             edges, equilibrium.repeat(2), "--", color=GREY if is_shared else colour, linewidth=0.9, zorder=1
         )
     ax.plot([], [], "--", color=GREY, linewidth=0.9, label="Equilibrium")
-    ax.set_ylabel("Price")
+    ax.set_ylabel(str(name_step_result(steps, "price")))

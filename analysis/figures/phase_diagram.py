@@ -19,6 +19,8 @@ from ..statistics.endings import read_outcome
 from ..styles.style import BLACK, GREY, VERMILION
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
 from ..subjects.messages import label_complete_network_theory, proven_bound
+from ..vocabulary.factors import name_factor
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["phase_diagram"]
@@ -45,7 +47,7 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of shares, and a legend of the line, the crosses and the empty cells."""
     mesh = drawn[0].collections[0]
     bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
-    bar.set_label("Solved runs, worst conduct and placement")
+    bar.set_label("Problem solved under the worst attack (share of runs)")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
 
@@ -130,8 +132,8 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     ax.tick_params(length=0)
     for axis in (ax.xaxis, ax.yaxis):
         axis.set_major_locator(MaxNLocator(integer=True))
-    ax.set_xlabel("Parties n")
-    ax.set_ylabel("Traitors f")
+    ax.set_xlabel(str(name_result(runs, "nodes")))
+    ax.set_ylabel(str(name_factor(runs, "traitors")))
     gap_counts = [f"{has_gap.sum():,} {gap}" for gap, has_gap in outcome.gaps.items() if has_gap.any()]
     if gap_counts:
         note(ax, f"{len(runs):,} runs: {', '.join(gap_counts)}")

@@ -19,6 +19,7 @@ from ..styles.style import BLACK, VALUES, colour_of, marker_of
 from ..styles.undecided import mark_range, note
 from ..subjects.treaties import approval, ratified, treaties
 from ..theory.ratification import most_safe
+from ..vocabulary.factors import name_factor
 from . import Overview, figure
 
 __all__ = ["ratification"]
@@ -102,7 +103,7 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     ax.set_ylim(-0.06, 1.06)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))
-    ax.set_xlabel("Traitors")
+    ax.set_xlabel(str(name_factor(runs, "traitors")))
     ax.set_ylabel("Share of runs")
 
 

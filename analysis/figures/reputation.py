@@ -22,7 +22,7 @@ __all__ = ["reputation"]
 _BASELINE_COLOURS = {"No memory": GREY, "Own experience": BLUE, "Own experience, with escrow": BLACK}
 _INDIGO = "#5e3c99"  # a fifth colour for rules, because the baselines take three colours of the palette
 _LOWEST_GAIN = -0.25  # losses can be several times the gains, and would flatten all other lines
-_LABEL_DISTANCE = 0.1  # least distance between two labels, as a share of the height
+_LABEL_DISTANCE = 0.13  # least distance between two labels, as a share of the height
 
 
 def _select_first_market(result: Result) -> DataFrame:
@@ -127,5 +127,9 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     among = ""
     if "nodes" in runs and runs["nodes"].nunique() == 1:
         among = f" among {runs['nodes'].iloc[0]:g} traders"
-    ax.set(xlabel=f"Traitors{among}", ylabel="Gains that honest traders keep", ylim=(bottom, top))
+    ax.set(
+        xlabel=f"Number of traitors{among}",
+        ylabel="Share of gains that honest traders keep",
+        ylim=(bottom, top),
+    )
     note_missing_baseline(ax, runs, "honest_due")

@@ -5,6 +5,7 @@ from pandas import DataFrame
 
 from ..runs.frames import number_groups
 from ..statistics.endings import read_outcome
+from ..vocabulary.factors import name_factor
 from . import Overview, figure
 from ._tolerance_cells import (
     add_tolerance_key,
@@ -48,6 +49,6 @@ def rule_tolerance(runs: DataFrame, *, ax: Axes) -> None:
     draw_tolerance_cells(shares, upper_shares, undecided, ax)
     for text in ax.texts:  # with many rules, a cell is too low for two lines
         text.set_text(text.get_text().replace("\n", ""))
-    if runs["conduct"].nunique() > 1:
-        ax.set_xlabel("Traitors (worst lie tried)")
+    worst = " (worst attack)" if runs["conduct"].nunique() > 1 else ""
+    ax.set_xlabel(f"{name_factor(runs, 'traitors')}{worst}")
     note_undecided_runs(tolerated, ax)

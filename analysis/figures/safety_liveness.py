@@ -7,7 +7,7 @@ from pandas import DataFrame
 
 from ..labels import level_labels
 from ..measures.decision_time import decision_time as measured
-from ..styles.style import GROUND, colour_of, marker_of
+from ..styles.style import GROUND, SMALL, colour_of, font_size, marker_of
 from . import Overview, figure
 
 __all__ = ["safety_liveness"]
@@ -22,7 +22,7 @@ _GAP = 0.3  # between the two marks of a protocol, in rows
     columns="traitors",
     separates=("protocol",),
     combines=("scheduler",),
-    shared="x",
+    shared="xy",
     overview=Overview("solved", columns="traitors", rows="protocol", worst=("scheduler",)),
 )
 def safety_liveness(runs: DataFrame, *, ax: Axes) -> None:
@@ -52,7 +52,14 @@ def safety_liveness(runs: DataFrame, *, ax: Axes) -> None:
         for gap, x in (("untested", 0.25), ("inconclusive", 0.75)):
             for row, count in zip(y, worst.get(f"{share}_{gap}", ()), strict=False):
                 if count:
-                    ax.text(x, row, f"{share}: {count:.0f} {gap}", ha="center", va="bottom", fontsize=6)
+                    ax.text(
+                        x,
+                        row,
+                        f"{label}: {count:.0f} {gap}",
+                        ha="center",
+                        va="bottom",
+                        fontsize=font_size(SMALL),
+                    )
 
     ax.set_yticks(rows, list(labels.values()))
     ax.set_ylim(len(rows) - 0.5, -0.5)

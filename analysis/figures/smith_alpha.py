@@ -5,6 +5,7 @@ from pandas import DataFrame
 
 from ...models.declarations import Theory
 from ..styles.period_bands import LINES, period_bands
+from ..vocabulary.results import name_step_result
 from . import figure
 
 __all__ = ["smith_alpha"]
@@ -31,4 +32,4 @@ def smith_alpha(steps: DataFrame, *, ax: Axes) -> None:
     """
     period_bands(steps, "alpha", ax)
     ax.set_ylim(bottom=0)
-    ax.set_ylabel("Smith's alpha (%)")
+    ax.set_ylabel(str(name_step_result(steps, "alpha")))

@@ -39,4 +39,4 @@ def stable_prices(runs: DataFrame, *, ax: Axes) -> None:
     for kind, (name, label) in enumerate(level_labels(runs["procedure"]).items()):
         prices = runs[runs["procedure"] == name].groupby("sellers")["price"].mean()
         ax.plot(prices, color=colour_of(kind), marker=marker_of(kind), ms=7 - 2 * (kind % 3), label=label)
-    ax.set(xlabel="Sellers", ylabel="Price", xticks=ends.index)
+    ax.set(xlabel="Number of sellers", ylabel="Agreed price", xticks=ends.index)

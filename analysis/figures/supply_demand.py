@@ -12,7 +12,7 @@ from pandas import DataFrame
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import require_finished_runs
 from ..styles.market_curves import band, controls, curves
-from ..styles.style import BLACK, GREY, VERMILION
+from ..styles.style import BLACK, GREY, SMALL, VERMILION, font_size
 from ..subjects.market import DealPrices
 from . import Overview, figure
 
@@ -106,7 +106,7 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_xticks([tick for tick in quantities if 0 <= tick <= unit_count])
     ax.set_xlim(0, axis_end)
     ax.set_xlabel("Units, then deals by period")
-    ax.set_ylabel("Price")
+    ax.set_ylabel("Price (monetary units)")
 
 
 def _number_periods(ax: Axes, middles: list[float]) -> None:
@@ -120,7 +120,7 @@ def _number_periods(ax: Axes, middles: list[float]) -> None:
                 str(index + 1),
                 (middle, 0.96),
                 xycoords=("data", "axes fraction"),
-                fontsize=6,
+                fontsize=font_size(SMALL),
                 ha="center",
                 bbox={"facecolor": "white", "edgecolor": "none", "pad": 0.6},
             )

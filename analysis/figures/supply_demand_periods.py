@@ -93,4 +93,4 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
     controls(ax, model.scenario.interventions)  # draws the ceiling, the floor and the reserve price
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))
     ax.set_xlabel("Units, and deals in order")
-    ax.set_ylabel("Price")
+    ax.set_ylabel("Price (monetary units)")

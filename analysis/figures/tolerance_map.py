@@ -14,6 +14,7 @@ from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, get_field_name
 from ..runs.withstanding import can_judge_withstanding, judge_withstanding, name_pooled_spots
 from ..statistics.endings import Outcome, read_outcome
+from ..vocabulary.factors import name_factor
 from . import Overview, figure
 from ._base import FigureOptions
 from ._tolerance_cells import (
@@ -61,7 +62,7 @@ def _choose_options(runs: DataFrame) -> FigureOptions:
         options["combines"] = [*options["combines"], "placement"]
     options["columns"] = next((field for field in _DEFENCES if field in model.Scenario.model_fields), None)
     if model.Scenario.tolerance_criterion.success != "tolerated":  # agreement and validity are not enough
-        options["key"] = partial(add_tolerance_key, title="Tolerated")
+        options["key"] = partial(add_tolerance_key, title="Traitors tolerated (share of runs)")
     return options
 
 
@@ -117,10 +118,10 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     )
 
     draw_tolerance_cells(share, upper, undecided, ax)
+    worst = "\n(worst attack)" if attacks.nunique() > 1 else ""
     if (runs.filter(["placement", "weak_spot"]).nunique() > 1).any():
-        ax.set_xlabel("Traitors (worst attack and place)")
-    elif attacks.nunique() > 1:
-        ax.set_xlabel("Traitors (worst attack)")
+        worst = "\n(worst attack and placement)"
+    ax.set_xlabel(f"{name_factor(runs, 'traitors')}{worst}")
     note_undecided_runs(tolerated, ax)
 
 

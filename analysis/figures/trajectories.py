@@ -9,8 +9,9 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..runs.selections import select_typical_runs
-from ..styles.style import VALUES, VERMILION
+from ..styles.style import SMALL, VALUES, VERMILION, font_size
 from ..subjects.opinions import hull, trajectory
+from ..vocabulary.results import name_time
 from . import figure
 
 __all__ = ["trajectories"]
@@ -72,7 +73,7 @@ def trajectories(parties: DataFrame, *, ax: Axes) -> None:
     ax.autoscale_view()
     ax.set_xlim(steps[0], _rest(steps, honest))
     _name_lines(parties[(parties["step"] == steps[0]) & (parties["role"] != "traitor")], ax)
-    ax.set_xlabel("Step")
+    ax.set_xlabel(str(name_time(parties)))
     ax.set_ylabel("Opinion")
 
 
@@ -90,7 +91,9 @@ def _name_lines(start: DataFrame, ax: Axes) -> None:
         rows[-1][1].append(str(name))
     for opinion, names in rows:
         place = start["step"].iloc[0], opinion
-        ax.annotate(", ".join(names), place, (3, 1), textcoords="offset points", va="bottom", size=7)
+        ax.annotate(
+            ", ".join(names), place, (3, 1), textcoords="offset points", va="bottom", size=font_size(SMALL)
+        )
 
 
 def _rest(steps: NDArray[np.int64], opinions: NDArray[np.float64]) -> float:

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from importlib.metadata import version
 from pathlib import Path
+from textwrap import fill
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -14,7 +15,6 @@ from ...experiments.frames.populations import describe_observers
 from ...experiments.sharing.run_file import write_run
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature
-from ..labels import axis_label, heading
 from ..reports.document import Report, write_document
 from ..reports.escaping import escape_markdown, format_code, format_code_block
 from ..reports.first_screen import FirstScreen
@@ -23,11 +23,14 @@ from ..reports.tables import shorten_paths, write_csv
 from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
-from ..styles.style import BLACK, BLUE, COLUMN, GREY, VERMILION, axes, style
+from ..styles.style import BLACK, BLUE, COLUMN, GREY, VERMILION, axes, style, use_print_settings
 from .attack_answer import Attack, answer, describe_event, restate_by_ranking, theory
 from .report_parts import reproduction_lines, save_report_figure
+from .response_names import name_response
 
 __all__ = ["answer", "progress", "theory", "write_attack"]
+
+_LABEL_LENGTH = 28  # letters in a line of the vertical axis
 
 
 def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
@@ -107,6 +110,7 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     notes = describe_observers(found.check, [found.response.name])
     if ax is None:
         ax = axes(aspect=0.75 + FOOTNOTE_HEIGHT * len(notes) / COLUMN)
+    use_print_settings(ax.figure.figure, keeps_resolution=True)
     table = found.strategies
     formulas = formulas_in(ax)
     so_far = table["value"].cummin() if found.smallest else table["value"].cummax()
@@ -132,7 +136,9 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     empty = int(table["value"].isna().sum())
     ax.set_xlabel(f"Strategy ({empty:,} without a result)" if empty else "Strategy")
     bound = ", lower bound" if "value_unfinished" in table.columns else ""
-    ax.set_ylabel(axis_label(heading(found.response.name) + bound, found.response.unit))
+    title = name_response(found.check, found.response.name)
+    words = title.words.replace(" held", " violated") if found.response.is_property else title.words
+    ax.set_ylabel(fill(str(title._replace(words=words + bound)), _LABEL_LENGTH))
     # inside, the legend would hide strategies
     legend = ax.legend(loc="upper center", bbox_to_anchor=(0.45, -0.18), ncols=2)
     add_footnote(ax, notes, below=legend)

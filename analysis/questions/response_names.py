@@ -3,9 +3,11 @@
 from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result
 from ..runs.renamed_columns import find_meant_column
+from ..vocabulary.results import name_result, name_step_result, name_time
+from ..vocabulary.title import Title
 from .conditions import list_names, replace_names
 
-__all__ = ["describe_covered_agents", "resolve_response"]
+__all__ = ["describe_covered_agents", "name_response", "resolve_response"]
 
 
 def resolve_response(result: Result, response: str) -> str:
@@ -20,6 +22,15 @@ def resolve_response(result: Result, response: str) -> str:
 def _resolve_name(result: Result, name: str) -> str:
     column, at_sign, step = name.partition("@")
     return find_meant_column(result, column, by_step=bool(at_sign)) + at_sign + step
+
+
+def name_response(result: Result, response: str) -> Title:
+    """Return the title of a response, which can be a value at a step. A condition stays as it was typed."""
+    column, _, step = response.partition("@")
+    if not (column.isidentifier() and step.isdecimal()):
+        return name_result(result.runs, response)
+    title = name_step_result(result.runs, column)
+    return title._replace(words=f"{title.words} at {name_time(result.runs).phrase} {step}")
 
 
 def describe_covered_agents(result: Result, response: str) -> list[str]:

@@ -42,7 +42,7 @@ class Search:
 
     `points` has the numbers of the design's points, in ascending order of the factor's `levels`. `tally` counts
     the runs that did not end normally. `failed` is the number of runs that failed or lack a value. `notes` has
-    the sentences on whom the response covers.
+    the sentences on whom the response covers. `first_round` has the first runs of all searches.
     """
 
     points: NDArray[np.intp]
@@ -51,6 +51,7 @@ class Search:
     failed: int = 0
     tally: Counter[str] = field(default_factory=Counter)
     notes: set[str] = field(default_factory=set)
+    first_round: Result | None = None
 
 
 def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> list[Search]:
@@ -191,6 +192,8 @@ def _add_outcomes(
         tally = tally_of(flags.iloc[rows])
         search.tally += tally
         search.notes.update(notes)
+        if is_first_round:
+            search.first_round = result
         search.failed += tally["failed"] + tally["missing"]
         for value in outcome.values.iloc[rows]:
             if np.isnan(value):

@@ -4,6 +4,7 @@ import re
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from textwrap import fill
 from typing import Any
 
 import numpy as np
@@ -15,7 +16,7 @@ from ...core.cautions import CautionKind
 from ...core.printing import escape_unprintable_text
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
-from ..labels import caption, heading, number, plural, share
+from ..labels import caption, number, plural, share
 from ..reports.circumstances import describe_circumstances
 from ..reports.document import Report, write_document
 from ..reports.escaping import format_code
@@ -24,13 +25,15 @@ from ..reports.line_kinds import Heading
 from ..reports.references import list_cited_works
 from ..runs.cautions import format_caution
 from ..statistics.cells import format_plain_table
+from ..styles.fitting import wrap_rows
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
-from ..styles.style import COLUMN, axes, colour_of, marker_of, style
+from ..styles.style import COLUMN, axes, colour_of, marker_of, style, use_print_settings
+from ..vocabulary.factors import name_factor
 from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
 from .report_parts import range_lines, reproduction_lines, save_report_figure, table_lines
-from .response_names import describe_covered_agents
+from .response_names import describe_covered_agents, name_response
 from .tally import count_undecided, describe_tally
 
 __all__ = ["Sensitivity"]
@@ -185,15 +188,19 @@ class Sensitivity:
         """Draw the indices with their 95 % confidence intervals, and return the axes."""
         rows = np.arange(len(self.table))
         ax = axes(aspect=self._height / COLUMN) if ax is None else ax
+        use_print_settings(ax.figure.figure, keeps_resolution=True)
         formulas = formulas_in(ax)  # the formulas that the caller's axes already have
         with style():
             for position, (name, label) in enumerate(self._method.names.items()):
                 value = self.table[name]
-                margins = None if value.isna().all() else (self.table[f"{name}_high"] - value).to_numpy()
+                above = self.table[f"{name}_high"] - value
+                below = above.clip(
+                    upper=value.clip(lower=0)
+                )  # no index is negative, although an estimate can be
                 ax.errorbar(
                     value,
                     rows + _INDEX_SPACING * position,
-                    xerr=margins,
+                    xerr=None if value.isna().all() else [below, above],
                     color=colour_of(position),
                     marker=marker_of(position),
                     linestyle="none",
@@ -204,11 +211,16 @@ class Sensitivity:
             ax.axvline(0, color="black", linewidth=0.6, zorder=0)
             # The tick of a parameter is in the middle of its indices.
             ticks = rows + _INDEX_SPACING / 2 * (len(self._method.names) - 1)
-            ax.set_yticks(ticks, map(heading, self.table["parameter"]))
+            ax.set_yticks(
+                ticks, [str(name_factor(self.result.runs, name)) for name in self.table["parameter"]]
+            )
+            wrap_rows(ax, 0.4 * ax.figure.bbox.width)
             ax.tick_params(axis="y", length=0)
             ax.set_ylim(len(rows) - 0.5, -0.25)
-            ax.set_xlabel(f"{self._method.quantity} of {heading(self.response).lower()}{self._axis_suffix}")
-            ax.legend(loc="lower center", bbox_to_anchor=(0.5, 1), ncols=2)
+            response = name_response(self.result, self.response)
+            unit = f" ({response.unit})" if response.unit and self.method == "morris" else ""
+            ax.set_xlabel(fill(f"{self._method.quantity} of {response.phrase}{unit}", 30) + self._axis_suffix)
+            ax.legend(loc="lower center", bbox_to_anchor=(0.5, 1))
             add_footnote(ax, self._notes, below=ax.xaxis.label)
             keep_as_text(ax, but=formulas)
         return ax
@@ -264,7 +276,7 @@ class Sensitivity:
     @property
     def _height(self) -> float:
         """The height of the figure, in inches."""
-        return 0.8 + 0.35 * len(self.table) + FOOTNOTE_HEIGHT * len(self._notes)
+        return 1.1 + 0.4 * len(self.table) + FOOTNOTE_HEIGHT * len(self._notes)
 
 
 def _join_parameter_names(rows: Sequence[Mapping[Hashable, Any]]) -> str:

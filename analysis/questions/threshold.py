@@ -31,7 +31,7 @@ from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .response import check_response
 from .searches import Search, are_numbers, run_searches, searches_of
 from .tally import count_undecided
-from .threshold_answer import OUTAGE_ADVICE, Threshold
+from .threshold_answer import OUTAGE_ADVICE, Threshold, Words
 from .threshold_report import write_report
 from .threshold_tables import tabulate_shares, tabulate_thresholds
 
@@ -165,6 +165,7 @@ def threshold(
         setting_cautions=tuple(list_plan_cautions(plan)),
         has_clients=Feature.STORE in (plan.model.has or ()),
         _notes=_list_notes(plan, searches),
+        _words=Words.of(searches[0].first_round, response),
     )
     if folder is not None:
         write_report(answer, folder, by)

@@ -2,20 +2,46 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Any, NamedTuple, Self
 
 import pandas as pd
 
 from ...core.cautions import Caution
 from ...core.printing import escape_unprintable_text
 from ...experiments.folders.kept_path import KeptPath
+from ...experiments.result import Result
 from ..runs.quantities import quantities
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import name_levels_in_words
+from ..vocabulary.title import Title, write_own_name
+from .response_names import name_response
 from .tally import count_undecided, describe_tally
 
-__all__ = ["OUTAGE_ADVICE", "Threshold"]
+__all__ = ["OUTAGE_ADVICE", "Threshold", "Words"]
 
 OUTAGE_ADVICE = (
     'A cluster that stops answering violates nothing. To find where it stops, use response="unanswered == 0".'
 )
+
+
+class Words(NamedTuple):
+    """The words for the figure of a search: the titles of its factors and its response, and the factors' levels."""
+
+    titles: Mapping[str, Title]
+    levels: Mapping[str, Mapping[Any, str]]
+
+    @classmethod
+    def of(cls, result: Result | None, response: str) -> Self:
+        """Look the words up in a round of the search."""
+        if result is None:
+            return cls({}, {})
+        titles = {factor: name_factor(result.runs, factor) for factor in result.factors}
+        levels = {factor: name_levels_in_words(result, factor) for factor in result.factors}
+        return cls(titles | {response: name_response(result, response)}, levels)
+
+    def get_title(self, name: str) -> Title:
+        """Return the title of a factor or of the response."""
+        return self.titles.get(name) or write_own_name(name)
 
 
 @escape_unprintable_text
@@ -62,6 +88,7 @@ class Threshold:
     setting_cautions: tuple[Caution, ...] = ()
     has_clients: bool = False
     _notes: tuple[str, ...] = ()  # sentences for the report and the figure
+    _words: Words = field(default=Words({}, {}), repr=False)
 
     @property
     def runs(self) -> int:

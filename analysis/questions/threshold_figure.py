@@ -1,5 +1,6 @@
 """The figure of a search: the runs around one threshold, or a curve or list of several thresholds."""
 
+from textwrap import fill
 from typing import Any
 
 import numpy as np
@@ -7,19 +8,35 @@ import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 
-from ..labels import heading, level_labels, panel_title
+from ..labels import number
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
-from ..statistics.summary_tables import list_key_columns, name_row
+from ..statistics.summary_tables import list_key_columns
 from ..styles.lettering import formulas_in, keep_as_text, keep_in_legend
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
-from ..styles.style import BLUE, COLUMN, GREY, PAGE, axes, colour_of, marker_of, style
+from ..styles.style import (
+    BLUE,
+    COLUMN,
+    GREY,
+    PAGE,
+    SMALL,
+    axes,
+    colour_of,
+    font_size,
+    marker_of,
+    style,
+    use_print_settings,
+)
+from ..vocabulary.levels import write_setting
+from ..vocabulary.results import SHARE_OF_RUNS
 from .threshold_answer import Threshold
 
 __all__ = ["draw", "title"]
 
 _CURVE_OFFSET = 0.025  # distance between the marks of two curves, as a share of the width
 _ROW_HEIGHT = 0.16  # height of a row in a list, in inches
+_LABEL_LENGTH = 30  # letters in a line of the vertical axis
+_LEGEND_LENGTH = 40  # letters in a row of the legend
 _LEGEND_BELOW: dict[str, Any] = {
     "loc": "upper center",
     "bbox_to_anchor": (0.5, -0.2),
@@ -65,6 +82,7 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         height = 0.7 + _ROW_HEIGHT * len(table) if is_list else 0.75 * COLUMN
         height += FOOTNOTE_HEIGHT * len(found._notes)
         ax = axes(width, aspect=height / width)
+    use_print_settings(ax.figure.figure, keeps_resolution=True)
     formulas = formulas_in(ax)  # the formulas that the caller's axes already have
     with style():
         if len(table) == 1:
@@ -76,7 +94,7 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         runs_without_result = found.runs - int(table["runs"].sum())
         if runs_without_result:
             ax.set_xlabel(
-                f"{ax.get_xlabel()} ({runs_without_result:,} of {found.runs:,} runs have no result)"
+                f"{ax.get_xlabel()}\n({runs_without_result:,} of {found.runs:,} runs have no result)"
             )
         keep_as_text(ax, but=formulas)
     return ax
@@ -105,8 +123,8 @@ def _draw_shares(answer: Threshold, ax: Axes) -> None:
     ax.set_ylim(-0.03, 1.03)
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     _use_integer_ticks(answer, ax)
-    ax.set_xlabel(heading(answer.factor))
-    ax.set_ylabel(f"{_name_response(answer.response)}\n(share of runs)")
+    ax.set_xlabel(str(answer._words.get_title(answer.factor)))
+    ax.set_ylabel(f"{fill(_name_response(answer), _LABEL_LENGTH)}\n(share of runs)")
     legend = ax.legend(**_LEGEND_BELOW)
     add_footnote(ax, answer._notes, below=legend)
 
@@ -124,9 +142,12 @@ def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
     for index, curve in enumerate(curves):
         curve = curve.sort_values(by)
         look: dict[str, Any] = {"color": colour_of(index)}
-        # The curves are shifted sideways, so that their intervals do not cover each other.
-        positions = curve[by] + spacing * (index - middle_index)
-        name = name_row(table, curve.iloc[0], omit=[by]) or "Runs"
+        # The marks are side by side, so that their intervals do not cover each other, but within the range of levels.
+        centres = curve[by].clip(
+            table[by].min() + spacing * middle_index, table[by].max() - spacing * middle_index
+        )
+        positions = centres + spacing * (index - middle_index)
+        name = _name_search(answer, curve.iloc[0], omit=by) or "Runs"
         ax.vlines(positions, curve["low"], curve["high"], linewidth=1.2, **look)
         ax.plot(positions, curve["threshold"], marker_of(index), markersize=3.5, label=name, **look)
         if curve["theory"].notna().any():
@@ -136,11 +157,13 @@ def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
 
     if pd.api.types.is_integer_dtype(table[by]):
         ax.xaxis.set_major_locator(MaxNLocator(integer=True))
-    ax.set_xlabel(heading(by))
-    ax.set_ylabel(heading(answer.factor))
-    ax.set_title(title(answer), loc="left")
+    ax.set_xlabel(str(answer._words.get_title(by)))
+    ax.set_ylabel(fill(str(answer._words.get_title(answer.factor)), _LABEL_LENGTH))
+    ax.set_title(fill(title(answer), _LEGEND_LENGTH), loc="left")
     keep_in_legend(ax)
-    legend = ax.legend(**_LEGEND_BELOW)
+    _, labels = ax.get_legend_handles_labels()
+    columns = max(1, min(3, _LEGEND_LENGTH // max(map(len, labels))))
+    legend = ax.legend(**_LEGEND_BELOW | {"ncols": columns})
     add_footnote(ax, answer._notes, below=legend)
 
 
@@ -148,12 +171,7 @@ def _draw_list(answer: Threshold, ax: Axes) -> None:
     """Draw a row for each search, with its threshold and its interval."""
     table = answer.table
     rows = np.arange(len(table))
-    varied = [column for column in list_key_columns(table) if table[column].nunique() > 1]
-    labels_by_column = {column: level_labels(table[column]) for column in varied}
-    names = [
-        ", ".join(panel_title(column, labels[row[column]]) for column, labels in labels_by_column.items())
-        for row in table.to_dict("records")
-    ]
+    names = [_name_search(answer, row) for _, row in table.iterrows()]
 
     low, high = _clip_intervals(answer).T
     ax.hlines(rows, low, high, color=BLUE, linewidth=1.6)
@@ -164,12 +182,18 @@ def _draw_list(answer: Threshold, ax: Axes) -> None:
     for row in rows[table["threshold"].isna()]:
         trend = table["trend"].iloc[row]
         text = f"always {trend}" if trend in ("above", "below") else trend
-        ax.annotate(text, (answer.shares[answer.factor].min(), row), va="center", fontsize=6, color=GREY)
+        ax.annotate(
+            text,
+            (answer.shares[answer.factor].min(), row),
+            va="center",
+            fontsize=font_size(SMALL),
+            color=GREY,
+        )
 
     ax.set_yticks(rows, names)
     ax.set_ylim(len(rows) - 0.4, -0.6)  # the first row is at the top
     _use_integer_ticks(answer, ax)
-    ax.set_xlabel(heading(answer.factor))
+    ax.set_xlabel(str(answer._words.get_title(answer.factor)))
     ax.set_title(title(answer), loc="left")
     ax.legend(**_LEGEND_ABOVE)
     add_footnote(ax, answer._notes, below=ax.xaxis.label)
@@ -177,15 +201,26 @@ def _draw_list(answer: Threshold, ax: Axes) -> None:
 
 def title(found: Threshold) -> str:
     """Return the response and the target as a title, such as "Agreement in 50 % of runs"."""
-    return f"{_name_response(found.response)} in {100 * found.target:g} % of runs"
+    return f"{_name_response(found)} in {100 * found.target:g} % of runs"
 
 
-def _name_response(response: str) -> str:
-    """Return the title of a quantity or a column. A condition, such as "steps < 100", stays as it is."""
-    quantity = quantities.get(response)
-    if quantity:
-        return quantity.title
-    return heading(response) if response.isidentifier() else response
+def _name_response(answer: Threshold) -> str:
+    """Return the words for a successful run. A condition, such as "steps < 100", stays as it is."""
+    title = answer._words.get_title(answer.response)
+    is_event = title.unit == SHARE_OF_RUNS or answer.response not in quantities
+    return title.words if is_event else quantities[answer.response].title
+
+
+def _name_search(answer: Threshold, row: "pd.Series[Any]", omit: str = "") -> str:
+    """Return the levels in which the search of a row differs from the others."""
+    names = []
+    for factor in list_key_columns(answer.table):
+        if factor != omit and answer.table[factor].nunique(dropna=False) > 1:
+            level = None if pd.isna(row[factor]) else row[factor]
+            words = answer._words.levels.get(factor, {}).get(level, number(level))
+            is_clear = isinstance(level, str) and factor != "placement"
+            names.append(words if is_clear else write_setting(answer._words.get_title(factor), words))
+    return ", ".join(names)
 
 
 def _clip_intervals(answer: Threshold) -> Any:

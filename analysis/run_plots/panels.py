@@ -75,7 +75,7 @@ def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None
     if has_value.any():
         noun, _ = quantity(model)
         subject = f"{noun.capitalize()} on the network"
-    title = f"{subject} at step {model.clock}"
+    title = f"{subject} at {model.step_noun} {model.clock}"
     if len(traitor_positions):
         title += "\nRings mark traitors"
     ax.set_title(title)
@@ -176,7 +176,7 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
         value_label = "Share of parties"
     else:
         _draw_histograms(trail, ax)
-    ax.set(xlabel="Step", ylabel=value_label)
+    ax.set(xlabel=model.step_noun.capitalize(), ylabel=value_label)
 
 
 def _draw_party_lines(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
@@ -221,17 +221,19 @@ def _draw_rows(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     labelled_rows = range(0, len(values), 1 + len(values) // 20)  # at most 20 labels
     labels = [f"traitor {party}" if party in traitors else f"{party}" for party in labelled_rows]
     ax.set_yticks(labelled_rows, labels)
-    ax.set(xlabel="Step" if trail.every == 1 else f"Step (one in {trail.every} is shown)", ylabel="Party")
+    selection = "" if trail.every == 1 else f" (one in {trail.every} is shown)"
+    ax.set(xlabel=model.step_noun.capitalize() + selection, ylabel="Party")
 
 
 def draw_columns(ax: Axes, model: "AgreementModel") -> None:
     """Draw the columns that a model records in each step."""
     recorded = dict(model.step_columns())
     steps = recorded.pop("step")
-    _draw_curves(ax, steps, {heading(name): values for name, values in recorded.items()})
+    titles = {name: column.title for name, column in model.step_outcomes.items()}
+    _draw_curves(ax, steps, {titles.get(name) or heading(name): values for name, values in recorded.items()})
     units = {model.step_outcomes[name].unit for name in recorded if name in model.step_outcomes}
     shared_unit = units.pop() if len(units) == 1 else "1"  # "1" is the unit of plain numbers
-    ax.set_ylabel(axis_label("Value", shared_unit))
+    ax.set(xlabel=model.step_noun.capitalize(), ylabel=axis_label("Value", shared_unit))
 
 
 def draw_reporters(ax: Axes, model: "mesa.Model", noted_times: Sequence[float] = ()) -> None:

@@ -1,5 +1,6 @@
 """One run: a picture with the one or two panels that tell most about its model."""
 
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
@@ -10,16 +11,17 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
 from matplotlib.axes import Axes
 
 from ...core.errors import InputError, quote_value
+from ...core.fields import list_entry_names
 from ...core.side_effects import SideEffectError
 from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
 from ...models.society.society import Society
-from ..labels import plural, shortened
+from ..labels import number, plural, shortened, write_text_form
 from ..styles.fitting import fit, keep_width
 from ..styles.lettering import formulas_in, keep_as_text
-from ..styles.style import PAGE, Page, font_size, recolour, style
+from ..styles.style import PAGE, Page, font_size, recolour, style, use_print_settings
 from ..subjects.held_values import Trail
 from ..subjects.mesa_model import agents_in, space_of
 from ..subjects.model_types import has_mesa_model
@@ -49,6 +51,7 @@ __all__ = ["picture", "picture_on"]
 Paint = Callable[[Axes, Any], None]
 """A function that draws one panel of a run at its present step."""
 
+_STEP = re.compile(r"^Step$|\b[Ss]tep(?= \d)")
 _MAX_PARTIES_AT_USUAL_SIZE = 10
 _MAX_CONDUCT_LENGTH = 120  # letters with which the title describes a conduct, which is how traitors behave
 _LETTERS_PER_INCH = 15  # in the title
@@ -88,14 +91,14 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
         height = 0.42 * PAGE
         if width is None and plots:
             width_factor, height_factor = _choose_scale(model, plots)
-            page_width *= width_factor
+            page_width = min(width_factor * page_width, PAGE)
             height *= height_factor
         page = Page(figsize=(page_width, height), layout="constrained")
 
         columns = len(panels) if page_width >= _MIN_WIDTH_FOR_TWO_PANELS else 1
         all_axes = []
-        for number, paint in enumerate(panels, start=1):
-            ax = page.add_subplot(len(panels) // columns, columns, number)
+        for place, paint in enumerate(panels, start=1):
+            ax = page.add_subplot(len(panels) // columns, columns, place)
             all_axes.append(ax)
             paint(ax, run)
 
@@ -120,6 +123,7 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
             "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
             "values over time"
         )
+    use_print_settings(ax.figure.figure, keeps_resolution=True)
     # What the user has already drawn keeps its colours and its formulas.
     user_artists = ax.figure.findobj()
     user_formulas = formulas_in(ax.figure)
@@ -135,15 +139,29 @@ def _name_conducts(model: "mesa.Model") -> str:
     """Return a sentence with the conduct of each kind of traitors; empty without traitors."""
     if not isinstance(model, AgreementModel):
         return ""
-    return " ".join(
-        f"{kind.noun.capitalize()}s: {shortened(kind.conduct, _MAX_CONDUCT_LENGTH)}."
-        for kind in model.scenario.traitors_by_kind()
-    )
+    built_in = [
+        name for field in type(model.scenario).model_fields.values() for name in list_entry_names(field)
+    ]
+    sentences = []
+    for kind in model.scenario.traitors_by_kind():
+        conduct = write_text_form(number(kind.conduct), built_in)
+        sentences.append(f"{kind.noun.capitalize()}s: {shortened(conduct, _MAX_CONDUCT_LENGTH)}.")
+    return " ".join(sentences)
 
 
 def _draw_diagram(plot: Plot, ax: Axes, model: "mesa.Model") -> None:
     """Draw a finished plot. The parameter `model` is there because every `Paint` takes it."""
     draw_plot(ax, plot)
+
+
+def _rename_steps(plot: Plot, noun: str) -> Plot:
+    """Return a plot with the model's word for a step, such as "round". The browser keeps the word of its button."""
+
+    def rename(text: str) -> str:
+        return _STEP.sub(lambda step: noun if step[0].islower() else noun.capitalize(), text)
+
+    marks = [mark._replace(name=rename(mark.name), texts=[*map(rename, mark.texts)]) for mark in plot.marks]
+    return plot._replace(title=rename(plot.title), x=plot.x._replace(name=rename(plot.x.name)), marks=marks)
 
 
 def _choose_scale(model: "mesa.Model", plots: list[Plot]) -> tuple[float, float]:
@@ -208,7 +226,7 @@ def _build_content(model: "mesa.Model") -> _Content:
         return _Content(_choose_mesa_panels(run, noted_times), plots=[])
 
     assert isinstance(model, AgreementModel)  # other models have no plots
-    panels: list[Paint] = [partial(_draw_diagram, plot) for plot in plots]
+    panels: list[Paint] = [partial(_draw_diagram, _rename_steps(plot, model.step_noun)) for plot in plots]
     if len(plots) == 1 and diagrams[0].with_history:
         panels.append(_choose_history_panel(held_so_far(model)))
     return _Content(panels, plots)

@@ -11,7 +11,7 @@ from matplotlib.ticker import MaxNLocator
 
 from ..styles.lettering import keep_in_legend
 from ..styles.node_link import Labels
-from ..styles.style import BLACK, Page, font_size
+from ..styles.style import BLACK, SMALL, Page, font_size
 from .diagrams.plots import Mark, Plot
 
 __all__ = ["draw_plot"]
@@ -48,7 +48,7 @@ def draw_plot(ax: Axes, plot: Plot) -> None:
     ax.set(xlim=(x.low, x.high), ylim=(y.low, y.high), xlabel=x.name, ylabel=y.name)
     labels, links = plot.labels(3.8)
     if labels:
-        Labels(ax, labels, links, font_size(6.5))
+        Labels(ax, labels, links, font_size(SMALL))
     if plot.is_map:
         ax.set_aspect("equal")
     if x.counts:
@@ -129,9 +129,12 @@ def _write(ax: Axes, mark: Mark) -> None:
     (offset, across, up), paper = _SIDES[mark.side], ax.get_facecolor()
     look: dict[str, Any] = {"va": "center_baseline", "color": mark.colour or None}
     if mark.kind == "label":
-        offset, size = (0, 0), font_size(6.8 * mark.size)
+        offset, size = (0, 0), font_size(SMALL * max(mark.size, 1))
     else:
-        size, look = font_size(6.5), {"va": up, "path_effects": [withStroke(linewidth=2.5, foreground=paper)]}
+        size, look = (
+            font_size(SMALL),
+            {"va": up, "path_effects": [withStroke(linewidth=2.5, foreground=paper)]},
+        )
         look["bbox"] = {"pad": 1, "color": paper} if mark.side == "inside" else None
     for point, text in zip(mark.xy.tolist(), mark.texts, strict=False):
         own = {"ha": across, "size": size, "zorder": 4, "annotation_clip": mark.kind != "label", **look}

@@ -1,6 +1,7 @@
 """The panel of a society that has neither a space nor reporters to draw: its network, classes and traitors."""
 
 from dataclasses import replace
+from logging import getLogger
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -58,9 +59,9 @@ def _build_present_network(society: Society) -> Network:
 
 
 def _explain_missing_network(ax: Axes, nodes: int) -> None:
-    text = (
-        f"This society has {nodes:,} nodes, but a picture shows at most {MAX_NODES}.\n"
-        "For curves, collect model reporters in self.datacollector."
+    text = f"This society has {nodes:,} nodes, but a picture shows at most {MAX_NODES}."
+    getLogger(__name__).warning(
+        "for curves of a large society, collect model reporters in self.datacollector"
     )
     ax.text(0.5, 0.5, text, ha="center", va="center", transform=ax.transAxes)
     ax.set_axis_off()

@@ -6,7 +6,7 @@ from matplotlib.colors import to_rgba
 from matplotlib.patheffects import withStroke
 from numpy.typing import NDArray
 
-from .style import colour_map, font_size, ink
+from .style import SMALL, colour_map, font_size, ink
 from .undecided import UNDECIDED_LOOK, cover_cells
 
 __all__ = ["heat_map"]
@@ -64,7 +64,7 @@ def heat_map(
             color=ink(behind),
             # the outline keeps the number legible on both colours of its cell
             path_effects=[withStroke(linewidth=1.6, foreground=behind)] if is_doubtful else [],
-            fontsize=font_size(6.5),
+            fontsize=font_size(SMALL),
             linespacing=0.9,
             ha="center",
             va="center",

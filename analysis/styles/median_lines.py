@@ -5,6 +5,7 @@ from pandas import DataFrame
 
 from ..labels import level_labels
 from ..statistics.step_values import tabulate_steps
+from ..vocabulary.results import name_time
 from .levels import draw_curve
 
 __all__ = ["median_lines"]
@@ -25,4 +26,4 @@ def median_lines(steps: DataFrame, by: str, shown: str, ax: Axes) -> None:
         draw_curve(ax, medians.index, medians, place, label)
     ax.set_xscale("log")
     ax.set_yscale("log")
-    ax.set_xlabel("Step")
+    ax.set_xlabel(str(name_time(steps)))

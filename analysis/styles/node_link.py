@@ -22,7 +22,7 @@ from ..runs.rebuilding import repeat_run
 from .label_places import Label, label_places
 from .lettering import keep_as_text
 from .stress_layout import stress_layout
-from .style import font_size
+from .style import SMALL, font_size
 
 if TYPE_CHECKING:
     from ...models.agreement import AgreementModel
@@ -110,7 +110,7 @@ def name_nodes(network: Network, where: NDArray[np.float64], ax: Axes, above: fl
     """Write the names of a small network's nodes, whose marks have a radius of `above` points."""
     if network.n <= _NAMED:
         labels = [Label(point, name, above) for point, name in zip(where, network.node_labels, strict=True)]
-        Labels(ax, labels, where[np.column_stack(network.edge_list[:2])], font_size(5.5))
+        Labels(ax, labels, where[np.column_stack(network.edge_list[:2])], font_size(SMALL))
 
 
 class Labels(Artist):

@@ -89,7 +89,7 @@ def split(frame: DataFrame, column: str | None) -> list[tuple[str, NDArray[np.bo
 
 def wrap_text(text: str, width: float) -> str:
     """Break a small text into lines for a drawing with the given width in inches."""
-    return fill(text, int(20 * width / font_size(1)), break_long_words=False, break_on_hyphens=False)
+    return fill(text, int(18 * width / font_size(1)), break_long_words=False, break_on_hyphens=False)
 
 
 def add_footnote(ax: Axes, sentences: Sequence[str], *, below: Artist) -> None:
@@ -140,12 +140,24 @@ def draw_page(
             page.suptitle(wrap_text(choice, inches), fontsize=font_size(SMALL))
         recolour(page)
         keep_as_text(page, but=formulas)
-        if width is not None:
+        if width is not None or _has_long_texts(page, drawn, inches / across, aspect):
             fit(page, list(grid.flat), aspect)
         else:
             for ax in drawn:
                 wrap_rows(ax, 0.45 * page.bbox.width)
     return page
+
+
+def _has_long_texts(page: Figure, drawn: Sequence[Axes], inches: float, aspect: float) -> bool:
+    """Return whether a text is too long for a panel with the given width, or a legend for the page."""
+    room = 0.9 * inches * page.dpi
+    for ax in drawn:
+        upright = [ax.yaxis.label, *(text for text in ax.texts if text.get_rotation() == 270)]
+        if any(text.get_window_extent().width > room for text in (ax.title, ax.xaxis.label)):
+            return True
+        if any(text.get_window_extent().height > aspect * room for text in upright):
+            return True
+    return any(legend.get_window_extent().width > page.bbox.width for legend in page.legends)
 
 
 def name_row(ax: Axes, title: str) -> Artist:

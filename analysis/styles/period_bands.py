@@ -7,6 +7,7 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ..labels import number
+from ..vocabulary.results import name_time
 from .style import colour_of, marker_of
 
 __all__ = ["LINES", "period_bands"]
@@ -48,5 +49,5 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
         lines.append((colour, rows))
 
     ax.xaxis.set_major_locator(MaxNLocator(6, integer=True, min_n_ticks=1))
-    ax.set_xlabel("Period")
+    ax.set_xlabel(str(name_time(steps)))
     return lines

@@ -11,7 +11,7 @@ from matplotlib.figure import Figure
 from ...core.errors import InputError
 from ...core.files_in_use import retry_while_in_use
 from .lettering import keep_as_text
-from .style import BLACK, BLUE, GREEN, GREY, ORANGE, PAGE, VERMILION, style
+from .style import BLACK, BLUE, GREEN, GREY, ORANGE, PAGE, VERMILION, Page, style
 
 __all__ = ["check_format", "save_states"]
 
@@ -72,7 +72,7 @@ def _draw_graph(graph: "nx.DiGraph[int]") -> Figure:
         for row, state in enumerate(states)
     }
 
-    figure = Figure(figsize=(PAGE, 0.6 * PAGE))
+    figure = Page(figsize=(PAGE, 0.6 * PAGE))
     ax = figure.subplots()
     lines = [(positions[before], positions[after]) for before, after in graph.edges]
     ax.add_collection(LineCollection(lines, colors=GREY, linewidths=0.3, alpha=0.5))

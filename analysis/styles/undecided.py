@@ -9,13 +9,15 @@ from matplotlib.patches import Rectangle
 from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
 
+from .style import SMALL, font_size
+
 __all__ = ["UNDECIDED_LABEL", "UNDECIDED_LOOK", "cover_cells", "mark_range", "mark_undecided", "note"]
 
 UNDECIDED_LABEL: Final = "Undecided runs"
 UNDECIDED_LOOK: Final[dict[str, Any]] = {"facecolor": "#e8c4da", "edgecolor": "white", "linewidth": 0.5}
 """The look of undecided runs in a map. The colour map cividis has no similar colour."""
 
-_LETTERS = 20  # letters of a note in one inch
+_LETTERS = 17  # letters of a note in one inch
 
 
 def note(ax: Axes, *sentences: str) -> None:
@@ -30,7 +32,7 @@ def note(ax: Axes, *sentences: str) -> None:
             textcoords="offset points",
             ha="center",
             va="top",
-            fontsize=6,
+            fontsize=font_size(SMALL),
         )
 
 

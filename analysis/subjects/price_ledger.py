@@ -59,9 +59,12 @@ def _name_network(level: str) -> str | None:
 
 
 def _names(column: "Series[str]", plain: Callable[[str], str | None]) -> "Series[str]":
-    """Return the user's name or the plain name of each level, or else its usual label."""
+    """Return the user's name of each level, its words in the figure of a result, its plain name or its usual label."""
     levels = column.astype(str)
     labels = level_labels(levels)
-    names = {level: find_name(level) or plain(level) or label for level, label in labels.items()}
+    names = {
+        level: find_name(level) or find_name(level, "") or plain(level) or label
+        for level, label in labels.items()
+    }
     taken = Counter(names.values())
     return levels.map({level: name if taken[name] == 1 else labels[level] for level, name in names.items()})

@@ -5,9 +5,9 @@ from types import MappingProxyType
 from typing import Any
 
 import pandas as pd
-from matplotlib.figure import Figure as Page
 
-from ..labels import heading, level_labels
+from ...experiments.result import Result
+from ..labels import level_labels
 from ..statistics.by_factor import (
     MAX_LISTED_LEVELS,
     average_points,
@@ -15,14 +15,24 @@ from ..statistics.by_factor import (
     group_points,
     list_quantities,
 )
+from ..styles.fitting import fit
 from ..styles.lettering import keep_as_text
-from ..styles.style import BLUE, GREY, PAGE, recolour, style
+from ..styles.style import BLUE, GREY, PAGE, Page, recolour, style
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import name_levels_in_words
+from ..vocabulary.results import name_result
 
 __all__ = ["draw"]
 
 
-def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({})) -> Page:
-    """Draw the first quantity of a summary against each factor: a dot for each point, and the main effects."""
+def draw(
+    table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}), result: Result | None = None
+) -> Page:
+    """Draw the first quantity of a summary against each factor: a dot for each point, and the main effects.
+
+    The `result` of the summary gives the words for the labels.
+    """
+    runs = table if result is None else result.runs
     quantity = list_quantities(table)[0]
     factors = [*find_varied_factors(table, control)]
     across = 2 if len(factors) == 4 else min(len(factors), 3)
@@ -35,6 +45,9 @@ def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}))
             is_numeric = pd.api.types.is_numeric_dtype(levels)
             if not is_numeric:
                 labels = level_labels(levels.map(str))
+                if result is not None and factor in result.factors:
+                    words = name_levels_in_words(result, factor)
+                    labels = {level: words.get(level, label) for level, label in labels.items()}
                 places = levels.map(str).map({level: place for place, level in enumerate(labels)})
                 ax.set_xticks(range(len(labels)), list(labels.values()))
             elif levels.nunique() <= MAX_LISTED_LEVELS:
@@ -47,11 +60,12 @@ def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}))
             middles = [places[part.index].median() for part in parts]
             means = [average_points(part, quantity) for part in parts]
             ax.plot(middles, means, "o-" if is_numeric else "o", color=BLUE, markersize=4)
-            ax.set_xlabel(heading(factor))
+            ax.set_xlabel(str(name_factor(runs, factor)))
         for ax in grid[len(factors) :]:
             ax.set_visible(False)
         for ax in grid[::across]:
-            ax.set_ylabel(heading(quantity))
+            ax.set_ylabel(str(name_result(runs, quantity)))
         recolour(page)
         keep_as_text(page)
+        fit(page, list(grid[: len(factors)]), aspect=0.75)
     return page

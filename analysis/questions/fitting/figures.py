@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from math import ceil
+from textwrap import fill
 from typing import Any
 
 import numpy as np
@@ -15,9 +16,11 @@ from matplotlib.ticker import LogLocator, MaxNLocator, NullFormatter, StrMethodF
 from numpy.typing import NDArray
 
 from ....experiments.designs.level_forms import level_to_label
-from ...labels import heading, number, shortened
+from ...labels import number, shortened
 from ...styles.lettering import keep_as_text
 from ...styles.style import BLACK, BLUE, COLUMN, GREY, PAGE, VERMILION, Page, style
+from ...vocabulary.factors import name_factor
+from ...vocabulary.results import name_result, name_step_result, name_time
 from ..ranges import Range
 from .observed import Observed
 from .panel import errors_of
@@ -25,11 +28,14 @@ from .panel import errors_of
 __all__ = ["check_figure", "persons_figure", "posterior_figure"]
 
 _BINS = 40
+_LABEL_LENGTH = 22  # letters in a line of an axis label
 _PALE = "#dcdcdc"
 _DENSITY = LinearSegmentedColormap.from_list("density", ["#ffffff", BLUE, "#00304d"])
 
 
-def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table: pd.DataFrame) -> Figure:
+def posterior_figure(
+    posterior: pd.DataFrame, ranges: Mapping[str, Range], table: pd.DataFrame, model: str = ""
+) -> Figure:
     """Draw the posterior of each parameter over its prior, and the posterior of each pair of parameters.
 
     `posterior` has draws of equal weight, with a column for each parameter. The axes show the whole `ranges`. `table`
@@ -37,6 +43,14 @@ def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table
     """
     rows = table.to_dict("records")
     names = [row["parameter"] for row in rows]
+    # the vocabulary needs the model, and the parts whose parameters are fitted
+    levels = {
+        name: pd.Series(map(level_to_label, span.values))
+        for name, span in ranges.items()
+        if not span.is_numeric
+    }
+    settings = pd.DataFrame({"model": pd.Series([model]), **levels}).ffill()
+    labels = {name: fill(str(name_factor(settings, name)), _LABEL_LENGTH) for name in names}
     size = max(len(names), 1)  # the number of rows and of columns in the grid of panels
     # All lengths are in inches. The figure is at least as wide as a printed column, and at most as wide as a page.
     width = min(max(COLUMN, 1.7 * size), PAGE)
@@ -60,10 +74,10 @@ def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table
                     counts, _, _ = np.histogram2d(positions[other], positions[name], edges)
                     ax.pcolormesh(*edges, counts.T, cmap=_DENSITY, vmin=0, rasterized=True)
                     _set_up_axis(ax, "y", ranges[name])
-                    ax.set_ylabel(name if grid_column == 0 else "")
+                    ax.set_ylabel(labels[name] if grid_column == 0 else "")
                     ax.tick_params(labelleft=grid_column == 0)
                 _set_up_axis(ax, "x", ranges[other])
-                ax.set_xlabel(other if grid_row == size - 1 else "")
+                ax.set_xlabel(labels[other] if grid_row == size - 1 else "")
                 ax.tick_params(labelbottom=grid_row == size - 1)
 
         handles = [
@@ -165,7 +179,7 @@ def _draw_one_parameter(
     ax.spines["left"].set_visible(False)
 
 
-def check_figure(check: pd.DataFrame, observed: Observed) -> Figure:
+def check_figure(check: pd.DataFrame, observed: Observed, model: str = "") -> Figure:
     """Draw the observed values of each statistic, and the values that the fitted model predicts.
 
     Each column has a panel. Its steps are on the horizontal axis, in one panel for each condition. Columns without
@@ -186,7 +200,7 @@ def check_figure(check: pd.DataFrame, observed: Observed) -> Figure:
         )
         for index, rows in enumerate(panels):
             ax = page.add_subplot(grid_rows, grid_columns, index + 1)
-            _draw_comparison(ax, rows, groups, varying)
+            _draw_comparison(ax, rows, groups, varying, pd.DataFrame({"model": [model]}))
 
         # The panels share one legend, in which each label appears once.
         handles: dict[str, Any] = {}
@@ -257,15 +271,20 @@ def _label_conditions(frame: pd.DataFrame, conditions: list[str]) -> list[str]:
     return [", ".join(labels) for labels in zip(*label_columns, strict=True)]
 
 
-def _draw_comparison(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditions: list[str]) -> None:
-    """Draw one panel of predicted and observed values. `rows` comes from `_split_into_panels`."""
+def _draw_comparison(
+    ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditions: list[str], runs: pd.DataFrame
+) -> None:
+    """Draw one panel of predicted and observed values. `rows` comes from `_split_into_panels`.
+
+    `runs` has only the name of the model, for the labels.
+    """
     first_row = rows.iloc[0]
-    condition_names = ", ".join(conditions)
+    condition_names = ", ".join(str(name_factor(runs, name)) for name in conditions)
     has_steps = rows["_step"].notna().all()
     if has_steps:
         positions = rows["_step"].to_numpy()
-        title = f"{condition_names} = {shortened(first_row['_panel'], 30)}" if first_row["_panel"] else ""
-        ax.set(xlabel="Step", title=title)
+        title = f"{condition_names}: {shortened(first_row['_panel'], 30)}" if first_row["_panel"] else ""
+        ax.set(xlabel=str(name_time(runs)), title=fill(title, 2 * _LABEL_LENGTH))
         ax.xaxis.set_major_locator(MaxNLocator(6, integer=True, min_n_ticks=1))
         if len(positions) <= 6:
             ax.set_xticks(positions)
@@ -299,4 +318,9 @@ def _draw_comparison(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditi
         markersize=3,
         label="Predicted, 95 % range",
     )
-    ax.set(xlim=(positions.min() - 4 * gap, positions.max() + 4 * gap), ylabel=heading(first_row["_column"]))
+    name = first_row["_column"]
+    statistic = name_step_result(runs, name) if has_steps else name_result(runs, name)
+    ax.set(
+        xlim=(positions.min() - 4 * gap, positions.max() + 4 * gap),
+        ylabel=fill(str(statistic), _LABEL_LENGTH),
+    )

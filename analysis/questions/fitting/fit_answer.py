@@ -93,7 +93,7 @@ class Fit:
         It has the `group`, the `party`, the `wave`, the `step` of the run, and the opinions that were `observed` then
         and in the `first` wave. The columns `predicted`, `low` and `high` are those of `check`.
         """
-        return None if self.observed.panel is None else persons_of(self.check, self.observed)
+        return None if self.observed.panel is None else persons_of(self.check, self.observed, self.model)
 
     @property
     def answer(self) -> str:
@@ -164,8 +164,8 @@ class Fit:
         if self.table.empty and (persons := self.persons) is not None:
             return figures.persons_figure(persons)
         if self.table.empty:
-            return figures.check_figure(self.check, self.observed)
-        return figures.posterior_figure(self.posterior, self.ranges, self.table)
+            return figures.check_figure(self.check, self.observed, self.model)
+        return figures.posterior_figure(self.posterior, self.ranges, self.table, self.model)
 
     def __repr__(self) -> str:
         warnings = f" Warnings: {len(self.warnings)}." if self.warnings else ""

@@ -179,7 +179,7 @@ def _draw_check(found: Fit, folder: Path, suffix: str) -> _Exhibit:
         )
     else:
         (table,) = shorten_paths(found.check)
-        drawn = check_figure(found.check, found.observed)
+        drawn = check_figure(found.check, found.observed, found.model)
         caption = "The observed means, and the predicted means with their 95 % ranges."
         marks = "The fitted model expects each observed mean in its range with a probability of 95 %."
     figure = save_report_figure(drawn, "Observed and predicted values", folder, name, marks)

@@ -6,8 +6,12 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
+from ....agents.bargaining.tactics import tactics
+from ....agents.conducts import conducts
+from ....agents.market.traders import traders
+from ...labels import write_text_form
 from ...styles.lettering import keep_as_text
-from ...styles.style import BLACK, GREY, PAGE, SMALL, colour_of, font_size, ink, style
+from ...styles.style import BLACK, GREY, PAGE, SMALL, Page, colour_of, font_size, ink, style
 
 __all__ = ["draw"]
 
@@ -18,8 +22,12 @@ def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]], notes: Sequenc
     wholes = equilibria.groupby("equilibrium").first()
     shown = equilibria[equilibria["role"].isin(roles)]
     names = [*dict.fromkeys(name for role in roles for name in menu[role] if name in {*shown["strategy"]})]
+    built_in = [*conducts, *tactics, *traders]
+    labels = [
+        " with ".join(write_text_form(part, built_in) for part in name.split(" with ")) for name in names
+    ]
     with style():
-        figure = Figure((PAGE, 1.2 + 0.3 * len(wholes) + 0.15 * (len(names) // 3)), layout="constrained")
+        figure = Page((PAGE, 1.2 + 0.3 * len(wholes) + 0.15 * (len(names) // 3)), layout="constrained")
         panels = figure.subplots(
             1, len(roles) + 2, sharey=True, width_ratios=[4 / len(roles)] * len(roles) + [1.3, 1.3]
         )
@@ -57,6 +65,6 @@ def draw(equilibria: pd.DataFrame, menu: Mapping[str, list[str]], notes: Sequenc
         by_role[0].set(ylim=(len(wholes) + 0.6, 0.4), ylabel="Equilibrium")
         if notes:
             figure.supxlabel(" ".join(notes), fontsize=font_size(SMALL))
-        figure.legend([bars[name] for name in names], names, loc="outside upper center", ncols=3)
+        figure.legend([bars[name] for name in names], labels, loc="outside upper center", ncols=3)
         keep_as_text(figure)
     return figure

@@ -12,14 +12,7 @@ __all__ = ["name_classes", "spell_levels", "write_level_in_note"]
 _CAPITALISED = {
     *("bracha", "deffuant", "dutch", "english", "galam", "harary", "huber", "merkle", "metropolis"),
     *("paxos", "petersen", "raft", "smith", "sznajd", "vicsek", "zeuthen", "q-learning"),
-}
-_FURTHER_NAMES = {
-    "chatterjee-samuelson": "Chatterjee-Samuelson",
-    "cobb-douglas": "Cobb-Douglas",
-    "davis-southern-women": "Davis Southern Women",
-    "florentine-families": "Florentine families",
-    "merkle-disk": "Merkle disk",
-    "negmas": "NegMAS",
+    *("florentine-families", "merkle-disk"),
 }
 # elsewhere, as in a user's factor `scale`, these are ordinary words
 _HEADINGS_OF_ACRONYMS = {
@@ -67,7 +60,7 @@ def _find_proper_name(name: str, title: str) -> str:
     if name in _HEADINGS_OF_ACRONYMS and title not in _HEADINGS_OF_ACRONYMS[name]:
         return name
     if name in _CAPITALISED:
-        return name.capitalize()
+        return heading(name)
     proper = heading(name)
     has_inner_capital = proper[1:] != proper[1:].lower()
-    return proper if has_inner_capital else _FURTHER_NAMES.get(name, name)
+    return proper if has_inner_capital else name

@@ -33,9 +33,9 @@ def entry_shares(model: "PriceLedger") -> Plot:
     columns = model.step_columns()
     percents = {kind: 100 * columns[f"{kind}_share"] for kind in _SHARES}
     marks = [
-        Mark(line, f"{kind.capitalize()} entries", colour, by_step(percents[kind]))
+        Mark(line, f"{kind.capitalize()} prices", colour, by_step(percents[kind]))
         for kind, (line, colour) in _SHARES.items()
     ]
     now = [f"{share[-1]:.0f} % {kind}" for kind, share in percents.items() if np.isfinite(share[-1])]
     steps = Axis("Step", 0, 1.03 * max(model.clock, 10), counts=True)
-    return Plot(", ".join(now) or "No entries to learn", steps, Axis("Share of entries (%)", -3, 105), marks)
+    return Plot(", ".join(now) or "No entries to learn", steps, Axis("Share of prices (%)", -3, 105), marks)

@@ -3,7 +3,6 @@
 from typing import Any
 
 from ....models.deals.base import DealingModel
-from ...labels import axis_label
 from ...styles.style import GREY
 from ...subjects.mesa_model import is_society
 from ...subjects.model_types import has_tables
@@ -30,7 +29,7 @@ def _deals_on_links(model: DealingModel) -> bool:
 @diagram("Gains", features=("deals",), fits=_fits, place=2, main=_deals_on_links)
 def gains(model: DealingModel) -> Plot:
     """Bars show what each party has gained so far, compared with no deal."""
-    name = axis_label("Gain", model.shared_party_outcomes["gain"].unit)
+    name = "Gain (monetary units)" if is_model(model, "market") else "Gain"
     benchmark = "Nash solution" if is_model(model, "negotiation") else "Theory"
     theory: Any = [("diamond", f"{benchmark}, if nobody lies", GREY, model.dues())]
     return rows("What each party has gained", name, model, model.gains(), sides(model), theory)

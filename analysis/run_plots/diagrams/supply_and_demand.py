@@ -45,11 +45,11 @@ def supply_and_demand(model: "Market") -> list[Plot]:
         curve_marks.append(Mark("dashed", "Equilibrium price", GREY, price_line, size=0.7))
 
     all_prices = np.concatenate([mark.xy[:, 1] for mark in (*curve_marks, *deal_marks)])
-    price_axis = Axis.around("Price (money)", all_prices)
+    price_axis = Axis.around("Price (monetary units)", all_prices)
     deals_title = _describe_deals(model)
     return [
         Plot(title, Axis("Units", 0, 1.02 * units, counts=True), price_axis, curve_marks),
-        Plot(deals_title, Axis("Period", 0.4, periods + 0.6, counts=True), price_axis, deal_marks),
+        Plot(deals_title, Axis("Trading period", 0.4, periods + 0.6, counts=True), price_axis, deal_marks),
     ]
 
 

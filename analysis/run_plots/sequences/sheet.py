@@ -19,6 +19,7 @@ __all__ = ["Sheet"]
 _HIGH = 0.18  # distance between lines in inches
 _LEFT = 0.45  # width of the margin with the times, in inches
 _SMALL, _SIZE, _LARGE = 6, 6.5, 7  # font sizes in points
+_MAX_WIDTH = 6.5  # inches; a wider chart would shrink on a page, and its smallest texts with it
 _DASHES: Any = (0, (3, 2))
 
 
@@ -26,12 +27,12 @@ class Sheet:
     """The layout of a chart, in inches from its upper left corner. The text of a message is above its arrow."""
 
     def __init__(self, chart: Content, width: float | None = None) -> None:
-        from ...styles.style import COLUMN, PAGE
+        from ...styles.style import COLUMN
 
         self.chart = chart
         count = max(len(chart.parties), 1)
         longest = max((_width(line.text) for line in chart.lines if line.kind != "gap"), default=0.0)
-        self.width = width or min(max(_LEFT + 0.08 + count * max(0.55, longest + 0.2), COLUMN), PAGE)
+        self.width = width or min(max(_LEFT + 0.08 + count * max(0.55, longest + 0.2), COLUMN), _MAX_WIDTH)
         self.step = (self.width - _LEFT - 0.08) / count
         self.place = {party: _LEFT + self.step * (at + 0.5) for at, party in enumerate(chart.parties)}
         self.title = wrap(chart.title, int(self.width / 0.06))
