@@ -282,8 +282,6 @@ def panel_title(column: str, label: str) -> str:
         return f"{column.capitalize()} = {label}"
     if column == "loss":
         return f"p = {label}"
-    if column == "quantity" and label == "Reigns":
-        return "Leader terms"
     if column == "deadline":
         if label.isdecimal():
             return plural(int(label), "round")

@@ -27,7 +27,7 @@ def _sample_periods(result: Result, runs: DataFrame) -> DataFrame:
     require_rows_and_columns(steps, ("step", "price"), "figure collusion")
     kept = is_last(steps) | (steps["step"] % max(steps["step"].max() // _SAMPLE, 1) == 0)
     sample: DataFrame = steps.loc[kept, ["run", "step", "price"]]
-    return sample.merge(runs[["run", "institution"]], on="run")
+    return sample.merge(runs[["run", "model", "institution"]], on="run")
 
 
 @figure(

@@ -44,7 +44,8 @@ def _cases(result: Result) -> DataFrame:
     runs = _with_lines(runs).assign(
         topology=topology_names(runs).str.replace(r", (?!\w+ =|\d)", ",\n", regex=True)
     )
-    return concat([runs.assign(shown=share) for share in _SHARES], ignore_index=True)
+    rows = [runs.assign(shown=str(name_result(runs, share)), shown_column=share) for share in _SHARES]
+    return concat(rows, ignore_index=True)
 
 
 def _with_lines(runs: DataFrame) -> DataFrame:
@@ -62,7 +63,7 @@ def _with_lines(runs: DataFrame) -> DataFrame:
 
 
 def _key(page: Page, drawn: Sequence[Axes]) -> None:
-    """Name the mechanisms below the panels."""
+    """Name the mechanisms below the panels, and name the rows on their left, where readers begin."""
     marks = {label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)}
     if len(drawn) == 1:
         drawn[0].legend(marks.values(), marks.keys(), handlelength=3)
@@ -76,7 +77,9 @@ def _key(page: Page, drawn: Sequence[Axes]) -> None:
         fontsize=font_size(8),
     )
     margins = [text for ax in page.axes for text in ax.texts]
-    for margin in margins:  # the vertical axes name the rows
+    for row, margin in enumerate(margins):
+        first = page.axes[row * len(page.axes) // len(margins)]
+        first.set_ylabel(margin.get_text())
         margin.remove()
     page.set_figheight(4.3 if margins else 3.2)  # a few panels would otherwise be very tall
 
@@ -106,8 +109,8 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `mechanism`, `traitors`, `true_share` and `false_share`. A single panel shows the true share.
     """
-    is_page = "shown" in runs.columns
-    column = runs["shown"].iloc[0] if is_page else "true_share"
+    is_page = "shown_column" in runs.columns
+    column = runs["shown_column"].iloc[0] if is_page else "true_share"
     runs = runs if is_page else _with_lines(runs)
     points = summarise(runs, ["line", "look", "traitors"], means=[column], ranges={column: (0.0, 1.0)})
 
@@ -139,4 +142,4 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     ax.grid(axis="y")
     among = f" (of {runs['nodes'].iloc[0]:g})" if "nodes" in runs and runs["nodes"].nunique() == 1 else ""
     ax.set_xlabel(f"{name_factor(runs, 'traitors')}{among}")
-    ax.set_ylabel(str(name_result(runs, column)))
+    ax.set_ylabel("Share of prices" if is_page else str(name_result(runs, column)))

@@ -1,7 +1,10 @@
 """Latency, throughput and number of leader terms of a store under each nemesis."""
 
+from collections.abc import Sequence
+
 import numpy as np
 from matplotlib.axes import Axes
+from matplotlib.figure import Figure as Page
 from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
@@ -10,6 +13,7 @@ from ..labels import level_labels, plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
+from ..styles.pages import add_legend
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..styles.undecided import note
 from ..subjects.stores import nemeses
@@ -29,6 +33,13 @@ def _repeat_for_panels(result: Result) -> DataFrame:
     return concat([runs.assign(quantity=name) for name in _QUANTITIES], ignore_index=True)
 
 
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
+    """Add the legend. The panels need no titles, because their axes name the quantities."""
+    add_legend(page, drawn)
+    for ax in drawn:
+        ax.set_title("")
+
+
 @figure(
     features=("store",),
     needs=(
@@ -38,6 +49,7 @@ def _repeat_for_panels(result: Result) -> DataFrame:
     cases=_repeat_for_panels,
     columns="quantity",
     separates=lambda runs: runs[["protocol"]].assign(nemesis=nemeses(runs)),
+    key=_add_key,
     aspect=1.55,
     shared="y",
     overview=Overview("latency", columns="channel", rows="conduct"),

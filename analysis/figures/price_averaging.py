@@ -96,7 +96,7 @@ def price_averaging(runs: DataFrame, *, ax: Axes) -> None:
 
     ax.axhline(0, color=GREY, linewidth=0.6)
     ax.margins(y=0.1)
-    ax.set_xticks(range(len(networks)), list(networks.values()))
+    ax.set_xticks(range(len(networks)), [label.replace(" (", "\n(") for label in networks.values()])
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
     ax.set_xlabel("Network")
     ax.set_ylabel("Gains that honest traders\nkeep in the worst case")

@@ -22,7 +22,7 @@ _GAP = 0.3  # between the two marks of a protocol, in rows
     columns="traitors",
     separates=("protocol",),
     combines=("scheduler",),
-    shared="xy",
+    shared="x",
     overview=Overview("solved", columns="traitors", rows="protocol", worst=("scheduler",)),
 )
 def safety_liveness(runs: DataFrame, *, ax: Axes) -> None:

@@ -9,6 +9,7 @@ from ...core.errors import InputError
 from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import decide_properties
 from ...experiments.result import Result
+from ..labels import level_labels
 from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, get_field_name
@@ -118,6 +119,9 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     )
 
     draw_tolerance_cells(share, upper, undecided, ax)
+    ax.set_yticks(
+        ax.get_yticks(), [label.replace(" (", "\n(") for label in level_labels(share.index).values()]
+    )
     worst = "\n(worst attack)" if attacks.nunique() > 1 else ""
     if (runs.filter(["placement", "weak_spot"]).nunique() > 1).any():
         worst = "\n(worst attack and placement)"

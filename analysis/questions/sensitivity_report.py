@@ -41,6 +41,7 @@ __all__ = ["Sensitivity"]
 # In the name of a file, these words replace the signs of a condition.
 _SIGNS = str.maketrans({"<": " below ", ">": " above ", "!": " not ", "=": " is "})
 _INDEX_SPACING = 0.24  # vertical distance between the indices of one parameter in the figure, in rows
+_LABEL_LENGTH = 30  # letters in a line of the axis label
 _MAX_NAMES = 4  # an answer names at most so many parameters in a list
 _NOISY = 0.05  # a greater share of noise in the means visibly changes the indices
 
@@ -206,7 +207,7 @@ class Sensitivity:
                     linestyle="none",
                     markersize=3.5,
                     elinewidth=0.9,
-                    label=label,
+                    label=label.replace("(mu", "(μ").replace("(sigma", "(σ"),
                 )
             ax.axvline(0, color="black", linewidth=0.6, zorder=0)
             # The tick of a parameter is in the middle of its indices.
@@ -217,9 +218,9 @@ class Sensitivity:
             wrap_rows(ax, 0.4 * ax.figure.bbox.width)
             ax.tick_params(axis="y", length=0)
             ax.set_ylim(len(rows) - 0.5, -0.25)
-            response = name_response(self.result, self.response)
-            unit = f" ({response.unit})" if response.unit and self.method == "morris" else ""
-            ax.set_xlabel(fill(f"{self._method.quantity} of {response.phrase}{unit}", 30) + self._axis_suffix)
+            title = name_response(self.result, self.response)
+            response = fill(str(title) if self.method == "morris" else title.words, _LABEL_LENGTH)
+            ax.set_xlabel(f'{self._method.quantity} of\n"{response}"{self._axis_suffix}')
             ax.legend(loc="lower center", bbox_to_anchor=(0.5, 1))
             add_footnote(ax, self._notes, below=ax.xaxis.label)
             keep_as_text(ax, but=formulas)

@@ -1,14 +1,15 @@
 """The figure of a search: the runs around one threshold, or a curve or list of several thresholds."""
 
 from textwrap import fill
-from typing import Any
+from typing import Any, cast
 
 import numpy as np
 import pandas as pd
 from matplotlib.axes import Axes
+from matplotlib.legend import Legend
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 
-from ..labels import number
+from ..labels import number, panel_title
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
 from ..statistics.summary_tables import list_key_columns
@@ -39,9 +40,9 @@ _LABEL_LENGTH = 30  # letters in a line of the vertical axis
 _LEGEND_LENGTH = 40  # letters in a row of the legend
 _LEGEND_BELOW: dict[str, Any] = {
     "loc": "upper center",
-    "bbox_to_anchor": (0.5, -0.2),
+    "bbox_to_anchor": (0.5, 0),
     "ncols": 3,
-    "borderaxespad": 0,
+    "borderaxespad": 4,  # in heights of letters, which leaves room for the label of the axis
 }
 _LEGEND_ABOVE: dict[str, Any] = {
     "loc": "lower right",
@@ -80,6 +81,8 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         is_list = not by and len(table) != 1
         width = PAGE if is_list else COLUMN
         height = 0.7 + _ROW_HEIGHT * len(table) if is_list else 0.75 * COLUMN
+        if by:  # the legend has a line for each curve
+            height += _ROW_HEIGHT * table[by].value_counts().max()
         height += FOOTNOTE_HEIGHT * len(found._notes)
         ax = axes(width, aspect=height / width)
     use_print_settings(ax.figure.figure, keeps_resolution=True)
@@ -96,6 +99,7 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
             ax.set_xlabel(
                 f"{ax.get_xlabel()}\n({runs_without_result:,} of {found.runs:,} runs have no result)"
             )
+            cast(Legend, ax.get_legend()).borderaxespad += 1.5
         keep_as_text(ax, but=formulas)
     return ax
 
@@ -218,8 +222,10 @@ def _name_search(answer: Threshold, row: "pd.Series[Any]", omit: str = "") -> st
         if factor != omit and answer.table[factor].nunique(dropna=False) > 1:
             level = None if pd.isna(row[factor]) else row[factor]
             words = answer._words.levels.get(factor, {}).get(level, number(level))
-            is_clear = isinstance(level, str) and factor != "placement"
-            names.append(words if is_clear else write_setting(answer._words.get_title(factor), words))
+            title = answer._words.get_title(factor)
+            names.append(
+                panel_title(factor, words) if isinstance(level, str) else write_setting(title, words)
+            )
     return ", ".join(names)
 
 

@@ -9,6 +9,7 @@ from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
+from matplotlib.ticker import FixedLocator
 from numpy.typing import NDArray
 from pandas import DataFrame
 
@@ -181,6 +182,14 @@ def _tidy(grid: Any, drawn: Sequence[Axes], shared: str) -> None:
                 ax.tick_params(labelbottom=lowest)
             if "y" in shared:
                 ax.tick_params(labelleft=column == 0)
+            elif column and (names := _list_row_names(ax)) and names == _list_row_names(line[0]):
+                ax.tick_params(labelleft=False)
+
+
+def _list_row_names(ax: Axes) -> list[str]:
+    """Return the names on the vertical axis; none if it shows numbers."""
+    has_rows = ax.yaxis_inverted() and isinstance(ax.yaxis.get_major_locator(), FixedLocator)
+    return [label.get_text() for label in ax.get_yticklabels()] if has_rows else []
 
 
 def add_legend(page: Figure, drawn: Sequence[Axes]) -> None:

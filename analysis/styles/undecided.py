@@ -1,11 +1,13 @@
 """Undecided runs in figures: a note below a panel, ranges, open marks, and the part of a cell that they cover."""
 
+from functools import partial
 from textwrap import fill
 from typing import Any, Final
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.patches import Rectangle
+from matplotlib.transforms import Bbox
 from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
 
@@ -27,13 +29,18 @@ def note(ax: Axes, *sentences: str) -> None:
         ax.annotate(
             fill(text, max(int(_LETTERS * inches), 24)),
             (0.5, 0),
-            xycoords=ax.xaxis.label,
+            xycoords=partial(_locate_label, ax),
             xytext=(0, -3),
             textcoords="offset points",
             ha="center",
             va="top",
             fontsize=font_size(SMALL),
         )
+
+
+def _locate_label(ax: Axes, renderer: Any) -> Bbox:
+    """Return the place of the horizontal axis's label. While `fit` hides the axis, this place is out of date."""
+    return ax.xaxis.label.get_window_extent(renderer) if ax.xaxis.get_visible() else ax.bbox
 
 
 def mark_range(ax: Axes, x: ArrayLike, table: DataFrame, name: str, colour: Any, **look: Any) -> None:

@@ -4,7 +4,7 @@ import math
 
 import numpy as np
 import pytest
-from accord.analysis.labels import heading, level_labels, number, panel_title, share
+from accord.analysis.labels import heading, level_labels, number, panel_title, share, write_text_form
 
 
 def test_names_alone_where_they_tell_levels_apart() -> None:
@@ -14,8 +14,8 @@ def test_names_alone_where_they_tell_levels_apart() -> None:
         3: "3",
     }
     assert list(level_labels(["ring(n=9)", "ring(n=12)", "ring(n=9)"]).values()) == [
-        "Ring (n=9)",
-        "Ring (n=12)",
+        "Ring (n = 9)",
+        "Ring (n = 12)",
     ]
 
 
@@ -46,6 +46,13 @@ def test_titles_and_headings() -> None:
     assert panel_title("rule", "W-MSR") == "W-MSR"
     assert heading("tolerance-map") == "Tolerance map"
     assert share(math.nan) == ""
+
+
+@pytest.mark.parametrize(("name", "part"), [("max", "Maximum"), ("english", "English auction")])
+def test_an_ordinary_word_names_a_part_only_if_it_is_built_in(name: str, part: str) -> None:
+    assert write_text_form(name, [name]) == part
+    assert write_text_form(name, []) == name
+    assert heading(name) == level_labels([name])[name] == name.capitalize()
 
 
 def test_only_all_and_none_are_100_and_0_percent() -> None:

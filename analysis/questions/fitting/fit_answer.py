@@ -93,7 +93,7 @@ class Fit:
         It has the `group`, the `party`, the `wave`, the `step` of the run, and the opinions that were `observed` then
         and in the `first` wave. The columns `predicted`, `low` and `high` are those of `check`.
         """
-        return None if self.observed.panel is None else persons_of(self.check, self.observed, self.model)
+        return None if self.observed.panel is None else persons_of(self.check, self.observed)
 
     @property
     def answer(self) -> str:

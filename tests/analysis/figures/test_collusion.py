@@ -12,8 +12,8 @@ def test_the_title_has_the_last_prices_and_the_legend_counts_settled_runs() -> N
         for run, (name, prices) in enumerate(runs)
     )
     ax = collusion(steps.assign(model="market"), ax=Figure().add_subplot())
-    assert ax.get_title("left") == "Prices end at 0.20 (first price) and 0.95 (second price)"
+    assert ax.get_title("left") == "Prices end at 0.20 (first-price auction) and 0.95 (second-price auction)"
     assert ax.get_legend_handles_labels()[1] == [
-        "First price: 1 of 1 run settled",
-        "Second price: 0 of 1 run settled",
+        "First-price auction: 1 of 1 run settled",
+        "Second-price auction: 0 of 1 run settled",
     ]

@@ -49,7 +49,7 @@ def test_each_case_has_a_label(ax: Axes) -> None:
     more = RUNS.assign(traitors=1, conduct=["crash(at=2.0)", "crash(at=4.0)"] * 2 + ["silent"])
     ax = decision_time(more, ax=Figure(layout="constrained").add_subplot())
     labels = [text.get_text() for text in ax.get_legend().get_texts()]
-    assert labels[:2] == ["1 traitor, crash (at=2)", "1 traitor, crash (at=4)"]
+    assert labels[:2] == ["1 traitor, crash (at = 2)", "1 traitor, crash (at = 4)"]
 
 
 def test_marks_are_near_their_time(ax: Axes) -> None:

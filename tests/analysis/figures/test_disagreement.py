@@ -20,7 +20,7 @@ def test_lines_are_below_the_bound(result: Result) -> None:
         allowed = np.interp(line[:, 0], bound.get_xdata(), np.log(bound.get_ydata()))
         assert (np.log(line[:, 1]) <= allowed + 1e-6).all()
     assert ax.get_yscale() == "log"
-    assert ax.get_ylabel() == "Disagreement (opinion)"
+    assert ax.get_ylabel() == "Disagreement (Euclidean norm)"
     labels = [text.get_text() for text in ax.get_legend().get_texts()]
     assert labels == ["Measured, no traitors", "Measured, 1 traitor", "Spectral bound, slowest run"]
 

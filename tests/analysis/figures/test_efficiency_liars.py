@@ -36,8 +36,8 @@ def test_marks_are_shares_of_the_benchmark() -> None:
 
 
 def test_the_axis_says_whose_gains_it_shows() -> None:
-    assert drawn(runs()).get_ylabel() == "Gain of honest parties, share of benchmark"
-    assert drawn(runs(gain=1.0, due=2.0)).get_ylabel() == "Gain, share of benchmark"
+    assert drawn(runs()).get_ylabel() == "Gain of honest parties (share of benchmark)"
+    assert drawn(runs(gain=1.0, due=2.0)).get_ylabel() == "Gain (share of benchmark)"
 
 
 def test_differences_between_benchmarks_do_not_widen_the_interval() -> None:
@@ -53,8 +53,8 @@ def test_extreme_gains_have_a_logarithmic_scale() -> None:
     assert drawn(runs(honest_gain=[10.0, 10.0, 50.0, 60.0])).get_yscale() == "symlog"
 
 
-def test_marks_of_conducts_are_side_by_side() -> None:
+def test_marks_of_conducts_are_at_the_true_shares() -> None:
     ax = drawn(pd.concat([runs(), runs(conduct="shill")], ignore_index=True))
     places = [line.get_xdata() for line in ax.lines if line.get_label() in ("Breach", "Shill")]
     assert places[0][0] == places[1][0] == 0
-    assert places[0][1] < 0.5 < places[1][1]
+    assert places[0][1] == places[1][1] == 0.5

@@ -1,18 +1,21 @@
 """Contract of every figure: it draws one run and many, with labels and a legend, and names missing columns."""
 
+import re
 from collections.abc import Callable
 from contextlib import suppress
 from functools import cache
+from io import BytesIO
 from typing import Any
 
 import matplotlib as mpl
 import pandas as pd
 import pytest
-from accord import Result, sweep
+from accord import Result, named, sweep
 from accord.analysis.figures import Figure, figures
 from accord.analysis.runs.frames import select_finished_runs
 from accord.analysis.runs.scenarios import described, join_run_settings
 from accord.core.errors import InputError
+from accord.models.catalogue import models
 from matplotlib.axes import Axes
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.collections import QuadMesh
@@ -20,19 +23,19 @@ from matplotlib.figure import Figure as Page
 from matplotlib.text import Text
 
 PANELS: dict[str | None, set[str]] = {
-    "network": {"Complete", "Petersen"},
-    "topology": {"Ring lattice", "Torus"},
+    "network": {"Complete (n = 6)", "Petersen"},
+    "topology": {"Circulant (n = 9)", "Torus (rows = 3, columns = 3)"},
     "rule": {"Linear", "W-MSR", "Median"},
     "protocol": {"Ben-Or", "Bracha"},
-    "game": {"Bluff (share=0.4)", "Bluff (share=0.6)"},
+    "game": {"Bluff (share = 0.4)", "Bluff (share = 0.6)"},
     "nodes": {"n = 6", "n = 7"},
     "traitors": {"0 traitors", "1 traitor"},
     "cost": {"Messages per command", "Rounds to the answer", "Bytes per command"},
-    "quantity": {"Latency", "Throughput", "Leader terms"},
-    "quota": {"Majority", "Unanimity"},
+    "quantity": set(),
+    "quota": {"majority", "unanimity"},
     "deadline": {"10 rounds", "20 rounds"},
-    "matching": {"Replacement", "Leaving"},
-    "trader": {"Zero intelligence", "Truthful"},
+    "matching": {"Replacement (rounds = 5)", "Leaving"},
+    "trader": {"Zero-intelligence", "Truthful"},
     "loss": {"p = 0.2", "p = 0.5"},
     "kind": {"Constant", "Sensor"},
     "rival_offers": {"Told", "Signed"},
@@ -48,31 +51,35 @@ PANELS: dict[str | None, set[str]] = {
         "Share of safe runs",
         "Share of live runs",
     },
-    "side": {"Liars", "Honest traders"},
+    "side": {"Traitors", "Honest traders"},
     "forwarding": {"With proofs", "Without proofs"},
     "who": {"All", "Honest", "Liars"},
-    "tactic": {"Time-dependent", "Equilibrium", "MiCRO"},
+    "tactic": {"Time-dependent (β = 1)", "Equilibrium", "MiCRO"},
     "liars": {
         f"{conduct} traitors, {who}"
         for conduct in ("Silent", "Colluding")
         for who in ("honest proposer", "one of whom proposes")
     },
     "setting": {
-        "0 traitors,\nLinear, ring",
-        "1 traitor,\nLinear, ring",
-        "1 traitor,\nW-MSR, ring",
-        "1 traitor,\nW-MSR, complete",
+        "0 traitors,\nLinear, ring (n = 6)",
+        "1 traitor,\nLinear, ring (n = 6)",
+        "1 traitor,\nW-MSR, ring (n = 6)",
+        "1 traitor,\nW-MSR, complete (n = 6)",
     },
     "compared": {"One defence missing", "One defence alone"},
     "measured": {"Throughput in commands per round", "Mean latency in rounds"},
     "tax": {"Tax = 0", "Tax = 0.01"},
-    "institution": {"Smith", "Gode-Sunder"},  # there is one institution, so the rows have the titles
+    "institution": {
+        "Smith",
+        "Gode-Sunder (market = 3)",
+    },  # there is one institution, so the rows have the titles
     "panel": {"Period 1", "Period 2"},
     "group": set(),  # equal members are one group
     "domain": set(),
     None: set(),
 }
 LEDGERS = {"HotStuff", "PBFT"}
+CODE_OR_HINT = re.compile(r"[A-Za-z]_[A-Za-z]|\w=\w|[a-z]{2}[.(][a-z]|`|See also|; (use|add|try) ")
 
 
 @pytest.fixture(params=list(figures))
@@ -230,6 +237,66 @@ def test_a_page_has_a_panel_for_each_case_and_readable_texts(
     in_cells = {text for ax in maps for text in ax.texts}  # the tests of heat maps check these
     colours = {text.get_color() for text in page.findobj(Text) if text.get_text() and text not in in_cells}
     assert min(contrast(colour, "white") for colour in colours) >= 4.5
+
+
+def check_rules_for_print(page: Page) -> None:
+    """Check the width, the size of the texts on a page of 6.5 inches, their words, and the fonts of a PDF."""
+    file = BytesIO()
+    page.savefig(file, format="pdf")
+    assert b"/Subtype /Type3" not in file.getvalue()
+    assert page.get_figwidth() <= 7.2
+    texts = [text for text in page.findobj(Text) if text.get_visible() and text.get_text()]
+    assert min(text.get_fontsize() for text in texts) * min(1, 6.5 / page.get_figwidth()) >= 6
+    words = [
+        text.get_text()
+        for text in texts
+        if not text.get_text().startswith(("Shown:", "Not shown:", "Combined:"))
+    ]
+    assert list(filter(CODE_OR_HINT.search, words)) == []
+
+
+@pytest.mark.heavy_except("gode-sunder", "safety-liveness")
+def test_a_page_can_go_into_a_paper(figure: Figure, own: Result) -> None:
+    check_rules_for_print(figure.page(own))
+
+
+@pytest.mark.heavy_except("negotiation", "market")
+@pytest.mark.parametrize(
+    ("model", "settings"),
+    [
+        pytest.param("price-ledger", {"conduct": "misreport(factor=1.5)"}, id="price-ledger"),
+        pytest.param("negotiation", {"conduct": "bluff(share=0.4)", "domain": "trade"}, id="negotiation"),
+        pytest.param("negotiation", {"conduct": "breach", "network": "ring(n=14)"}, id="sessions"),
+        pytest.param("market", {"conduct": "breach(p=0.2)", "periods": 2}, id="market"),
+        pytest.param("averaging", {"conduct": "stubborn(value=2)", "network": "ring(n=8)"}, id="averaging"),
+        pytest.param("generals", {"conduct": "crash(at=2)"}, id="generals"),
+        pytest.param("generals", {"network": "complete(n=13)"}, id="sequence-chart"),
+        pytest.param("servers", {"conduct": "crash(at=2)", "commands": 2}, id="servers"),
+    ],
+)
+def test_the_plot_of_a_run_can_go_into_a_paper(model: str, settings: dict[str, Any]) -> None:
+    check_rules_for_print(models[model](traitors=1, rng=1, **settings).run().plot())
+
+
+def test_levels_keep_typed_parameters_and_the_users_names() -> None:
+    mechanisms = ["trimmed-averaging(f=2)", "quorum(size=2)"]
+    networks = named({"near-by": "ring(n=6)", "pH": "star(n=6)"})
+    page = figures["ledger-entries"].page(
+        sweep("price-ledger", mechanism=mechanisms, network=networks, pairs=1)
+    )
+    assert [ax.get_title() for ax in page.axes[:2]] == ["near-by", "pH"]
+    lines = page.axes[0].lines
+    assert [line.get_label() for line in lines] == [
+        "Trimmed averaging (f = 2)",
+        "Quorum (size = 2)",
+    ]
+
+
+def test_a_users_figure_gets_truetype_fonts(result: Result, ax: Axes) -> None:
+    figures["tolerance-map"](result.select(rule="linear", placement="random"), ax=ax)
+    file = BytesIO()
+    ax.figure.savefig(file, format="pdf")
+    assert b"/FontFile2" in file.getvalue()
 
 
 @pytest.mark.heavy_except("connectivity-threshold", "stable-prices", "trajectories")

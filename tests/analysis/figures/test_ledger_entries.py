@@ -15,8 +15,8 @@ def test_each_row_shows_the_means_of_its_share(price_ledgers, flaws):
     page = ledger_entries.page(price_ledgers)
     runs = price_ledgers.select(network="torus(rows=3, columns=3)", mechanism="quorum").runs
     means = runs.groupby("traitors")[["true_share", "false_share"]].mean()
-    for row, (name, column) in enumerate([("True", "true_share"), ("False", "false_share")]):
-        assert page.axes[2 * row].get_ylabel().startswith(f"{name} price")
+    for row, (name, column) in enumerate([("true", "true_share"), ("false", "false_share")]):
+        assert page.axes[2 * row].get_ylabel() == f"Share of {name} prices"
         assert (
             page.axes[2 * row + 1].lines[0].get_ydata().round(9).tolist() == means[column].round(9).tolist()
         )
@@ -40,7 +40,7 @@ def test_a_single_network_with_other_mechanisms():
         "pairs": 1,
     }
     page = ledger_entries.page(sweep("price-ledger", factors))
-    assert [ax.get_title() for ax in page.axes] == ["True price", "False price"]
+    assert [ax.get_title() for ax in page.axes] == ["Share of true prices", "Share of false prices"]
     lines = page.axes[0].lines
-    assert [line.get_label() for line in lines] == ["Deaf", "Quorum of 2 neighbours", "Quorum of 1 neighbour"]
+    assert [line.get_label() for line in lines] == ["Deaf", "Quorum (size = 2)", "Quorum (size = 1)"]
     assert len({(line.get_color(), line.get_marker()) for line in lines}) == 3

@@ -61,8 +61,8 @@ def test_open_marks_are_latencies_that_omit_unanswered_commands() -> None:
 def test_a_page_shows_latency_throughput_and_leaders(ledgers: Result) -> None:
     page = nemesis.page(ledgers)
     assert [ax.get_xlabel() for ax in page.axes] == [
-        "Mean latency of a run (rounds)",
-        "Throughput (commands / round)",
-        "Leader terms or views",
+        "Mean latency (rounds)",
+        "Throughput (commands per round)",
+        "Highest term or view",
     ]
     assert [ax.get_xscale() for ax in page.axes] == ["log", "linear", "log"]

@@ -23,7 +23,7 @@ RUNS = pd.DataFrame(
 def test_cells_show_shares_in_percent() -> None:
     ax = tolerance_map(RUNS, ax=Figure().add_subplot())
     assert [text.get_text() for text in ax.texts] == ["100", "50", "50"]
-    assert [label.get_text() for label in ax.get_yticklabels()] == ["Karate", "Ring"]
+    assert [label.get_text() for label in ax.get_yticklabels()] == ["Karate club", "Ring"]
     assert [label.get_text() for label in ax.get_xticklabels()] == ["0", "1"]
     assert ax.get_xlabel() == "Traitors"
 
@@ -63,9 +63,9 @@ def ring() -> Result:
 
 def test_each_mechanism_has_a_panel_with_its_worst_conduct(ring: Result) -> None:
     *panels, bar = tolerance_map.page(ring).axes
-    assert [ax.get_title() for ax in panels] == ["Averaging", "Quorum", "Merkle"]
+    assert [ax.get_title() for ax in panels] == ["Averaging", "Quorum (size = 2)", "Merkle proofs"]
     assert [read_texts(ax) for ax in panels] == [["0"], ["0"], ["100"]]
-    assert bar.get_ylabel() == "Tolerated (share of runs)"
+    assert bar.get_ylabel() == "Traitors tolerated (share of runs)"
 
 
 def test_a_stall_is_a_failure(ring: Result) -> None:
@@ -78,7 +78,7 @@ def test_given_axes_show_the_first_mechanism_and_name_it(ring: Result) -> None:
     for source in (ring, ring.runs):
         ax = tolerance_map(source, ax=Figure().add_subplot())
         assert read_texts(ax) == ["0"]
-        assert ax.get_title(loc="left").startswith("Shown: mechanism = averaging (1 of 3 levels).")
+        assert ax.get_title(loc="left").startswith("Shown: mechanism = averaging (1 of 3\nlevels).")
 
 
 @pytest.mark.heavy_except("generals-factors1")

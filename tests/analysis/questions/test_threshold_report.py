@@ -35,7 +35,7 @@ def found() -> Threshold:
 
 def test_each_threshold_has_a_line(found: Threshold) -> None:
     karate, ring, path, star = answer(found)
-    assert karate == "Karate: traitors = 2 (95 % interval: 1 to 2)"
+    assert karate == "Karate club: traitors = 2 (95 % interval: 1 to 2)"
     assert "only 1" in ring
     assert "too few runs" in path
     assert "above" in star

@@ -42,7 +42,7 @@ def test_equal_opinions_have_equal_colours() -> None:
 def test_each_kind_of_model_has_its_own_panels() -> None:
     negotiation = Negotiation(domain="pie", rng=1, deadline=5).run()
     assert picture(negotiation).axes[0].get_ylabel() == "Share of party 0"
-    assert picture(Market(periods=2, rng=1).run()).axes[-1].get_ylabel() == "Price (money)"
+    assert picture(Market(periods=2, rng=1).run()).axes[-1].get_ylabel() == "Price (monetary units)"
     swarm = Swarm(robots=9, rng=1).run()
     assert len(picture(swarm).axes[0].collections[0].get_offsets()) == 9
     assert picture(Generals(rng=1).run()).is_drawing  # arrows and texts
@@ -59,10 +59,10 @@ def test_votes_are_shares_and_a_complete_network_is_left_out() -> None:
 
 def test_a_picture_names_the_conduct_of_its_traitors() -> None:
     market = Market(traitors=2, conduct="breach(p=0.2)", rng=1)
-    assert picture(market).get_suptitle() == "Traitors: breach(p=0.2)."
+    assert picture(market).get_suptitle() == "Traitors: Breach (p = 0.2)."
     assert not picture(Market(rng=1)).get_suptitle()
     generals = picture(Generals(traitors=1, conduct="forging", rng=1).run())
-    assert generals.get_suptitle() == "Traitors: forging."
+    assert generals.get_suptitle() == "Traitors: Forging."
 
 
 def test_a_reporter_that_returns_none_has_a_curve_with_a_gap() -> None:

@@ -68,8 +68,8 @@ def test_two_of_one_name_are_told_apart_within_a_protocol_only() -> None:
     )
     conducts = ["hunting(at=3.0)", "hunting(at=5.0)", "hunting(at=5.0)"]
     told = nemeses(runs.assign(conduct=conducts)).tolist()
-    assert told[0] == "Leaders hunted (Hunting (at=3), Constant)"
-    assert told[1] == told[2] == "Leaders hunted (Hunting (at=5), Constant)"
+    assert told[0] == "Leaders hunted (Hunting (at = 3), Constant)"
+    assert told[1] == told[2] == "Leaders hunted (Hunting (at = 5), Constant)"
     apart = runs.assign(conduct=["hunting(at=3.0)", "hunting(at=3.0)", "hunting(at=5.0)"])
     assert nemeses(apart).tolist() == ["Leaders hunted"] * 3
 

@@ -13,7 +13,8 @@ from accord.models.catalogue import models
 def test_the_first_chart_tells_what_the_figure_tells(name: str) -> None:
     playback = Playback(models[name], Address(name, seed=1, step=3))
     chart = fitting(playback.model)[0](playback)
-    assert chart["title"][0]["text"] == playback.model.plot().axes[0].get_title() != ""
+    title = chart["title"][0]["text"].replace("Step", playback.model.step_noun.capitalize())
+    assert title == playback.model.plot().axes[0].get_title() != ""
 
 
 @pytest.mark.parametrize(
@@ -36,7 +37,7 @@ def test_the_main_diagrams_depend_on_the_run() -> None:
     assert main_diagrams(Negotiation(rng=1)) == [diagrams["offers"]]
     assert main_diagrams(Negotiation(network="star(n=4)", rng=1)) == [diagrams["sessions"], diagrams["gains"]]
     market = Market(network="complete(n=22)", reputation="accusers", accidents=0.1, rng=1)
-    assert [ax.get_xlabel() for ax in market.plot().axes] == ["", "Period"]
+    assert [ax.get_xlabel() for ax in market.plot().axes] == ["", "Trading period"]
 
 
 def test_the_module_of_a_view_of_an_earlier_version_still_returns_a_chart() -> None:

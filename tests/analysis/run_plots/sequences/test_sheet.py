@@ -15,12 +15,12 @@ from matplotlib.transforms import Bbox
 
 
 def test_figures_are_as_wide_as_a_column_or_up_to_a_page(split: Any) -> None:
-    from accord.analysis.styles.style import COLUMN, PAGE
+    from accord.analysis.styles.style import COLUMN
 
     narrow = SequenceChart.of(split).figure()
     assert narrow.get_figwidth() == COLUMN
     wide = SequenceChart.of(Generals(network="complete(n=13)", rng=1).run()).cut(45).figure()
-    assert wide.get_figwidth() == PAGE
+    assert wide.get_figwidth() == 6.5
     assert wide.get_figheight() < 9.7  # fits a page
 
 
