@@ -42,5 +42,5 @@ def test_a_single_network_with_other_mechanisms():
     page = ledger_entries.page(sweep("price-ledger", factors))
     assert [ax.get_title() for ax in page.axes] == ["Share of true prices", "Share of false prices"]
     lines = page.axes[0].lines
-    assert [line.get_label() for line in lines] == ["Deaf", "Quorum (size = 2)", "Quorum (size = 1)"]
+    assert [line.get_label() for line in lines] == ["deaf", "Quorum (size = 2)", "Quorum (size = 1)"]
     assert len({(line.get_color(), line.get_marker()) for line in lines}) == 3

@@ -25,7 +25,7 @@ def test_cells_show_shares_in_percent() -> None:
     assert [text.get_text() for text in ax.texts] == ["100", "50", "50"]
     assert [label.get_text() for label in ax.get_yticklabels()] == ["Karate club", "Ring"]
     assert [label.get_text() for label in ax.get_xticklabels()] == ["0", "1"]
-    assert ax.get_xlabel() == "Traitors"
+    assert ax.get_xlabel() == "Number of traitors"
 
 
 def test_only_all_runs_are_100_percent() -> None:

@@ -43,9 +43,9 @@ def test_steps_have_a_panel_for_each_condition() -> None:
     check = check.groupby(["traitors", "statistic"], as_index=False).mean().assign(predicted=2, low=1, high=4)
     axes: Any = check_figure(check, observed).axes
     assert [(ax.get_title(), ax.get_ylabel(), ax.get_xlabel()) for ax in axes] == [
-        ("traitors = 0", "Range", "Step"),
-        ("traitors = 1", "Range", "Step"),
-        ("", "Value", "traitors"),
+        ("Traitors: 0", "Range", "Step"),
+        ("Traitors: 1", "Range", "Step"),
+        ("", "Value", "Traitors"),
     ]
     lines = [(each.get_label(), list(each.get_ydata())) for each in axes[2].lines]
     assert lines[:2] == [("Observed group", [6, 8]), ("Observed mean", [7, 9])]
