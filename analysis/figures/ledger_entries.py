@@ -14,11 +14,13 @@ from ..runs.spelling import spell_out_objects
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.price_ledger import mechanism_names, topology_names
+from ..vocabulary.factors import name_factor
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["ledger_entries"]
 
-_SHARES = {"True price": "true_share", "False price": "false_share"}
+_SHARES = ("true_share", "false_share")
 _SKY, _BROWN = "#56B4E9", "#8C510A"
 # Colour, marker and dashes. A mechanism looks the same in all figures, and needs no colour to be recognised.
 _LOOKS = {
@@ -38,11 +40,12 @@ _OTHER_LOOKS = [
 
 def _cases(result: Result) -> DataFrame:
     """Return each run twice, for the panels of the true and of the false price."""
-    runs = spell_out_objects(require_finished_runs(result, _SHARES.values(), "figure ledger-entries"))
+    runs = spell_out_objects(require_finished_runs(result, _SHARES, "figure ledger-entries"))
     runs = _with_lines(runs).assign(
-        topology=topology_names(runs).str.replace(r", (?!\w+=)", ",\n", regex=True)
+        topology=topology_names(runs).str.replace(r", (?!\w+ =|\d)", ",\n", regex=True)
     )
-    return concat([runs.assign(shown=title) for title in _SHARES], ignore_index=True)
+    rows = [runs.assign(shown=str(name_result(runs, share)), shown_column=share) for share in _SHARES]
+    return concat(rows, ignore_index=True)
 
 
 def _with_lines(runs: DataFrame) -> DataFrame:
@@ -71,18 +74,18 @@ def _key(page: Page, drawn: Sequence[Axes]) -> None:
         loc="outside lower center",
         ncols=3,
         handlelength=3.2,
-        fontsize=font_size(9),
+        fontsize=font_size(8),
     )
     margins = [text for ax in page.axes for text in ax.texts]
     for row, margin in enumerate(margins):
         first = page.axes[row * len(page.axes) // len(margins)]
-        first.set_ylabel(f"{margin.get_text()}\n(share of ledger entries)")
+        first.set_ylabel(margin.get_text())
         margin.remove()
     page.set_figheight(4.3 if margins else 3.2)  # a few panels would otherwise be very tall
 
 
 @figure(
-    needs=("mechanism", "traitors", *_SHARES.values()),
+    needs=("mechanism", "traitors", *_SHARES),
     cases=_cases,
     rows="shown",
     columns="topology",
@@ -99,15 +102,15 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     nor false are missing. Averaging always has an estimate, so its false share includes servers that never learned the
     price. The traitors are random servers, unless the title of a panel says otherwise. If hubs lie, they are the
     servers with the most neighbours. The false share has no band where accord's own mechanisms rule out false prices:
-    with Merkle proofs, and with votes but no traitors.
+    with Merkle proofs, which assume a trusted root, and with votes but no traitors.
 
     Parameters
     ----------
     runs
         `mechanism`, `traitors`, `true_share` and `false_share`. A single panel shows the true share.
     """
-    is_page = "shown" in runs.columns
-    column = _SHARES[runs["shown"].iloc[0]] if is_page else "true_share"
+    is_page = "shown_column" in runs.columns
+    column = runs["shown_column"].iloc[0] if is_page else "true_share"
     runs = runs if is_page else _with_lines(runs)
     points = summarise(runs, ["line", "look", "traitors"], means=[column], ranges={column: (0.0, 1.0)})
 
@@ -137,6 +140,6 @@ def ledger_entries(runs: DataFrame, *, ax: Axes) -> None:
     ax.set(ylim=(-0.05, 1.05), yticks=[0, 0.25, 0.5, 0.75, 1])
     ax.tick_params(labelsize=font_size(8))
     ax.grid(axis="y")
-    among = f" among {runs['nodes'].iloc[0]:g}" if "nodes" in runs and runs["nodes"].nunique() == 1 else ""
-    ax.set_xlabel(f"Traitors{among}")
-    ax.set_ylabel("Share of ledger entries" if is_page else "Share of true ledger entries")
+    among = f" (of {runs['nodes'].iloc[0]:g})" if "nodes" in runs and runs["nodes"].nunique() == 1 else ""
+    ax.set_xlabel(f"{name_factor(runs, 'traitors')}{among}")
+    ax.set_ylabel("Share of prices" if is_page else str(name_result(runs, column)))

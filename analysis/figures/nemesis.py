@@ -1,35 +1,43 @@
 """Latency, throughput and number of leader terms of a store under each nemesis."""
 
+from collections.abc import Sequence
+
 import numpy as np
 from matplotlib.axes import Axes
+from matplotlib.figure import Figure as Page
 from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..labels import axis_label, level_labels, plural
+from ..labels import level_labels, plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
+from ..styles.pages import add_legend
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..styles.undecided import note
 from ..subjects.stores import nemeses
+from ..vocabulary.results import name_result
 from . import Overview, figure
 
 __all__ = ["nemesis"]
 
 _COLOURS = (BLUE, ORANGE, GREEN, PURPLE)
 _MARKERS = "osD^"
-_QUANTITIES = {
-    "latency": axis_label("Mean latency of a run", "rounds"),
-    "throughput": axis_label("Throughput", "commands / round"),
-    "reigns": "Leader terms or views",
-}
+_QUANTITIES = ("latency", "throughput", "reigns")
 
 
 def _repeat_for_panels(result: Result) -> DataFrame:
     """Return the runs three times, once for each panel."""
     runs = require_finished_runs(result, ("channel", *_QUANTITIES), "figure nemesis")
     return concat([runs.assign(quantity=name) for name in _QUANTITIES], ignore_index=True)
+
+
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
+    """Add the legend. The panels need no titles, because their axes name the quantities."""
+    add_legend(page, drawn)
+    for ax in drawn:
+        ax.set_title("")
 
 
 @figure(
@@ -41,6 +49,7 @@ def _repeat_for_panels(result: Result) -> DataFrame:
     cases=_repeat_for_panels,
     columns="quantity",
     separates=lambda runs: runs[["protocol"]].assign(nemesis=nemeses(runs)),
+    key=_add_key,
     aspect=1.55,
     shared="y",
     overview=Overview("latency", columns="channel", rows="conduct"),
@@ -100,7 +109,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
         ax.xaxis.set_minor_formatter(NullFormatter())
     else:
         ax.set_xlim(left=0)
-    ax.set_xlabel(_QUANTITIES[quantity])
+    ax.set_xlabel(str(name_result(runs, quantity)))
 
 
 def _draw_runs(ax: Axes, runs: DataFrame, quantity: str, y: float, colour: str) -> None:

@@ -1,13 +1,17 @@
 """Undecided runs in figures: a note below a panel, ranges, open marks, and the part of a cell that they cover."""
 
+from functools import partial
 from textwrap import fill
 from typing import Any, Final
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.patches import Rectangle
+from matplotlib.transforms import Bbox
 from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
+
+from .style import SMALL, font_size
 
 __all__ = ["UNDECIDED_LABEL", "UNDECIDED_LOOK", "cover_cells", "mark_range", "mark_undecided", "note"]
 
@@ -15,7 +19,7 @@ UNDECIDED_LABEL: Final = "Undecided runs"
 UNDECIDED_LOOK: Final[dict[str, Any]] = {"facecolor": "#e8c4da", "edgecolor": "white", "linewidth": 0.5}
 """The look of undecided runs in a map. The colour map cividis has no similar colour."""
 
-_LETTERS = 20  # letters of a note in one inch
+_LETTERS = 17  # letters of a note in one inch
 
 
 def note(ax: Axes, *sentences: str) -> None:
@@ -25,13 +29,18 @@ def note(ax: Axes, *sentences: str) -> None:
         ax.annotate(
             fill(text, max(int(_LETTERS * inches), 24)),
             (0.5, 0),
-            xycoords=ax.xaxis.label,
+            xycoords=partial(_locate_label, ax),
             xytext=(0, -3),
             textcoords="offset points",
             ha="center",
             va="top",
-            fontsize=6,
+            fontsize=font_size(SMALL),
         )
+
+
+def _locate_label(ax: Axes, renderer: Any) -> Bbox:
+    """Return the place of the horizontal axis's label. While `fit` hides the axis, this place is out of date."""
+    return ax.xaxis.label.get_window_extent(renderer) if ax.xaxis.get_visible() else ax.bbox
 
 
 def mark_range(ax: Axes, x: ArrayLike, table: DataFrame, name: str, colour: Any, **look: Any) -> None:

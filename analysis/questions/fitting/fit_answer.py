@@ -164,8 +164,8 @@ class Fit:
         if self.table.empty and (persons := self.persons) is not None:
             return figures.persons_figure(persons)
         if self.table.empty:
-            return figures.check_figure(self.check, self.observed)
-        return figures.posterior_figure(self.posterior, self.ranges, self.table)
+            return figures.check_figure(self.check, self.observed, self.model)
+        return figures.posterior_figure(self.posterior, self.ranges, self.table, self.model)
 
     def __repr__(self) -> str:
         warnings = f" Warnings: {len(self.warnings)}." if self.warnings else ""
