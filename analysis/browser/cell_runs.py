@@ -12,14 +12,14 @@ import pandas as pd
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ..labels import heading, number
+from ..labels import number
 from ..runs.headlines import find_headlines
-from ..runs.level_names import name_levels
 from ..runs.outcomes import list_properties
-from ..statistics.result_titles import find_result_title
+from ..vocabulary.factors import name_factor
 from .address import Address
-from .cell_texts import run_texts
+from .cell_texts import name_result_of_run, run_texts
 from .reopening import reopened
+from .selection import level_texts, places
 
 __all__ = ["MOST", "Listed", "listed", "table"]
 
@@ -58,19 +58,16 @@ def listed(
     result_columns = [*find_headlines(result).names, *list_properties(result), "steps"]
     if "value" in runs.columns:
         result_columns.append("value")
-    texts_by_title = {
-        find_result_title(name, runs): _format_results(result, page_runs, name)
+    columns = [_format_settings(result, page_runs, name) for name in setting_columns]
+    columns += [
+        (name_result_of_run(result.runs, name), _format_results(result, page_runs, name))
         for name in result_columns
         if name not in setting_columns
-    }
-    level_names = {name: name_levels(result, name, page_runs[name]) for name in setting_columns}
-    named_runs = page_runs.assign(**level_names).to_dict("records")
+    ]
 
     rows = []
-    for index, run in enumerate(named_runs):
-        # `heading` and `number` write the name of a column and a value as texts for the reader.
-        cells = {heading(name): number(run[name]) for name in setting_columns}
-        cells |= {title: texts[index] for title, texts in texts_by_title.items()}
+    for index, run in enumerate(page_runs.to_dict("records")):
+        cells = {title: texts[index] for title, texts in columns}
         error = run["error"] if isinstance(run["error"], str) else ""  # a missing value unless the run failed
         try:
             address = reopened(result, run["run"], models)
@@ -102,6 +99,15 @@ def table(rows: Sequence[Listed]) -> str:
 
 def _format_cell(text: str) -> str:
     return f'<td class="{text}">{text}</td>' if text in _WARNING_WORDS else f"<td>{text}</td>"
+
+
+def _format_settings(result: Result, runs: pd.DataFrame, name: str) -> tuple[str, list[str]]:
+    """Return the heading and the texts of a factor, or of a column such as `replicate`."""
+    if name not in result.factors:
+        return name.capitalize(), [number(value) for value in runs[name]]
+    words = level_texts(result, name)
+    levels = [result.factors[name][index] for index in places(result, runs)[name]]
+    return str(name_factor(result.runs, name)), [words[str(level)] for level in levels]
 
 
 def _format_results(result: Result, runs: pd.DataFrame, name: str) -> list[str]:

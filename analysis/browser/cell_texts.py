@@ -11,6 +11,7 @@ from ..labels import number
 from ..questions.tally import describe_tally
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
+from ..vocabulary.results import SHARE_OF_RUNS, is_built_in_quantity, name_result
 
 __all__ = [
     "AT_LEAST",
@@ -21,6 +22,7 @@ __all__ = [
     "format_mean",
     "is_fraction",
     "is_share",
+    "name_result_of_run",
     "run_texts",
 ]
 
@@ -105,6 +107,14 @@ def is_share(runs: pd.DataFrame, name: str) -> bool:
     if quantity := find_quantity(runs, name):
         return quantity.is_share
     return runs[name].dtype.kind not in "iuf"
+
+
+def name_result_of_run(runs: pd.DataFrame, name: str) -> str:
+    """Return the title of a result in a single run. A share of runs is then an answer, such as "yes" or "held"."""
+    if is_built_in_quantity(runs, name) and quantities[name].is_share:
+        return quantities[name].title
+    title = name_result(runs, name)
+    return title.words.removesuffix(" held") if title.unit == SHARE_OF_RUNS else str(title)
 
 
 def run_texts(runs: pd.DataFrame, name: str, index: "pd.Index[int]") -> list[str]:

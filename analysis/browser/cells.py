@@ -17,7 +17,7 @@ from matplotlib.colors import to_hex
 
 from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
-from ..labels import heading, level_labels, number, plural, share, span
+from ..labels import number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
 from ..runs.outcomes import list_properties
 from ..statistics.endings import Outcome, read_outcome
@@ -27,8 +27,9 @@ from ..statistics.result_cautions import list_result_cautions
 from ..statistics.summary import summarise
 from ..statistics.tallies import negate_share
 from ..styles.style import VALUES, VERMILION, ink
+from ..vocabulary.factors import name_factor
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, describe_tally_of_cells, is_share
-from .selection import Selection, level_texts, outcomes, places, worst
+from .selection import Selection, describe_level, level_texts, outcomes, places, worst
 from .views import Chart
 
 __all__ = ["Cell", "Cells"]
@@ -101,6 +102,7 @@ class Cells:
         self._selection = selection
         self.title = outcomes(result)[selection.shown]
         self.shares = is_share(result.runs, _strip_verdict(result, selection.shown))
+        self._titles = {factor: str(name_factor(result.runs, factor)) for factor in selection.axes}
         self._rows = _label_levels(result, selection.rows)
         self._columns = _label_levels(result, selection.columns)
         # the index of the chosen cell on each axis; empty if no cell is chosen
@@ -148,9 +150,11 @@ class Cells:
         values = [cell.value for cell in self.cells if cell.value is not None]
         least, most = (0.0, 1.0) if self.shares else (min(values, default=0.0), max(values, default=0.0))
 
-        x_axis = _draw_axis(self._selection.columns, self._columns, width=_WIDTH // len(self._columns))
+        x_axis = _draw_axis(
+            self._titles.get(self._selection.columns, ""), self._columns, width=_WIDTH // len(self._columns)
+        )
         x_axis["nameGap"] = 70 if len(self._columns) > _MAX_UPRIGHT_LABELS else 46
-        y_axis = _draw_axis(self._selection.rows, self._rows, width=180)
+        y_axis = _draw_axis(self._titles.get(self._selection.rows, ""), self._rows, width=180)
         y_axis |= {"inverse": True, "nameLocation": "start"}
 
         return {
@@ -233,14 +237,14 @@ class Cells:
             (self._selection.rows, self._rows, cell.row),
             (self._selection.columns, self._columns, cell.column),
         )
-        lines = [f"{heading(factor)}: {names[place]}" for factor, names, place in axes if factor]
+        lines = [f"{self._titles[factor]}: {names[place]}" for factor, names, place in axes if factor]
 
         runs = plural(cell.valued, "run")
         if cell.value is None:
             lines.append(f"{self.title}: no run has a value")
         elif self.shares:
             lines.append(
-                f"{self.title} in {cell.successes:,} of {runs}, {self._format_span(cell.value, cell.upper)}"
+                f"{self.title}: {cell.successes:,} of {runs}, {self._format_span(cell.value, cell.upper)}"
             )
             if not np.isnan(cell.low):
                 lines.append(
@@ -248,7 +252,7 @@ class Cells:
                 )
         else:
             bound = AT_LEAST if cell.counts["unfinished"] else ""
-            lines.append(f"{self.title} of {runs}: {bound}{self._format_span(cell.value, cell.upper)}")
+            lines.append(f"{self.title}, mean of {runs}: {bound}{self._format_span(cell.value, cell.upper)}")
             lines.append(f"smallest {self._format_value(cell.low)}, largest {self._format_value(cell.high)}")
 
         if cell.unanswered:
@@ -335,8 +339,7 @@ def _name_settings(result: Result, indices: Mapping[str, Any], factors: Sequence
     """Return the levels of the given factors in each run, as text."""
     columns = []
     for factor in factors:
-        texts = level_texts(result, factor)
-        names = [f"{factor} {texts[str(level)]}" for level in result.factors[factor]]
+        names = [describe_level(result, factor, str(level)) for level in result.factors[factor]]
         columns.append([names[place] for place in indices[factor]])
     return [", ".join(row) for row in zip(*columns, strict=True)] if columns else ""
 
@@ -381,20 +384,19 @@ def _read_outcome(result: Result, shown: str) -> Outcome:
 
 
 def _label_levels(result: Result, factor: str) -> list[str]:
-    """Return the axis label of each level of a factor. Labels are short if they remain distinct."""
+    """Return the axis label of each level of a factor."""
     if not factor:
         return [""]
     texts = level_texts(result, factor)
-    names = level_labels(texts.values()) | {name: name for name in result._levels.get_names(factor).values()}
-    return [names[texts[str(level)]] for level in result.factors[factor]]
+    return [texts[str(level)] for level in result.factors[factor]]
 
 
-def _draw_axis(factor: str, names: list[str], width: int) -> dict[str, Any]:
+def _draw_axis(title: str, names: list[str], width: int) -> dict[str, Any]:
     is_upright = len(names) <= _MAX_UPRIGHT_LABELS
     return {
         "type": "category",
         "data": names,
-        "name": heading(factor) if factor else "",
+        "name": title,
         "nameLocation": "middle",
         "splitLine": {"show": False},
         "axisTick": {"show": False},

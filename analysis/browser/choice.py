@@ -12,6 +12,7 @@ def _Menu(
     label: str,
     value: str,
     choices: list[str],
+    texts: list[str],
     hint: str,
     control: str | None,
     event_chosen: Callable[[str], None],
@@ -36,9 +37,22 @@ def Choice(
     on_value: Callable[[str], None],
     hint: str = "",
     control: str | None = None,
+    names: Mapping[str, str] | None = None,
 ) -> None:
-    """Show a menu, and call `on_value` with the text that the user selects. `control` is the name of a setting."""
-    _Menu(label=label, value=value, choices=[*choices], hint=hint, control=control, event_chosen=on_value)
+    """Show a menu, and call `on_value` with the choice that the user selects. `control` is the name of a setting.
+
+    The menu shows the `names` of the choices that have one.
+    """
+    texts = [(names or {}).get(choice, choice) for choice in choices]
+    _Menu(
+        label=label,
+        value=value,
+        choices=[*choices],
+        texts=texts,
+        hint=hint,
+        control=control,
+        event_chosen=on_value,
+    )
 
 
 @solara.component

@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from ...experiments.user_code.loading import get_model_address
 from ...models.agreement import AgreementModel
 from ...models.society.class_gains import average_gains, average_honest_gains_by_class
 from ...models.society.run import SocietyRun
@@ -10,6 +11,7 @@ from ..run_plots.diagrams import is_model
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
 from ..subjects.mesa_model import is_society
+from .cell_texts import name_result_of_run
 
 __all__ = ["list_cost_tiles"]
 
@@ -55,10 +57,11 @@ def _list_headline_tiles(model: AgreementModel) -> list[tuple[str, str]]:
     value = read_outcome(runs, name).values.iloc[0]
     if pd.isna(value):
         return []
+    title = name_result_of_run(runs.assign(model=get_model_address(type(model))), name)
     if name == "true_share":
-        return [("True entries", share(value, short=True))]
+        return [(title, share(value, short=True))]
     quantity = quantities[name]
     if quantity.is_share:
-        return [(quantity.title, "Yes" if value else "No")]
+        return [(title, "Yes" if value else "No")]
     write = number if quantity.is_distance or quantity.is_duration else share
-    return [(quantity.title, write(value, short=True))]
+    return [(title, write(value, short=True))]

@@ -44,13 +44,13 @@ _LETTERS_PER_LINE = 66  # letters in one line of an axis name
 
 
 def meaning(column: Column) -> str:
-    """Return the axis name for a column: its description up to the first semicolon, with the unit.
+    """Return the axis name for a column: its title, or else its description up to the first semicolon, with the unit.
 
     >>> meaning(Column("float64", "money", "mean price of the deals; missing without deals"))
     'Mean price of the deals (money)'
     """
     name = column.meaning.partition(";")[0]
-    return axis_label(name[:1].upper() + name[1:], column.unit)
+    return column.title or axis_label(name[:1].upper() + name[1:], column.unit)
 
 
 def named_axis(name: str, gap: int) -> dict[str, Any]:

@@ -12,6 +12,7 @@ from ...core.errors import InputError
 from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.cautions import format_caution
+from ..vocabulary.factors import name_factor
 from .choice import Choice
 from .controls import Control, controls
 from .drawing import Drawing
@@ -19,7 +20,7 @@ from .error_messages import message_of
 from .held_settings import varies_parameter_of
 from .inputs import use_input
 from .playback import Playback
-from .small_sweep import SmallSweep
+from .small_sweep import SmallSweep, tabulate_parts
 from .state import use_state_of
 from .suggested_levels import suggest_levels
 from .sweep_results import results_of
@@ -52,6 +53,7 @@ def ManyRuns(
         sweep = None
     offered = {control.path: control for control in controls(playback.scenario)}
     offered.pop("max_steps", None)
+    names = solara.use_memo(lambda: _name_settings(playback, offered), [playback])
 
     # `columns` and `rows` are the paths of the varied settings.
     default_columns = solara.use_memo(
@@ -128,11 +130,11 @@ def ManyRuns(
         solara.HTML(tag="summary", unsafe_innerHTML="Compare many runs")
         with solara.Div(classes=["accord-choices"]):
             column_choices = [path for path in offered if path != rows]
-            Choice("columns", columns, column_choices, set_columns)
+            Choice("columns", columns, column_choices, set_columns, hint=columns, names=names)
             show_levels_field(columns)
 
             row_choices = [path for path in offered if path != columns]
-            Choice("rows", rows, [_NO_ROWS, *row_choices], set_rows)
+            Choice("rows", rows, [_NO_ROWS, *row_choices], set_rows, hint=rows, names=names)
             show_levels_field(rows)
 
             _TextField("runs for each cell", runs_text, set_runs_text)
@@ -150,6 +152,11 @@ def ManyRuns(
             _SweepChart(sweep, results, shown_result, set_shown_result, finished, set_cell).key("map")
             if cell is not None:
                 _CellRuns(sweep, cell, shown_result)
+
+
+def _name_settings(playback: Playback, offered: Mapping[str, Control]) -> dict[str, str]:
+    parts = tabulate_parts(playback.kind, [playback.scenario])
+    return {path: str(name_factor(parts, path)) for path in offered}
 
 
 def _recall_levels(sweep: SmallSweep | None, playback: Playback) -> dict[tuple[str, bool], str]:
@@ -183,8 +190,9 @@ def _SweepChart(
 ) -> None:
     """Show the curve or the map, the result that it shows, and the command for the same runs."""
     # The chart is cached, because the page is drawn again at every step of its run.
-    option, endings, population_notes, cautions = solara.use_memo(
+    titles, option, endings, population_notes, cautions = solara.use_memo(
         lambda: (
+            {name: sweep.title(name) for name in results},
             sweep.option(shown_result),
             sweep.endings(shown_result),
             sweep.describe_population(shown_result),
@@ -193,10 +201,10 @@ def _SweepChart(
         [sweep, shown_result, finished],
     )
     with solara.Row(gap="12px", style="align-items: center"):
-        Choice("result", shown_result, results, set_shown_result)
+        Choice("result", shown_result, results, set_shown_result, hint=shown_result, names=titles)
         progress = f"{finished:,} of {plural(sweep.total, 'run')}"
         solara.Text("All runs are finished." if finished == sweep.total else progress)
-    title = sweep.title(shown_result)
+    title = titles[shown_result]
     solara.HTML(tag="h3", unsafe_innerHTML=escape(title))
     for caution in cautions:
         solara.Warning(format_caution(caution.caption), dense=True)

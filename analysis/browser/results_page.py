@@ -1,6 +1,7 @@
 """The results page: a heat map of a sweep by two factors, the list of the runs in a cell, and figures."""
 
 from collections.abc import Callable
+from functools import partial
 from html import escape
 from math import ceil
 from pathlib import Path
@@ -17,13 +18,14 @@ from ..labels import heading, plural
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
 from ..statistics.result_cautions import list_result_captions
+from ..vocabulary.factors import name_factor
 from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
 from .drawing import Drawing
 from .picture import offered, picture
 from .reopening import changed_since
-from .selection import Selection, level_texts, mixed, outcomes, worst
+from .selection import Selection, describe_level, level_texts, mixed, outcomes, worst
 from .site import SITE
 
 __all__ = ["ResultsPage"]
@@ -124,7 +126,8 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
     """Show the controls for the outcome, the factors of the map, and the filters."""
     varied = {factor: list(map(str, levels)) for factor, levels in result.factors.items() if len(levels) > 1}
     label_by_outcome = outcomes(result)
-    outcome_by_label = {label: name for name, label in label_by_outcome.items()}
+    titles = {factor: name_factor(result.runs, factor) for factor in varied}
+    names = {factor: str(title) for factor, title in titles.items()}
 
     def set_axis(axis: str, factor: str) -> None:
         """Put a factor on an axis. If the other axis has this factor, the two axes swap their factors."""
@@ -150,23 +153,24 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
     with solara.Div():
         Choice(
             "outcome",
-            label_by_outcome[fitted.shown],
-            list(outcome_by_label),
-            lambda label: go_to(chosen.but(shown=outcome_by_label[label])),
+            fitted.shown,
+            list(label_by_outcome),
+            lambda shown: go_to(chosen.but(shown=shown)),
+            hint=fitted.shown,
+            names=label_by_outcome,
         )
-        if fitted.rows:
-            Choice("rows", fitted.rows, list(varied), lambda factor: set_axis("rows", factor))
-        if fitted.columns:
-            Choice("columns", fitted.columns, list(varied), lambda factor: set_axis("columns", factor))
+        for axis, factor in (("rows", fitted.rows), ("columns", fitted.columns)):
+            if factor:
+                Choice(axis, factor, list(varied), partial(set_axis, axis), hint=factor, names=names)
         for factor, levels in varied.items():
             # A factor that is on no axis and has no filter shows the level that the page has chosen for the map.
             is_filter = factor in fitted.axes or factor in chosen.kept
             Boxes(
-                f"filter by {factor}" if is_filter else f"{factor} on the map",
+                f"filter by {titles[factor].phrase}" if is_filter else f"{titles[factor].phrase} on the map",
                 list(fitted.kept.get(factor, ())),
                 levels,
                 lambda levels, factor=factor: set_filter(factor, levels),
-                names=result._levels.get_names(factor),
+                names=level_texts(result, factor),
             ).key(factor)
         if chosen.kept:
             solara.Button(
@@ -206,12 +210,10 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
         page_count = max(1, ceil(len(runs) / MOST))  # a page lists at most MOST runs
         page = min(fitted.page, page_count - 1)
         axes_and_levels = zip(fitted.axes, fitted.cell, strict=True)
-        cell_description = ", ".join(
-            f"{axis} {result._levels.get_names(axis).get(level, level)}" for axis, level in axes_and_levels
-        )
+        cell_description = ", ".join(describe_level(result, axis, level) for axis, level in axes_and_levels)
         cell_title = plural(len(runs), "run")
         if cell_description:
-            cell_title += f": {cell_description}"
+            cell_title += f" with {cell_description}"
         with solara.Div(classes=["accord-view"]):
             solara.HTML(tag="h3", unsafe_innerHTML=escape(cell_title))
             solara.HTML(tag="p", unsafe_innerHTML="Click the number of a run to watch it step by step.")
@@ -308,10 +310,9 @@ def _write_map_caption(result: Result, fitted: Selection) -> str:
     for factor, levels in fitted.kept.items():
         is_held = len(levels) == 1 and len(result.factors[factor]) > 1
         if is_held and factor not in fitted.axes:
-            text_by_level = level_texts(result, factor)
-            held.append(f"{factor} {text_by_level[levels[0]]}")
-    pooled_factors = mixed(result, fitted)
-    harmful_factors = worst(result, fitted)
+            held.append(describe_level(result, factor, levels[0]))
+    pooled_factors = [name_factor(result.runs, factor).phrase for factor in mixed(result, fitted)]
+    harmful_factors = [name_factor(result.runs, factor).phrase for factor in worst(result, fitted)]
 
     sentences = []
     if held:

@@ -11,23 +11,21 @@ import pandas as pd
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
-from ...experiments.user_code.loading import find_known_model
 from ..figures import Overview, figures
-from ..labels import heading
 from ..runs.headlines import find_headlines
 from ..runs.outcomes import list_properties
 from ..runs.quantities import quantities
-from ..runs.spelling import spell_out_texts
-from ..statistics.result_titles import find_result_title
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import name_levels_in_words
+from ..vocabulary.results import name_result
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-__all__ = ["Selection", "level_texts", "mixed", "outcomes", "places", "worst"]
+__all__ = ["Selection", "describe_level", "level_texts", "mixed", "outcomes", "places", "worst"]
 
 _FILTER_PREFIX = "keep."  # in an address, a filter has the form keep.FACTOR=LEVEL
-_NUMBER_DTYPES = ("int64", "Int64", "float64")
-_FLAG_DTYPES = ("boolean", "bool")
+_RESULT_DTYPES = ("int64", "Int64", "float64", "boolean", "bool")
 
 
 @dataclass(frozen=True)
@@ -224,24 +222,23 @@ def outcomes(result: Result) -> dict[str, str]:
     The model's headline results come first. Properties and outcomes with the values true and false have shares.
 
     >>> from accord import sweep
-    >>> list(outcomes(sweep("averaging", {"network": "petersen"})).items())[:3]
-    [('steps', 'Mean steps'), ('tolerated', 'Agreed and stayed valid'), ('agreement held', 'Agreement held')]
+    >>> list(outcomes(sweep("averaging", {"network": "petersen"})).items())[1:3]
+    [('tolerated', 'Agreement and validity held (share of runs)'), ('agreement held', 'Agreement held (share of runs)')]
     """
-    shares = [f"{name} {status}" for name in list_properties(result) for status in ("held", "violated")]
-    labels = {name: heading(name) for name in shares}
+    labels = {}
+    for name in list_properties(result):
+        title = name_result(result.runs, name)
+        labels[f"{name} held"] = str(title)
+        labels[f"{name} violated"] = str(title).replace(" held (", " violated (")
 
     columns = result.columns["runs"]
     # A quantity is an outcome that is computed from the columns.
-    for name, quantity in quantities.items():
-        if quantity.fits_columns({*columns, *result.factors}):
-            labels[name] = quantity.title if quantity.is_share else f"Mean {quantity.title.lower()}"
-    for name, column in columns.items():
-        if name in NO_OUTCOMES or name in result.factors:  # these columns describe a run, but are no results
-            continue
-        if column.dtype in _FLAG_DTYPES:
-            labels[name] = heading(name)
-        elif column.dtype in _NUMBER_DTYPES:
-            labels[name] = f"Mean {find_result_title(name, result.runs).lower()}"
+    names = [
+        name for name, quantity in quantities.items() if quantity.fits_columns({*columns, *result.factors})
+    ]
+    descriptive = {*NO_OUTCOMES, *result.factors}  # these columns describe a run, but are no results
+    names += [name for name in columns if name not in descriptive and columns[name].dtype in _RESULT_DTYPES]
+    labels |= {name: str(name_result(result.runs, name)) for name in names}
 
     headlines = (_choose_shown_outcome(result, name) for name in find_headlines(result).names)
     headline_labels = {name: labels[name] for name in headlines if name in labels}
@@ -263,11 +260,13 @@ def worst(result: Result, selection: Selection) -> tuple[str, ...]:
 
 
 def level_texts(result: Result, factor: str) -> dict[str, str]:
-    """Return a text for each level of a factor. The text shows every parameter that differs between the levels."""
-    model_class = find_known_model(result.manifest["plan"]["model"])
-    texts = spell_out_texts(model_class, factor, map(str, result.factors[factor]))
-    users_names = result._levels.get_names(factor)
-    return texts | users_names
+    """Return the words for each level of a factor, by the text that an address has for it."""
+    return {str(level): words for level, words in name_levels_in_words(result, factor).items()}
+
+
+def describe_level(result: Result, factor: str, level: str) -> str:
+    """Return a level and its factor as a part of a sentence, such as "number of traitors = 2"."""
+    return f"{name_factor(result.runs, factor).phrase} = {level_texts(result, factor)[level]}"
 
 
 def places(result: Result, runs: pd.DataFrame) -> "dict[str, NDArray[np.intp]]":

@@ -3,7 +3,7 @@
 They are the same runs as those of the command ``accord sweep``, which the page shows.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -12,6 +12,7 @@ import pandas as pd
 from ...core.calls import enter_call, identify_call
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
+from ...core.fields import list_entry_names
 from ...core.parameters import Parameters
 from ...core.shell import format_shell_command
 from ...core.text_form import written
@@ -27,7 +28,6 @@ from ...experiments.frames.gain_changes import add_gain_changes, find_baselines
 from ...experiments.frames.honest_means import append_honest_means
 from ...experiments.frames.populations import Populations
 from ...experiments.frames.proven_zeros import LEDGER_MODEL, note_ledger_code
-from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.file_paths import renamed
 from ...experiments.user_code.loading import from_here, get_model_address
@@ -37,10 +37,9 @@ from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
 from ...models.verdict import Status
-from ..labels import heading
+from ..labels import write_text_form
 from ..questions.tally import marks_of, tally_of
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
-from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
 from ..statistics.first_election import list_election_cautions
 from ..statistics.missing_values import (
@@ -49,7 +48,8 @@ from ..statistics.missing_values import (
     read_incomplete_outcomes,
 )
 from ..statistics.population_notes import describe_population
-from ..statistics.result_titles import find_result_title
+from ..vocabulary.factors import find_built_in_fields, name_factor
+from ..vocabulary.results import name_result
 from .address import Address
 from .allowance import without_answers
 from .cell_texts import describe_tally_of_cells, run_texts
@@ -61,7 +61,7 @@ from .sweep_drawing import Cell, draw_sweep
 from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
 from .switch_values import name_networks
 
-__all__ = ["SmallSweep", "Watched", "results_of"]
+__all__ = ["SmallSweep", "Watched", "results_of", "tabulate_parts"]
 
 _MOST = 2_000  # largest number of runs in a page
 
@@ -76,6 +76,21 @@ class Watched(NamedTuple):
 def _label_level(level: object) -> str:
     """Return a level as an axis shows it, without quotes."""
     return level if isinstance(level, str) else written(level)
+
+
+def tabulate_parts(model: type[AgreementModel], scenarios: Iterable[Scenario]) -> pd.DataFrame:
+    """Return the model and the parts of some scenarios as a frame of runs has them. They decide the factors' titles."""
+    rows = [
+        {name: written(part) for name, part in scenario if isinstance(part, Parameters)}
+        for scenario in scenarios
+    ]
+    return pd.DataFrame(rows).assign(model=get_model_address(model))
+
+
+def _name_axis(parts: pd.DataFrame, factor: str, labels: Sequence[str]) -> tuple[str, list[str]]:
+    """Return the title of a varied setting, and the words for its levels."""
+    built_in = [name for field in find_built_in_fields(parts, factor) for name in list_entry_names(field)]
+    return str(name_factor(parts, factor)), [write_text_form(label, built_in) for label in labels]
 
 
 def _count_runs(levels: Mapping[str, Sequence[object]], replicates: int) -> int:
@@ -147,7 +162,6 @@ class SmallSweep:
         self._labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
         if "network" in varied and not varies_parameter_of("network", varied):
             self._labels["network"] = name_networks(playback.scenario, self._labels["network"])
-        self.properties = [declared.name for declared in playback.kind.properties]
 
         held_levels = {name: list(read_levels(text, name)) for name, text in held.items()}
         factors: dict[str, Any] = {**held_levels, **levels}
@@ -164,6 +178,8 @@ class SmallSweep:
             is_ledger = get_model_address(playback.kind) == LEDGER_MODEL
             self._ledger_code = self._plan.read_values().code if is_ledger else None
 
+        parts = tabulate_parts(playback.kind, map(self._get_scenario, range(len(self._plan.design))))
+        self._axes = [_name_axis(parts, factor, labels) for factor, labels in self._labels.items()]
         self._model_name = address.model
         self._seed = address.seed
         self._varied = dict(varied)
@@ -326,18 +342,10 @@ class SmallSweep:
 
     def title(self, shown: str) -> str:
         """Return the title of the map of a result."""
-        if shown in self.properties:
-            return f"Share of runs in which {heading(shown).lower()} held"
         runs, _ = self._tabulate_runs()
-        dtypes = {str(name): str(dtype) for name, dtype in runs.dtypes.items()}
-        dtypes |= {name: column.dtype for name, column in self._plan.model.outcomes.items()}
-        # A name in UNRESERVED can be a built-in quantity or a user's column, and only its values tell which.
-        title = find_result_title(shown, runs if shown in UNRESERVED else list(dtypes))
-        if shown in dtypes:
-            is_flag = dtypes[shown] in ("bool", "boolean")
-        else:
-            is_flag = shown != "steps" and quantities[shown].is_share
-        return f"{title} (share of runs)" if is_flag else f"Mean {title.lower()}"
+        if runs.empty:  # the model's declarations suffice for most titles
+            runs = pd.DataFrame(index=[0])
+        return str(name_result(runs.assign(model=get_model_address(self._plan.model)), shown))
 
     def texts(self, cell: tuple[int, ...], shown: str) -> list[str]:
         """Return a result of each finished run of a cell, as text."""
@@ -380,7 +388,7 @@ class SmallSweep:
         The chart is a curve with confidence intervals if one setting varies, and a heat map if two do.
         """
         runs, rows_by_cell = self._tabulate_runs()
-        return draw_sweep(runs, rows_by_cell, judged, self._labels, self.where)
+        return draw_sweep(runs, rows_by_cell, judged, self._axes, self.where)
 
     def _build_frame_with_settings(self) -> pd.DataFrame:
         """Return the finished runs with their factors, on which headlines and cautions can depend."""

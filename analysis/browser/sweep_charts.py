@@ -4,14 +4,14 @@ Both get one item for each cell. Its `value` has the column, the row and the mea
 `visualMap`, which exempts it from the colour scale.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy as np
 import pandas as pd
 from matplotlib import colormaps
 
-from ..labels import heading, number
+from ..labels import number
 from ..styles.style import BLUE, VALUES, ink
 from .cell_texts import NO_VALUE
 from .curves import named_axis
@@ -22,17 +22,17 @@ __all__ = ["draw_curve", "draw_heat_map"]
 
 
 def draw_heat_map(
-    levels: Mapping[str, list[str]],
+    axes: Sequence[tuple[str, list[str]]],
     items: list[dict[str, Any]],
     *,
     are_shares: bool,
     are_fractions: bool = False,
 ) -> dict[str, Any]:
-    """Return a result against two settings. `levels` has those of the columns, and then those of the rows.
+    """Return a result against two settings. `axes` has the title and the levels of the columns, and of the rows.
 
     The scale goes from 0 to 1 if the values `are_shares` of runs, or `are_fractions` of something within each run.
     """
-    columns, rows = levels
+    (column_title, columns), (row_title, rows) = axes
     values = [item["value"][2] for item in items if "visualMap" not in item]
     least, most = min(values, default=0.0), max(values, default=0.0)
     if are_shares or are_fractions:
@@ -45,8 +45,8 @@ def draw_heat_map(
     return {
         "animation": False,
         "grid": {"left": 50, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
-        "xAxis": {**axis, "data": levels[columns], "name": heading(columns), "nameGap": 30},
-        "yAxis": {**axis, "data": levels[rows], "name": heading(rows), "nameLocation": "end"},
+        "xAxis": {**axis, "data": columns, "name": column_title, "nameGap": 30},
+        "yAxis": {**axis, "data": rows, "name": row_title, "nameLocation": "end"},
         "tooltip": {"confine": True},
         "visualMap": {**scale, "itemHeight": 90},
         "series": [
@@ -67,7 +67,7 @@ def _colour_label(item: dict[str, Any], scale: Mapping[str, Any]) -> dict[str, A
 
 
 def draw_curve(
-    factor: str,
+    title: str,
     levels: list[str],
     items: list[dict[str, Any]],
     intervals: Mapping[int, tuple[float, float]],
@@ -100,7 +100,7 @@ def draw_curve(
     return {
         "animation": False,
         "grid": {"left": 20, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
-        "xAxis": {**horizontal, **named_axis(heading(factor), 30), "axisLine": {"onZero": False}},
+        "xAxis": {**horizontal, **named_axis(title, 30), "axisLine": {"onZero": False}},
         "yAxis": {**axis_around([0, 1] if are_shares else heights), "axisLine": {"show": False}},
         "tooltip": {"confine": True},
         "series": [

@@ -1,7 +1,7 @@
 """The drawing of a small sweep: its runs become the points of a curve, or the cells of a heat map."""
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from html import escape
 from typing import Any
@@ -35,20 +35,20 @@ def draw_sweep(
     runs: pd.DataFrame,
     rows_by_cell: Mapping[Cell, list[int]],
     judged: str,
-    labels: Mapping[str, list[str]],
+    axes: Sequence[tuple[str, list[str]]],
     where: Callable[[Cell], str],
 ) -> dict[str, Any]:
-    """Return the chart of a result. `labels` has the levels of each varied setting, and `where` names a cell."""
+    """Return the chart of a result. `axes` has the title and the levels of each setting; `where` names a cell."""
     intervals = _compute_intervals(runs, rows_by_cell, judged) if len(runs) else {}
     items = _items(runs, rows_by_cell, judged, where, intervals) if len(runs) else []
     are_shares = bool(len(runs)) and is_share(runs, judged)
-    if len(labels) > 1:
+    if len(axes) > 1:
         are_fractions = bool(len(runs)) and is_fraction(runs, judged)
-        return draw_heat_map(labels, items, are_shares=are_shares, are_fractions=are_fractions)
+        return draw_heat_map(axes, items, are_shares=are_shares, are_fractions=are_fractions)
 
-    ((factor, levels),) = labels.items()
+    ((title, levels),) = axes
     intervals_by_level = {level: ends for (level,), ends in intervals.items()}
-    return draw_curve(factor, levels, items, intervals_by_level, are_shares=are_shares)
+    return draw_curve(title, levels, items, intervals_by_level, are_shares=are_shares)
 
 
 def _compute_intervals(

@@ -23,8 +23,9 @@ from ..statistics.by_factor import list_drawn_factors
 from ..statistics.directions import compute_directions
 from ..statistics.endings import has_converged, read_outcome
 from ..statistics.pairs import Pairs, list_varied_factors
-from ..statistics.result_titles import find_result_title
 from ..vocabulary.factor_labels import run_labels, setting_name
+from ..vocabulary.results import name_result
+from .column_words import attach_words
 from .escaping import format_code
 
 __all__ = ["Comparison"]
@@ -56,7 +57,7 @@ class Comparison:
         - `direction`: "higher", "lower", "same", or "open" if the range leaves it open. It is missing without a pair.
         - `is_significant`: whether the change is significant.
     levels
-        The same rows, with the label of each factor's level.
+        The same rows, with the label of each factor's level. Its `attrs` have the words of `attach_words`.
     is_baseline
         For each row, whether it belongs to the baseline.
     compared_factors
@@ -80,7 +81,8 @@ class Comparison:
             outcome = outcome._replace(values=zeros)
 
         self.name = name
-        self.title = find_result_title(name, runs)
+        title = name_result(runs, name)
+        self.title = title.words if outcome.is_share else str(title)  # shares are shown as percentages
         self.pairs = pairs
         self.is_share = outcome.is_share
         self.replicates = result.replicates
@@ -91,7 +93,8 @@ class Comparison:
 
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
         first_runs = self.settings.index  # the position of each setting's first run
-        self.levels = run_labels(result, factors, first_runs.tolist())
+        labels = run_labels(result, factors, first_runs.tolist())
+        self.levels = attach_words(result, labels, {factor: factor for factor in factors}, results={})
         self.sampled_factors = list_drawn_factors(result)
         if pairs is None:
             self.compared_factors = factors

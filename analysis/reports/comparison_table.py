@@ -2,9 +2,9 @@
 
 For example::
 
-    Network  Traitors = 0  Traitors = 1
-    ring     50            55 (+5; +3 to +7)*
-    star     48            49 (+1; -1 to +3)
+    Network  Traitors: 0  Traitors: 1
+    Ring     50           55 (+5; +3 to +7)*
+    Star     48           49 (+1; -1 to +3)
 
 Each cell is one setting, that is, one combination of levels. The brackets have the change and its 95 % interval, and a
 star marks a significant change. Here, `traitors` is the compared factor, whereas `network` is shared by a setting and
@@ -26,6 +26,8 @@ import pandas as pd
 from ..labels import heading, plural
 from ..runs.frames import number_groups
 from ..statistics.excerpts import add_missing_levels
+from ..vocabulary.levels import write_setting
+from ..vocabulary.title import Title
 from .comparison import Comparison
 from .first_screen import MAX_ROWS
 
@@ -47,6 +49,7 @@ class _Layout(NamedTuple):
 
     row_of_setting: "pd.Series[int]"
     column_of_setting: "pd.Series[str]"
+    heading_of_column: dict[str, str]
     row_labels: pd.DataFrame  # the levels at the beginning of each row, indexed by its number
 
 
@@ -62,11 +65,9 @@ def tabulate_comparison(comparison: Comparison) -> TitledTable:
         setting.name: format_cell(comparison, setting, shows_interval=shows_interval)
         for setting in shown_settings
     }
-    table = _arrange_cells(cells, layout, shown_rows, comparison.is_baseline)
-    table.attrs = {
-        "is_excerpt": True,  # the report must not shorten it again
-        "symbols": _list_symbols(comparison, shown_settings),
-    }
+    table = _arrange_cells(cells, layout, shown_rows, comparison)
+    table.attrs["is_excerpt"] = True  # the report must not shorten it again
+    table.attrs["symbols"] = _list_symbols(comparison, shown_settings)
 
     title = _explain_cells(comparison, shows_interval=shows_interval)
     if any(map(_has_star, shown_settings)):
@@ -81,8 +82,10 @@ def _lay_out_settings(comparison: Comparison) -> _Layout:
     column_factors = _choose_column_factors(comparison)
     if column_factors:
         column_of_setting = comparison.name_settings(column_factors)
+        headings = _write_settings(comparison.levels, column_factors)
     else:  # a single column, which is named after the outcome
         column_of_setting = pd.Series(comparison.title, comparison.levels.index)
+        headings = column_of_setting.tolist()
 
     row_factors = [factor for factor in comparison.levels.columns if factor not in column_factors]
     row_of_setting = number_groups(comparison.levels, row_factors)
@@ -92,7 +95,20 @@ def _lay_out_settings(comparison: Comparison) -> _Layout:
     # a shortened table keeps every level of these factors; randomly sampled factors have too many
     listed_factors = [factor for factor in row_factors if factor not in comparison.sampled_factors]
     row_labels.attrs = {"factors": listed_factors}
-    return _Layout(row_of_setting, column_of_setting, row_labels)
+    return _Layout(
+        row_of_setting, column_of_setting, dict(zip(column_of_setting, headings, strict=True)), row_labels
+    )
+
+
+def _write_settings(levels: pd.DataFrame, factors: list[str]) -> list[str]:
+    """Return each setting's levels of some factors in words, such as "Network: Ring, Traitors: 2"."""
+    titles, words = levels.attrs["headings"], levels.attrs["levels"]
+    return [
+        ", ".join(
+            write_setting(Title(titles[name]), words[name].get(label, label)) for name, label in row.items()
+        )
+        for row in levels[factors].to_dict("records")
+    ]
 
 
 def _choose_column_factors(comparison: Comparison) -> list[str]:
@@ -162,7 +178,7 @@ def _rank_rows(comparison: Comparison, layout: _Layout) -> list[int]:
 
 
 def _arrange_cells(
-    cell_of_setting: dict[Any, str], layout: _Layout, rows: list[int], is_baseline: "pd.Series[bool]"
+    cell_of_setting: dict[Any, str], layout: _Layout, rows: list[int], comparison: Comparison
 ) -> pd.DataFrame:
     """Return a table with the labels of each row, followed by its cells. The baseline's columns come first."""
     cell_at = {
@@ -171,13 +187,18 @@ def _arrange_cells(
     }
     table = layout.row_labels.loc[rows].reset_index(drop=True)
     table.columns = pd.Index([heading(factor) for factor in table.columns])
+    table.attrs = {
+        key: {heading(factor): words for factor, words in comparison.levels.attrs[key].items()}
+        for key in ("headings", "levels")
+    }
 
-    baseline_columns = layout.column_of_setting[is_baseline]
+    baseline_columns = layout.column_of_setting[comparison.is_baseline]
     for column in dict.fromkeys([*baseline_columns, *layout.column_of_setting]):
         name = heading(column)
         while name in table.columns:  # different names can have the same heading
             name += "′"
         table[name] = [cell_at.get((row, column), "not run") for row in rows]
+        table.attrs["headings"][name] = layout.heading_of_column[column]
     return table
 
 

@@ -4,7 +4,7 @@ Such a sweep has too many settings to read one by one. Its report therefore give
 that each factor explains, and the means at each level of each factor.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -19,11 +19,14 @@ from ..statistics.effects import compute_effects
 from ..statistics.endings import read_outcome
 from ..statistics.of_result import summarise_result
 from ..statistics.pairs import list_varied_factors
+from ..vocabulary.factors import name_factor
+from ..vocabulary.results import name_result
+from .column_words import find_level_words
 from .escaping import format_code
 from .exhibits import SavedTable, save_table
 from .first_screen import FirstScreen
 from .line_kinds import Heading
-from .summary_labels import label_summary
+from .summary_labels import word_summary
 from .tables import format_markdown_table
 
 __all__ = ["EffectsSection", "answer_with_effects", "build_effects_section"]
@@ -66,7 +69,23 @@ def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path)
     for column in ("least_at", "most_at"):
         levels = zip(effects["factor"], effects[column], strict=True)
         effects[column] = [level_names.get(factor, {}).get(level) or level for factor, level in levels]
+    names, levels = _name_factors_and_levels(
+        result, {factor: factor for factor in list_varied_factors(result)}
+    )
+    titles = {outcome: str(name_result(result.runs, outcome)) for outcome in outcomes}
+    effects.attrs["levels"] = {"outcome": titles, "factor": names, "least_at": levels, "most_at": levels}
     return EffectsSection(save_table(effects, _EFFECTS_CAPTION, folder, "effects"))
+
+
+def _name_factors_and_levels(
+    result: Result, columns: Mapping[str, str]
+) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the words for the factors, by their `columns`, and for the levels of all of them."""
+    levels: dict[str, str] = {}
+    for factor in columns:
+        for text, words in find_level_words(result, factor).items():
+            levels[text] = words if levels.get(text, words) == words else text  # two factors disagree
+    return {column: str(name_factor(result.runs, factor)) for factor, column in columns.items()}, levels
 
 
 def answer_with_effects(
@@ -91,7 +110,7 @@ def answer_with_effects(
     if level_means.empty:
         return first_screen, section
     level_means = _sort_by_effect(level_means, section.effects.rows, outcomes)
-    level_means.attrs = {"is_excerpt": True}  # the report must not shorten it, or levels would be missing
+    level_means.attrs["is_excerpt"] = True  # the report must not shorten it, or levels would be missing
 
     first_screen = replace(
         first_screen, table=level_means.drop(columns="runs"), title=by_factor.MAIN_EFFECTS_CAPTION
@@ -110,8 +129,14 @@ def _find_strongest_factors(effects: pd.DataFrame, setting_count: int) -> "pd.Se
 
 
 def _compute_level_means(result: Result, outcomes: Sequence[str]) -> pd.DataFrame:
-    setting_means = label_summary(result, summarise_result(result, outcomes), outcomes)
-    return by_factor.summarise_by_factor(setting_means)
+    setting_means = word_summary(result, summarise_result(result, outcomes), outcomes)
+    level_means = by_factor.summarise_by_factor(setting_means)
+    names, levels = _name_factors_and_levels(result, setting_means.attrs["factor_titles"])
+    level_means.attrs = {
+        "headings": setting_means.attrs["headings"],
+        "levels": {"factor": names, "levels": levels},
+    }
+    return level_means
 
 
 def _sort_by_effect(

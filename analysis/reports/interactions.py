@@ -26,7 +26,7 @@ from ..statistics.pairs import Pairs, list_varied_factors, pair_runs
 from ..vocabulary.factor_labels import run_labels
 from .escaping import escape_markdown, format_code
 from .line_kinds import Heading
-from .summary_labels import label_summary
+from .summary_labels import word_summary
 from .tables import format_markdown_table, write_csv
 
 __all__ = ["InteractionSection", "build_interaction_section"]
@@ -82,7 +82,7 @@ def build_interaction_section(
     # `describe_versus` writes "Each value is the change from <against>, minus the same change with <versus>."
     table.attrs["against"] = _label_baseline(result, effect_pairs)
     table.attrs["versus"] = _label_baseline(result, moderator_pairs)
-    labelled_table = label_summary(result, table, names)
+    labelled_table = word_summary(result, table, names)
     notes = [
         describe_versus(table),
         _BRACKETS if result.replicates > 1 else "",

@@ -14,7 +14,7 @@ from ...core.errors import InputError, quote_value
 from ...experiments.frames.interval_choice import use_interval
 from ...experiments.frames.proven_zeros import mark_proven_zeros
 from ...experiments.result import Result
-from ..labels import heading, number
+from ..labels import join_names, number
 from ..runs.cautions import list_paper_cautions
 from ..runs.headlines import find_headlines
 from ..runs.missing_runs import describe_missing_runs
@@ -36,13 +36,17 @@ from ..statistics.pairs import list_varied_factors
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
 from ..vocabulary.definitions import define_result
+from ..vocabulary.factors import name_factor
+from ..vocabulary.results import name_result
+from ..vocabulary.title import Title
+from .column_words import write_headings
 from .latex.content import Table
 from .latex.floats import typeset_floats
 from .latex.grid import build_grid
 from .latex.listing import build_listing
 from .latex.notes import check_caption_and_label, explain_intervals, explain_missing_intervals, remove_advice
 from .latex.settings import state_circumstances
-from .summary_labels import label_summary
+from .summary_labels import word_summary
 
 __all__ = ["format_latex_summary", "format_latex_table"]
 
@@ -111,16 +115,18 @@ def format_latex_table(
     The table comes from `summarise_result`, with the same `against` and `versus`.
     With `across`, it becomes a grid that has a column for each level of this factor.
     """
-    labelled = label_summary(result, table, names)
+    labelled = word_summary(result, table, names)
     factor_titles = labelled.attrs["factor_titles"]
     factors = [factor_titles[factor] for factor in list_varied_factors(result)]
     results = labelled.attrs["result_titles"]
-    caption = title.strip() or _write_caption(labelled, factors, results, factor_titles.get(across))
+    titles = dict(zip(dict.fromkeys(names), results, strict=True))
+    headings = write_headings(labelled, [*factors, *results])
+    caption = title.strip() or _write_caption(result, labelled, titles, across)
 
     notes = [_describe_numbers(result, table)]
-    for name, result_title in zip(dict.fromkeys(names), results, strict=True):
-        if across is not None or labelled[result_title].notna().any():  # a listing drops empty columns
-            notes.append(define_result(result, name, result_title))
+    for name, column in titles.items():
+        if across is not None or labelled[column].notna().any():  # a listing drops empty columns
+            notes.append(define_result(result, name, headings[column]))
     if across is None:
         content = build_listing(
             _drop_counts_of_empty_differences(labelled, results), caption, equal_decimals=True
@@ -135,14 +141,13 @@ def format_latex_table(
             labelled, caption, factors=factors, across=factor_titles[across], results=results, stated=stated
         )
         if title.strip() and not content.panels:  # no other text would name the result
-            notes.append(f"Result: {heading(results[0])}.")
+            notes.append(f"Result: {headings[results[0]]}.")
 
     is_change = "against" in table.attrs
     notes += explain_intervals(
         content, is_padded="padding" in table.attrs, is_change=is_change, has_versus="versus" in table.attrs
     )
     if is_change or not describe_single_replicate(result):  # otherwise, the first sentence gives the reason
-        titles = dict(zip(dict.fromkeys(names), results, strict=True))
         notes += _explain_bare_means(result, labelled if across else select_excerpt(labelled), titles)
     notes += [
         *_explain_bounds(content, is_change=is_change),
@@ -184,12 +189,16 @@ def _drop_counts_of_empty_differences(summary: pd.DataFrame, results: Sequence[s
 
 
 def _write_caption(
-    summary: pd.DataFrame, factors: Sequence[str], results: Sequence[str], across: str | None
+    result: Result, summary: pd.DataFrame, columns: Mapping[str, str], across: str | None
 ) -> str:
-    """Return a sentence such as "True share by network and traitors."."""
-    shown = [result for result in results if summary[result].notna().any()]
-    caption = _join_titles(shown or results, "results")
-    varied = [factor for factor in factors if factor == across or summary[factor].nunique(dropna=False) > 1]
+    """Return a sentence such as "Share of true entries by network.". `columns` has the column of each result."""
+    shown = [name for name, column in columns.items() if summary[column].notna().any()]
+    caption = _join_titles([name_result(result.runs, name) for name in shown or columns], "results")
+    varied = [
+        name_factor(result.runs, factor)
+        for factor, column in summary.attrs["factor_titles"].items()
+        if factor == across or (column in summary and summary[column].nunique(dropna=False) > 1)
+    ]
     if varied:
         caption += f" by {_join_titles(varied, 'setting')}"
     if "versus" in summary.attrs:
@@ -199,17 +208,17 @@ def _write_caption(
     return re.sub("^[a-z](?=[a-z])", lambda letter: letter[0].upper(), f"{caption}.")
 
 
-def _join_titles(columns: Sequence[str], general_word: str) -> str:
-    """Return the headings of columns as a part of a sentence, or the `general_word` if there are many.
+def _join_titles(titles: Sequence[Title], general_word: str) -> str:
+    """Return titles as a part of a sentence, or the `general_word` if there are many.
 
-    >>> _join_titles(["true_share", "GDP", "Honest gain"], "results")
-    'true share, GDP and honest gain'
+    >>> _join_titles([Title("Median latency", "rounds"), Title("GDP"), Title("Honest gain")], "results")
+    'median latency, GDP and honest gain'
     """
-    if len(columns) > _MAX_NAMES_IN_CAPTION:
-        return general_word
-    titles = [heading(column) for column in columns]
-    *first, last = [re.sub(r"^[A-Z][a-z]+\b", lambda word: word[0].lower(), title) for title in titles]
-    return f"{', '.join(first)} and {last}" if first else last
+    return (
+        general_word
+        if len(titles) > _MAX_NAMES_IN_CAPTION
+        else join_names([title.phrase for title in titles])
+    )
 
 
 def _describe_numbers(result: Result, table: pd.DataFrame) -> str:

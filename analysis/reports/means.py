@@ -12,19 +12,18 @@ import pandas as pd
 
 from ...core.files_in_use import write_text_file
 from ...experiments.result import Result
-from ...models.records import Column
 from ...models.shares import SHARE
-from ..labels import axis_label, heading
 from ..runs.frames import number_groups, select_finished_runs
 from ..runs.outcomes import list_properties
 from ..runs.replicates import describe_single_replicate
 from ..statistics.excerpts import EXCERPT_ROWS, describe_excerpt
 from ..statistics.of_result import summarise_result
 from ..statistics.result_cautions import list_result_captions
+from .column_words import write_headings
 from .escaping import escape_markdown, format_code
 from .latex_summary import format_latex_table
 from .line_kinds import Heading
-from .summary_labels import apply_level_names, find_factor_columns, label_summary
+from .summary_labels import apply_level_names, find_factor_columns, word_summary
 from .tables import format_markdown_table, write_csv
 
 __all__ = ["MeansSection", "build_means_section", "write_means_csv"]
@@ -38,7 +37,7 @@ class MeansSection(NamedTuple):
 
     table: pd.DataFrame
     interval_note: str
-    definitions: Sequence[tuple[str, Column]]  # each outcome, with its meaning and unit
+    definitions: Mapping[str, str]  # the meaning of each outcome, by its column in the table
     verdict_counts: "Mapping[str, pd.Series[int]]"  # for each property, the number of runs with each verdict
     run_count: int
     cautions: Sequence[str] = ()  # about the means of single outcomes
@@ -68,10 +67,9 @@ class MeansSection(NamedTuple):
         return [*lines, f"{omitted_rows} {links}".lstrip(), ""]
 
     def _format_definitions(self) -> Iterator[str]:
-        for outcome, column in self.definitions:
-            if column.meaning != outcome:  # an undocumented column has its name as its meaning
-                label = axis_label(heading(outcome), column.unit)
-                yield f"- **{escape_markdown(label)}**: {escape_markdown(column.meaning)}."
+        headings = write_headings(self.table, self.table.columns)
+        for column, meaning in self.definitions.items():
+            yield f"- **{escape_markdown(headings[column])}**: {escape_markdown(meaning)}."
 
     def _format_verdicts(self) -> Iterator[str]:
         for name, counts in self.verdict_counts.items():
@@ -98,12 +96,18 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     (folder / "tables").mkdir(parents=True, exist_ok=True)
     write_text_file(folder / "tables" / "means.tex", latex)
 
-    columns = result.columns["runs"]
-    definitions = [(outcome, columns[outcome]) for outcome in outcomes if outcome in columns]
+    table = word_summary(result, means, outcomes)
+    declared = result.columns["runs"]
+    definitions = {
+        column: declared[outcome].meaning
+        for outcome, column in zip(dict.fromkeys(outcomes), table.attrs["result_titles"], strict=True)
+        if outcome in declared
+        and declared[outcome].meaning != outcome  # an undocumented column has its name as its meaning
+    }
     runs = select_finished_runs(result.runs)
     return MeansSection(
         interval_note=_explain_intervals(result, means),
-        table=label_summary(result, means, outcomes),
+        table=table,
         definitions=definitions,
         verdict_counts={name: runs[name].value_counts() for name in list_properties(result)},
         run_count=len(runs),

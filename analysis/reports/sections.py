@@ -27,6 +27,7 @@ from ..statistics import by_factor
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
 from ..sweep_plots import main_effects
+from .column_words import attach_words
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels
@@ -166,6 +167,7 @@ def _write_measure(
             with show_names(level_names):  # for labels that the digest writes itself
                 digest = measure.digest(labelled_table)
             digest = name_levels_in_table(digest, level_names)  # for the cells of its factors
+            digest = attach_words(result, digest, {factor: factor for factor in result.factors}, results={})
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures

@@ -4,9 +4,11 @@ A summary has a row for each setting of a sweep. Its columns are the factors, th
 If no factor varies, the column `model` takes the place of the factors. `label_summary` takes three steps:
 
 1. Levels that the user has named with `accord.named` get these names.
-2. Other levels get the labels that figures show. Beside "accusers(q=1)", for example, the level "accusers" becomes
-   "accusers(q=3)".
+2. Other levels show the parameters in which they differ. Beside "accusers(q=1)", for example, the level "accusers"
+   becomes "accusers(q=3)".
 3. Columns get titles. For example, `tolerated` becomes "Agreed and stayed valid".
+
+The console prints this form. For papers and reports, `word_summary` adds the words of the vocabulary.
 """
 
 from collections.abc import Mapping, Sequence
@@ -22,6 +24,7 @@ from ..statistics.by_factor import list_drawn_factors
 from ..statistics.pairs import list_varied_factors
 from ..statistics.result_titles import find_result_title
 from ..vocabulary.factor_labels import factor_labels
+from .column_words import attach_words
 
 __all__ = [
     "apply_labels",
@@ -30,6 +33,7 @@ __all__ = [
     "find_changed_labels",
     "find_factor_columns",
     "label_summary",
+    "word_summary",
 ]
 
 
@@ -47,6 +51,13 @@ def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[st
         table = table.drop(columns="failed")
 
     return _give_titles(result, table, result_names)
+
+
+def word_summary(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
+    """Return the table of `label_summary`, with the words that Markdown and LaTeX show."""
+    table = label_summary(result, table, result_names)
+    results = dict(zip(dict.fromkeys(result_names), table.attrs["result_titles"], strict=True))
+    return attach_words(result, table, table.attrs["factor_titles"], results)
 
 
 def apply_level_names(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:

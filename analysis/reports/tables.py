@@ -14,9 +14,9 @@ import pandas as pd
 from ...core.files_in_use import write_text_file
 from ...experiments.frames.interval_choice import PADDED
 from ...experiments.user_code.stored_files import StoredFiles
-from ..labels import headings
 from ..statistics.cells import drop_empty_columns, format_cells
 from ..statistics.excerpts import select_excerpt
+from .column_words import format_cells_in_words, write_headings
 from .escaping import escape_markdown, format_csv
 from .latex.characters import escape_latex
 from .latex.floats import typeset_floats
@@ -97,11 +97,11 @@ def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) 
     | linear | 0.5 (0.2 to 0.8) |
     """
     table = drop_empty_columns(table)
-    columns = format_cells(table, equal_decimals=equal_decimals)
+    columns = format_cells_in_words(table, equal_decimals=equal_decimals)
     rows = zip(*columns.values(), strict=True)
     alignments = ["---:" if _is_numeric(table[column]) else ":---" for column in columns]
     lines = [
-        format_markdown_row(headings(columns)),
+        format_markdown_row(write_headings(table, columns).values()),
         f"|{'|'.join(alignments)}|",
         *map(format_markdown_row, rows),
     ]
@@ -158,7 +158,8 @@ def typeset_table(
     title, *explanations = split_sentences(caption.replace(f" {PADDED}", ""))
     content = build_listing(table, title, equal_decimals=equal_decimals)
 
-    shown = [str(column) for column in format_cells(drop_empty_columns(table))]
+    headings = write_headings(table, format_cells(drop_empty_columns(table)))
+    shown = {str(column): heading for column, heading in headings.items()}
     notes = list(select_explanations(explanations, shown, known=[*table.columns, *complete.columns]))
     if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
         notes += explain_intervals(content, is_padded=PADDED in caption)

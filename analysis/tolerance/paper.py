@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import pandas as pd
 
@@ -13,7 +13,8 @@ from ..labels import heading
 from ..reports.latex.content import Column, Table
 from ..reports.latex.floats import typeset_floats
 from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
-from ..reports.latex.proper_names import spell_levels, write_level_in_note
+from ..reports.latex.proper_names import spell_classes, spell_levels
+from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
 from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
 from ..runs.cautions import list_paper_cautions, select_placed_runs
 from ..runs.frames import select_finished_runs
@@ -23,6 +24,7 @@ from .criteria import list_criterion_cautions
 from .glossary import define_attacks_and_placements
 from .notes import Trials, write_notes
 from .rows import Row
+from .words import Words, name_factors_and_levels
 
 __all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
 
@@ -35,6 +37,7 @@ _DEFINITIONS = (
     "`failure`: what such a run violated, or why it did not finish.",
 )
 _BRACKETS = ("tolerated", "safe", "proven")
+_FACTOR_OF_COLUMN = {"attack": "conduct", "weak_spot": "placement"}
 _MEANINGS_OF_MARKS = {
     "≥": "≥ marks the largest number that was tried.",
     " to ": "In a range, only the first number was tried.",
@@ -50,6 +53,7 @@ class PaperNote(NamedTuple):
     row_count: int
     sentences: list[str]
     cautions: list[str]
+    words: Words | None = None  # the pickles of earlier versions lack them
 
 
 def write_paper_note(
@@ -64,6 +68,9 @@ def write_paper_note(
     # the glossary names the attacks, but only the folder knows the default conduct of a class that is not loaded
     if model is not SocietyRun:
         assumptions = [sentence for sentence in assumptions if not sentence.startswith("Traitors: ")]
+    levels: dict[str, list[Any]] = {name: [] for name in _FACTOR_OF_COLUMN.values() if name in result.factors}
+    levels |= {factor: [row.levels[factor] for row in rows] for factor in rows[0].levels}
+    words = name_factors_and_levels(result, levels)
     return PaperNote(
         factors=list(rows[0].levels),
         row_count=len(rows),
@@ -71,13 +78,14 @@ def write_paper_note(
             *([_define_success(model)] if criterion is None else []),
             *write_notes(model, result, rows, criterion, for_paper=True),
             *define_attacks_and_placements(trials),
-            *_state_network_sizes(trials),
+            *_state_network_sizes(trials, words),
             *remove_advice(assumptions),
         ],
         cautions=[
             *remove_advice(list_paper_cautions(select_placed_runs(result), list(result.runs.columns))),
             *list_criterion_cautions(result, criterion, for_paper=True),
         ],
+        words=words,
     )
 
 
@@ -94,14 +102,14 @@ def _define_success(model: type[AgreementModel]) -> str:
     return f"A run succeeds if {clause.replace('_', ' ')}."
 
 
-def _state_network_sizes(trials: Trials) -> list[str]:
+def _state_network_sizes(trials: Trials, words: Words) -> list[str]:
     """Return a sentence with the numbers of nodes and links. It names the networks as the rows do."""
     runs_by_network: dict[str, list[pd.DataFrame]] = {}
     for row in trials.rows:
         levels = {name: level for name, level in row.levels.items() if name.partition(".")[0] == "network"}
-        network = write_level_in_note(str(levels.pop("network", "")))
+        network = words["network"][1][levels.pop("network")] if "network" in levels else ""
         parameters = ", ".join(f"`{name}={level}`" for name, level in levels.items())
-        name = " with ".join(filter(None, [network, parameters]))
+        name = " with ".join(filter(None, [allow_breaks(str(network), MAX_LEVEL_LENGTH), parameters]))
         runs_by_network.setdefault(name, []).append(select_finished_runs(row.runs))
     if len(runs_by_network) > MAX_LISTED_LEVELS:
         return describe_networks(trials.result.without_absolute_paths())
@@ -122,9 +130,14 @@ def typeset_tolerance(
 ) -> str:
     """Return the printed cells in LaTeX. The numbers of runs mean nothing without the folder, and are left out."""
     check_caption_and_label(caption, label)
-    columns = {name: _build_column(name, cells[name].tolist()) for name in cells.columns if name != "run"}
+    columns = {
+        name: _build_column(name, cells[name].tolist(), note.words or {})
+        for name in cells.columns
+        if name != "run"
+    }
     brackets = [column for name, column in columns.items() if name in _BRACKETS]
-    notes = [*select_explanations(_DEFINITIONS, list(columns)), *_explain_marks(brackets), *note.sentences]
+    headings = {name: column.heading for name, column in columns.items()}
+    notes = [*select_explanations(_DEFINITIONS, headings), *_explain_marks(brackets), *note.sentences]
     if len(cells) < note.row_count:
         notes.append(f"The table shows {len(cells):,} of {note.row_count:,} settings.")
 
@@ -134,11 +147,17 @@ def typeset_tolerance(
     return typeset_floats(table, label or "tab:tolerance", wide=wide)
 
 
-def _build_column(name: str, cells: Sequence[str]) -> Column:
-    title = heading(name)
+def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
+    title = str(words[name][0]) if name in words else heading(name)
     if name in _BRACKETS:
         return Column(title, [re.sub(r"all (\d+) tried", r"≥ \1", cell) for cell in cells])
-    return Column(title, spell_levels(cells, title))
+    factor = _FACTOR_OF_COLUMN.get(name, name)
+    if factor not in words:
+        return Column(title, spell_levels(cells, title))
+    words_by_cell = {
+        "none" if pd.isna(level) else str(level): str(text) for level, text in words[factor][1].items()
+    }
+    return Column(title, spell_classes([words_by_cell.get(cell, cell) for cell in cells]))
 
 
 def _explain_marks(brackets: Sequence[Column]) -> Iterator[str]:

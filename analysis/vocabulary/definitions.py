@@ -9,7 +9,6 @@ from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES
 from ...experiments.result import Result
 from ...models.society.class_gains import list_class_gains
-from ..labels import heading
 from ..runs.quantities import quantities
 from .results import is_built_in_quantity, name_result, name_step_result
 
@@ -37,7 +36,7 @@ def define_result(result: Result, name: str, title: str) -> str:
     meaning, unit = _find_meaning_and_unit(result, name)
     if not meaning:
         return ""
-    return f'"{heading(title)}": {_shorten_meaning(meaning, unit)}.'
+    return f'"{title}": {_shorten_meaning(meaning, unit)}.'
 
 
 def define_in_words(result: Result, name: str, *, is_over_time: bool = False) -> str:

@@ -3,16 +3,17 @@
 Each row of the summary becomes a cell. The summary's counts of runs, such as `failed`, therefore move into the cells.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
 
-from ...labels import heading, number, plural
+from ...labels import number, plural
 from ...runs.frames import number_groups
 from ...statistics.cells import format_cells
+from ..column_words import write_headings, write_levels
 from .content import Column, Table
-from .proper_names import spell_levels
+from .proper_names import spell_classes
 
 __all__ = ["build_grid"]
 
@@ -35,20 +36,21 @@ def build_grid(
     results: Sequence[str],
     stated: Collection[str] = (),
 ) -> Table:
-    """Return all rows of a labelled summary as a grid. `factors` and `results` name columns of the summary.
+    """Return all rows of a table from `word_summary` as a grid. `factors` and `results` name columns of the summary.
 
     The note gives the level of each factor that has only one, unless another sentence has `stated` it.
     """
     summary = summary.reset_index(drop=True)
     summary.attrs["is_excerpt"] = True  # so that no row is dropped
-    levels = {factor: _format_levels(summary[factor], heading(factor)) for factor in factors}
+    headings = write_headings(summary, [*factors, *results])
+    levels = {factor: _format_levels(summary[factor], summary.attrs["levels"][factor]) for factor in factors}
     others = [factor for factor in factors if factor != across]
     row_factors = [factor for factor in others if levels[factor].nunique() > 1]
 
     row_numbers = number_groups(summary, row_factors)
     first_settings = row_numbers.drop_duplicates().index
     keys = [
-        Column(heading(factor), levels[factor][first_settings].tolist() * len(results))
+        Column(headings[factor], levels[factor][first_settings].tolist() * len(results))
         for factor in row_factors
     ]
 
@@ -60,23 +62,23 @@ def build_grid(
         by_row = cells[is_at_level].set_axis(row_numbers[is_at_level])
         by_row = by_row.reindex(range(len(first_settings)), fill_value="")
         texts = [text for result in results for text in by_row[result]]
-        values.append(Column(level, texts, is_numeric=True, spanner=heading(across)))
+        values.append(Column(level, texts, is_numeric=True, spanner=headings[across]))
 
     fixed = [factor for factor in others if factor not in row_factors and factor not in stated]
-    notes = [f"{heading(factor)}: {levels[factor][0]}." for factor in fixed]
+    notes = [f"{headings[factor]}: {levels[factor][0]}." for factor in fixed]
     notes += _explain_cells(values, counts)
     if len(results) == 1:
         return Table(keys, values, caption, notes)
-    panels = [heading(result) for result in results for _ in first_settings]
+    panels = [headings[result] for result in results for _ in first_settings]
     return Table(keys, values, caption, notes, panels=panels)
 
 
-def _format_levels(levels: "pd.Series[Any]", title: str) -> "pd.Series[str]":
+def _format_levels(levels: "pd.Series[Any]", words: Mapping[str, str]) -> "pd.Series[str]":
     """Return the texts of a factor's levels. They are rounded only if different levels remain different."""
-    texts = pd.Series([number(level) or "none" for level in levels])
-    if texts.nunique() < levels.nunique(dropna=False):
+    texts = write_levels(levels, [number(level) or "none" for level in levels], words)
+    if len(set(texts)) < levels.nunique(dropna=False):
         return pd.Series([repr(level) for level in levels])
-    return pd.Series(spell_levels(texts.tolist(), title))
+    return pd.Series(spell_classes(texts))
 
 
 def _order_levels(levels: "pd.Series[Any]", texts: "pd.Series[str]") -> list[str]:

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 import pandas as pd
 
-from ...labels import headings
-from ...statistics.cells import drop_empty_columns, format_cells
+from ...statistics.cells import drop_empty_columns
 from ...statistics.excerpts import describe_excerpt
+from ..column_words import format_cells_in_words, write_headings
 from .content import Column, Table
-from .proper_names import spell_levels
+from .proper_names import spell_classes, spell_levels
 
 __all__ = ["build_listing"]
 
@@ -16,11 +16,13 @@ __all__ = ["build_listing"]
 def build_listing(frame: pd.DataFrame, caption: str, *, equal_decimals: bool = False) -> Table:
     """Return the content of a table. Its note says if rows were left out."""
     frame = drop_empty_columns(frame)
-    cells = format_cells(frame, equal_decimals=equal_decimals)
+    cells = format_cells_in_words(frame, equal_decimals=equal_decimals)
     columns = []
-    for name, heading in zip(cells, headings(cells), strict=True):
+    for name, heading in write_headings(frame, cells).items():
         if pd.api.types.is_numeric_dtype(frame[name]):
             columns.append(Column(heading, cells[name], is_numeric=True))
+        elif name in frame.attrs.get("levels", ()):
+            columns.append(Column(heading, spell_classes(cells[name])))
         else:
             columns.append(Column(heading, spell_levels(cells[name], heading)))
     key_count = list(cells).index("runs") if "runs" in cells else _count_keys(columns)

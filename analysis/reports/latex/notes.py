@@ -1,13 +1,12 @@
 """The caption and the note of a table. They speak to the reader of a paper, who has neither accord nor its report."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 import pandas as pd
 
 from ....core.errors import InputError, quote_value
 from ....experiments.frames.interval_choice import PADDED
-from ...labels import headings
 from .content import Table, contain_intervals
 
 __all__ = [
@@ -115,18 +114,18 @@ def split_sentences(text: str) -> list[str]:
 
 
 def select_explanations(
-    sentences: Iterable[str], shown: Collection[str], known: Collection[str] = ()
+    sentences: Iterable[str], shown: Mapping[str, str], known: Collection[str] = ()
 ) -> Iterator[str]:
-    """Yield the sentences that apply to a table with the columns `shown`, with headings in place of their names.
+    """Yield the sentences that apply to a table with the columns `shown`, with their headings in place of names.
 
     A name in backquotes is a column if it is `known` as one, or begins its sentence. A sentence that names an absent
     column is left out, and so is one that continues it with a pronoun.
 
     >>> sentences = ["`slope` is a change.", "It can be negative.", "`top_share` is a share."]
-    >>> list(select_explanations(sentences, shown=["top_share"]))
+    >>> list(select_explanations(sentences, shown={"top_share": "Top share"}))
     ['"Top share" is a share.']
     """
-    titles = {name: f'"{title}"' for name, title in zip(shown, headings(shown), strict=True)}
+    titles = {name: f'"{title}"' for name, title in shown.items()}
     present = {re.split("=|: ", name)[0] for name in shown}  # as in "traitors=1" and "latency: Raft"
 
     is_kept = True

@@ -1,12 +1,15 @@
-"""Proper names in tables. A user types the level "pbft", but a paper writes "PBFT"."""
+"""Proper names in the texts that are no levels of a factor, for which the vocabulary therefore has no words.
+
+A measure can have a column with the text "pbft", but a paper writes "PBFT".
+"""
 
 import re
 from collections.abc import Sequence
 
 from ...labels import heading
-from .widths import allow_breaks
+from .widths import MAX_LEVEL_LENGTH, allow_breaks
 
-__all__ = ["name_classes", "spell_levels", "write_level_in_note"]
+__all__ = ["name_classes", "spell_classes", "spell_levels", "write_level_in_note"]
 
 # `heading` knows the names with a capital after the first letter, so these are only the others
 _CAPITALISED = {
@@ -27,7 +30,6 @@ _HEADINGS_OF_ACRONYMS = {
     "micro": ("Tactic", "Rivals", "Opponent"),
     "zip": ("Trader", "Sellers"),
 }
-_MAX_WORD_LENGTH = 30  # so many wide letters fit a line of the note
 _NAME_OF_LEVEL = re.compile(r"(?:^|(?<=, ))[a-z][a-z-]*(?=$|\(|, )")
 _CLASS = re.compile(r"<class '([^']*\.)?([^.']+)'>")
 
@@ -53,14 +55,18 @@ def _spell_level(level: str, title: str = "") -> str:
 def spell_levels(levels: Sequence[str], title: str) -> list[str]:
     """Return the cells of a column with their proper names, unless different levels would then look alike."""
     spelled = [_spell_level(level, title) for level in levels]
-    if len(set(spelled)) == len(set(levels)):
-        return spelled
-    return [_CLASS.sub(r"\1\2", level) for level in levels]  # classes keep their modules
+    return spelled if len(set(spelled)) == len(set(levels)) else spell_classes(levels)
+
+
+def spell_classes(levels: Sequence[str]) -> list[str]:
+    """Return the cells of a column with plain names for classes. Classes with the same name keep their modules."""
+    are_distinct = len(set(map(name_classes, levels))) == len(set(levels))
+    return [_CLASS.sub(r"\2" if are_distinct else r"\1\2", level) for level in levels]
 
 
 def write_level_in_note(level: str) -> str:
     """Return a level as the cells show it. A user's name for it can be long, so lines may break within it."""
-    return allow_breaks(_spell_level(level), _MAX_WORD_LENGTH)
+    return allow_breaks(_spell_level(level), MAX_LEVEL_LENGTH)
 
 
 def _find_proper_name(name: str, title: str) -> str:
