@@ -172,7 +172,8 @@ def _explain_bare_means(result: Result, summary: pd.DataFrame, titles: Mapping[s
             continue
         if "padding" in summary.attrs and summary[f"{title}_low"].hasnans:
             others = explain_missing_intervals(summary.drop(columns=title))
-            return [*others, "The false share has no interval where the settings rule out a false price."]
+            share = name_result(result.runs, name).phrase
+            return [*others, f"The {share} has no interval where the settings rule out a false price."]
     return explain_missing_intervals(summary)
 
 

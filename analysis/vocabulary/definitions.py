@@ -30,13 +30,14 @@ def define_result(result: Result, name: str, title: str) -> str:
     """Return a sentence that says what a result measures; empty for a user's column, which has no description.
 
     >>> from accord import sweep
-    >>> define_result(sweep("generals"), "last_decision", "Last decision")
-    '"Last decision": time of the last decision by an honest party, in rounds.'
+    >>> define_result(sweep("generals"), "last_decision", "Time to the last decision (rounds)")
+    '"Time to the last decision": time of the last decision by an honest party, in rounds.'
     """
     meaning, unit = _find_meaning_and_unit(result, name)
     if not meaning:
         return ""
-    return f'"{title}": {_shorten_meaning(meaning, unit)}.'
+    words = title.removesuffix(f" ({name_result(result.runs, name).unit})")
+    return f'"{words}": {_shorten_meaning(meaning, unit)}.'
 
 
 def define_in_words(result: Result, name: str, *, is_over_time: bool = False) -> str:

@@ -139,7 +139,8 @@ def _typeset_text(text: str, width: float, alignment: str = "l", anchor: str = "
     """Return a text, which wraps if it exceeds the `width`. Its top ("t") or bottom ("b") is level with the row."""
     if not _needs_wrapping(text, width):
         return escape_latex(text)
-    content = rf"{_JUSTIFICATIONS[alignment]}\strut {escape_latex(allow_breaks(text))}\strut"
+    escaped = escape_latex(allow_breaks(text)).replace(" = ", "~=~")
+    content = rf"{_JUSTIFICATIONS[alignment]}\strut {escaped}\strut"
     return rf"\parbox[{anchor}]{{{width / EM:.2f}em}}{{{content}}}"
 
 

@@ -44,7 +44,8 @@ def _measure_words(text: str) -> tuple[tuple[float, float], ...]:
     """Return the width of each word, and that of the space after it."""
     words = []
     word_width = 0.0
-    for position, passage in enumerate(re.split("``?([^`]+)``?", text)):
+    # a cell does not break within "n = 10", so hyphens, which are as wide, stand in for these blanks
+    for position, passage in enumerate(re.split("``?([^`]+)``?", text.replace(" = ", "-=-"))):
         is_code = position % 2 == 1
         for character in passage:
             width = _CODE_WIDTH if is_code and character.isascii() else _WIDTHS.get(character, _WIDEST)
