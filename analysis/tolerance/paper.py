@@ -16,17 +16,18 @@ from ..reports.latex.notes import check_caption_and_label, remove_advice, select
 from ..reports.latex.proper_names import spell_classes, spell_levels
 from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
 from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
-from ..runs.cautions import list_paper_cautions, select_placed_runs
+from ..runs.cautions import select_placed_runs
 from ..runs.frames import select_finished_runs
 from ..runs.withstanding import list_success_columns
 from ..statistics.by_factor import MAX_LISTED_LEVELS
+from ..vocabulary.cautions import list_paper_cautions
 from .criteria import list_criterion_cautions
 from .glossary import define_attacks_and_placements
 from .notes import Trials, write_notes
 from .rows import Row
 from .words import Words, name_factors_and_levels
 
-__all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
+__all__ = ["PaperNote", "define_success", "typeset_tolerance", "write_paper_note"]
 
 _CAPTION = "Numbers of traitors that each setting tolerated."
 _DEFINITIONS = (
@@ -75,7 +76,7 @@ def write_paper_note(
         factors=list(rows[0].levels),
         row_count=len(rows),
         sentences=[
-            *([_define_success(model)] if criterion is None else []),
+            *([define_success(model)] if criterion is None else []),
             *write_notes(model, result, rows, criterion, for_paper=True),
             *define_attacks_and_placements(trials),
             *_state_network_sizes(trials, words),
@@ -89,7 +90,7 @@ def write_paper_note(
     )
 
 
-def _define_success(model: type[AgreementModel]) -> str:
+def define_success(model: type[AgreementModel]) -> str:
     """Return a sentence on the model's own criterion."""
     criterion = model.Scenario.tolerance_criterion
     if criterion.meaning:

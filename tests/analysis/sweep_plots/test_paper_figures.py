@@ -59,7 +59,7 @@ def list_entries(grid):
 
 @pytest.mark.heavy
 def test_a_caution_about_the_sweep_is_short_and_bold(unequal, flaws):
-    short = f"Caution: {unequal.cautions[0].split(';')[0]}."
+    short = "Caution: the networks differ in size, so the results mix the effects of size and topology."
     figure = unequal.plot(width=3.25).figure
     assert figure.get_suptitle().replace("\n", " ") == short
     assert figure.texts[0].get_fontweight() == "bold"
@@ -72,7 +72,9 @@ def test_a_caution_about_the_sweep_is_short_and_bold(unequal, flaws):
 def test_a_figure_of_the_catalogue_has_the_cautions():
     with pytest.warns(SettingWarning, match="no effect"):
         result = accord.sweep("averaging", network="petersen", conduct="extreme")
-    assert result.plot(figure="disagreement").get_suptitle().startswith("Caution: conduct has no effect")
+    assert (
+        result.plot(figure="disagreement").get_suptitle().startswith("Caution: no run has traitors, so their")
+    )
     assert not result.plot(figure="disagreement", shows_cautions=False).get_suptitle()
 
 
@@ -92,8 +94,8 @@ def test_rings_mark_the_points_outside_the_proven_bounds(generals, options, plac
 @pytest.mark.heavy
 def test_curves_have_rings_and_bars_have_a_count(generals):
     assert list_entries(generals.plot("messages", x="step")).count(RING) == 1
-    note = generals.plot("messages", kind="bar").figure.get_suptitle().replace("\n", " ")
-    assert note == f"The fault threshold f follows the number of traitors. {RING}: 3 of 6 points."
+    caption = generals.plot("messages", kind="bar").caption
+    assert caption.endswith(f"{RING}: 3 of 6 points. The fault threshold f follows the number of traitors.")
 
 
 def test_covered_runs_and_a_users_column_have_no_rings(generals, drift):
@@ -128,12 +130,13 @@ def test_a_tiny_difference_to_a_baseline_fills_the_axis(drift):
     grid = drift.plot("level", against={"push": 0})
     low, high = grid.ax.get_ylim()
     assert 0.0007 / (high - low) > 0.8
-    assert list_entries(grid) == ["Baseline: push = 0"]
+    assert list_entries(grid) == ["Baseline (push: 0)"]
 
 
 def test_the_short_form_of_a_caution_keeps_its_number_of_runs():
-    caution = Caution("the conduct did not act; give traitors a turn")
+    caution = Caution("the conduct did not act; give traitors a turn", plain="nobody lied")
     (merged,) = merge_run_cautions(
         {caution: {1, 4}}, np.arange(20), Design({"traitors": (2,)}), replicates=20
     )
     assert merged.caption == "in 2 of 20 runs, the conduct did not act"
+    assert merged.plain == "in 2 of 20 runs, nobody lied"
