@@ -134,7 +134,7 @@ def test_the_list_comes_in_pages(tmp_path: Path) -> None:
     assert first[0].cells["Run"] == "0"
     assert last[0].cells["Run"] == str(MOST)
     assert "Network" not in first[0].cells  # it is the same in all runs
-    assert first[0].cells["Traitors"] == "0"
+    assert first[0].cells["Number of traitors"] == "0"
     assert table(beyond) == "<p>No runs match this selection.</p>"
 
 
@@ -167,4 +167,4 @@ def test_the_list_starts_with_the_headlines_and_marks_unclear_results() -> None:
     (row,) = listed(found, found.runs, 0, models)
     results = list(row.cells.items())[3:6]
     assert results == [("Decided", "0"), ("Agreement", "not tested"), ("Validity", "not tested")]
-    assert row.cells["Steps"] == "≥ 20"
+    assert row.cells["Duration of a run (steps)"] == "≥ 20"

@@ -119,7 +119,7 @@ def test_a_cell_shows_the_most_harmful_settings_like_the_figure_and_the_report()
     panel = figures["phase-diagram"].page(found).axes[0]
     assert panel.collections[0].get_array().ravel().tolist() == values
     first, _ = cells(found).cells
-    assert (first.runs, first.harm) == (2, "conduct corrupting, placement last")
+    assert (first.runs, first.harm) == (2, "conduct of traitors = Corrupting, placement of traitors = Last")
 
 
 def test_failed_runs_do_not_count_in_shares() -> None:
@@ -150,10 +150,10 @@ def test_the_map_is_plain_data_with_counts_and_intervals(result: Result) -> None
     ).option
     assert json.loads(json.dumps(drawn, allow_nan=False)) == drawn
     assert drawn["xAxis"]["data"] == ["0", "1"]
-    assert drawn["yAxis"]["data"] == ["Petersen", "Ring"]
+    assert drawn["yAxis"]["data"] == ["Petersen", "Ring (n = 5)"]
     first = drawn["series"][0]["data"][0]
     assert first["go"] == [0, 0]
-    assert "in 3 of 6 runs, 50 %<br>95 % interval 3.87 % to 96.1 %" in first["tooltip"]["formatter"]
+    assert ": 3 of 6 runs, 50 %<br>95 % interval 3.87 % to 96.1 %" in first["tooltip"]["formatter"]
     marked = [each["go"] for each in drawn["series"][0]["data"] if each["itemStyle"].get("borderWidth") == 3]
     assert marked == [[1, 0]]
 

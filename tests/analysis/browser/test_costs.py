@@ -10,9 +10,9 @@ from accord.models.catalogue import models
 @pytest.mark.parametrize(
     ("name", "title", "values"),
     [
-        ("price-ledger", "True entries", ["65 %", "100 %"]),
+        ("price-ledger", "Share of true prices", ["65 %", "100 %"]),
         ("generals", "Succeeded within the limit", ["No", "Yes"]),
-        ("servers", "Commands served within the limit", ["50 %", "100 %"]),
+        ("servers", "Share of commands served", ["50 %", "100 %"]),
     ],
 )
 def test_the_first_headline_appears_at_the_end(name: str, title: str, values: list[str]) -> None:
@@ -26,7 +26,7 @@ def test_the_first_headline_appears_at_the_end(name: str, title: str, values: li
 def test_a_stubborn_traitor_costs_its_distance_from_the_honest_mean() -> None:
     traitor = {"traitors": 1, "placement": "last", "conduct": "stubborn(value=2)"}
     model = models["averaging"](network="complete(n=3)", initial="ramp", **traitor, rng=1).run()
-    assert list_cost_tiles(model) == [("Distance from the honest mean", "1.75")]
+    assert list_cost_tiles(model) == [("Distance from the initial honest mean", "1.75")]
 
 
 class Tolls(accord.Society):
@@ -46,4 +46,4 @@ def test_a_forked_ledger_has_served_nothing() -> None:
     settings = {"network": "complete(n=7)", "protocol": "pbft", "conduct": "colluding", "commands": 2}
     model = models["servers"](traitors=3, placement="first", rng=1, **settings).run()
     assert model.outcome()["answered"] == 4
-    assert list_cost_tiles(model) == [("Commands served within the limit", "0 %")]
+    assert list_cost_tiles(model) == [("Share of commands served", "0 %")]

@@ -41,7 +41,7 @@ def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
     next(each for each in every() if isinstance(each, vw.Btn) and "Run" in each.children).click()
     wait_until(lambda: any("All runs are finished." in getattr(widget, "children", ()) for widget in every()))
     (chart,) = (each for each in every() if hasattr(each, "option"))
-    assert chart.name == "Mean distance from the honest mean"
+    assert chart.name == "Distance from the initial honest mean"
     assert len(json.loads(chart.option)["series"][0]["data"]) == 5
 
 

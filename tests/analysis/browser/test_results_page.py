@@ -59,7 +59,7 @@ def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder
     every = rendered(ResultsPage("?results"))()
     assert not alerts(every)
     (drawing,) = (each for each in every if hasattr(each, "option"))
-    assert drawing.name == "Mean distance from the honest mean"
+    assert drawing.name == "Distance from the initial honest mean"
     assert len(json.loads(drawing.option)["series"][0]["data"]) == 4
     assert "accord-table" not in texts(every)
     chosen = rendered(ResultsPage("?results&cell=1&cell=petersen"))()
@@ -71,8 +71,10 @@ def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder
 def test_filters_and_runs_show_the_names_of_levels(rendered: Rendered, folder: Path) -> None:
     sweep("averaging", traitors=named({"Nobody": 0, "Two": 2}), max_steps=2, out=folder)
     every = rendered(ResultsPage("?results&cell=2"))()
-    assert [box.texts for box in every if hasattr(box, "texts")] == [["Nobody", "Two"]]
-    assert "1 run: traitors Two" in texts(every)
+    assert [box.texts for box in every if isinstance(getattr(box, "value", None), list)] == [
+        ["Nobody", "Two"]
+    ]
+    assert "1 run with number of traitors = Two" in texts(every)
     assert "<td>Two</td>" in texts(every)
 
 
@@ -100,9 +102,9 @@ def test_the_networks_of_the_user_are_described(rendered: Rendered, folder: Path
 def test_the_page_names_what_is_held_fixed_and_what_is_combined(rendered: Rendered, folder: Path) -> None:
     factors = {"network": ["petersen", "ring(n=5)"], "traitors": [0, 1], "rule": ["linear", "median"]}
     sweep("averaging", {**factors, "max_steps": 2}, out=folder)
-    assert "All cells have runs with rule linear." in texts(rendered(ResultsPage("?results"))())
+    assert "All cells have runs with update rule = Linear." in texts(rendered(ResultsPage("?results"))())
     both = texts(rendered(ResultsPage("?results&keep.rule=linear&keep.rule=median"))())
-    assert "Each cell combines runs with different levels of rule." in both
+    assert "Each cell combines runs with different levels of update rule." in both
 
 
 def test_an_invalid_address_is_reported_on_the_page(rendered: Rendered, folder: Path) -> None:
@@ -259,7 +261,7 @@ def test_the_page_says_that_a_headline_is_missing(
     monkeypatch.setattr("accord.models.Averaging.headlines", ("newer", "steps"))
     every = rendered(ResultsPage("?results"))()
     assert "These runs lack the result newer" in alerts(every)
-    assert [each.name for each in every if hasattr(each, "option")] == ["Mean steps"]
+    assert [each.name for each in every if hasattr(each, "option")] == ["Duration of a run (steps)"]
 
 
 @pytest.mark.heavy

@@ -104,15 +104,15 @@ def test_levels_of_different_types_are_distinct() -> None:
 
 def test_outcomes_include_shares_and_means(result: Result) -> None:
     names = outcomes(result)
-    assert names["validity violated"] == "Validity violated"
-    assert names["steps"] == "Mean steps"
+    assert names["validity violated"] == "Validity violated (share of runs)"
+    assert names["steps"] == "Duration of a run (steps)"
     assert not {"run", "seed", "replicate", "traitors", "error", "status"} & set(names)
     assert list_properties(result)[0] == "agreement"
 
 
 def test_outcomes_that_are_true_or_false_are_not_means() -> None:
     result = sweep("generals", {"max_steps": 3})
-    assert outcomes(result)["covered"] == "Covered"
+    assert outcomes(result)["covered"] == "Within the proven bounds (share of runs)"
 
 
 def test_the_number_of_the_control_run_is_no_outcome() -> None:

@@ -103,7 +103,7 @@ def test_levels_that_are_not_numbers_are_not_joined(playback: Playback) -> None:
     sweep = SmallSweep(playback, {"rule": "linear,w-msr"}, 2)
     list(sweep.compute())
     option = sweep.option("validity")
-    assert option["xAxis"]["data"] == ["linear", "w-msr"]
+    assert option["xAxis"]["data"] == ["Linear", "W-MSR"]
     assert option["series"][0]["lineStyle"]["width"] == 0
     assert option["series"][1]["data"][0]["coords"] == [[0, pytest.approx(0.025**0.5)], [0, 1]]
 
@@ -154,7 +154,7 @@ def test_the_map_of_a_mesa_model_shows_its_reporters() -> None:
     assert sweep.results == ["steps"]
     list(sweep.compute())
     assert sweep.results == ["Gini", "Wealth", "steps"]
-    assert sweep.title("Gini") == "Mean gini"
+    assert sweep.title("Gini") == "Gini"
     ginis = accord.sweep(BoltzmannWealth, {"n": [5, 9], "max_steps": 3}, seed=0).runs["Gini"]
     assert [each["value"][1] for each in sweep.option("Gini")["series"][0]["data"]] == pytest.approx(
         ginis.tolist()

@@ -144,10 +144,17 @@ def test_a_note_keeps_the_limits_of_a_placement_without_the_advice():
 
 def test_tolerance_has_its_printed_cells_and_findings(tolerance):
     latex = tolerance[["network", "tolerated", "run"]].latex()
-    printed = re.sub(r"all (\d) tried", r"$\\geq$ \1", str(tolerance[["network", "tolerated"]])).splitlines()[
-        1:3
+    assert str(tolerance[["network", "tolerated"]]).split()[2:6] == [
+        "complete(n=12)",
+        "1",
+        "ring(n=12)",
+        "none",
     ]
-    assert read_rows(latex) == [["Network", "Tolerated"], *(re.split("  +", line) for line in printed)]
+    assert read_rows(latex) == [
+        ["Network", "Tolerated"],
+        ["Complete (n = 12)", "1"],
+        ["Ring (n = 12)", "none"],
+    ]
     assert "weak spots and the witnesses were not tried." in latex
     assert "Not all standard attacks were tried." in latex
     assert "Safe" not in latex
@@ -175,7 +182,7 @@ def test_the_tables_of_a_core_model_fit_the_page(model, tmp_path):
     if model not in ("market", "negotiation"):
         tables["tolerance"] = result.tolerance().latex()
 
-    assert r"\multicolumn{4}{c@{}}{Traitors}" in tables["grid"]
+    assert r"\multicolumn{4}{c@{}}{Number of traitors}" in tables["grid"]
     assert not ADVICE.search(" ".join(tables.values()))
     assert compile_tables(tables, tmp_path) == {}
 

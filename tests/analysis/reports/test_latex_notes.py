@@ -32,10 +32,10 @@ def ledger():
 
 def test_each_result_has_one_clause(servers):
     latex = servers.latex("latency", "all_answered", "agreement")
-    assert "``Latency'': mean time from a command to its answer, in rounds.\n" in latex
+    assert "``Mean latency'': mean time from a command to its answer, in rounds.\n" in latex
     assert "share of runs in which every command of the honest clients was answered.\n" in latex
     assert (
-        "``Agreement'': share of runs in which for any two servers, one ledger is a prefix of the other.\n"
+        "``Agreement held'': share of runs in which for any two servers, one ledger is a prefix of the other.\n"
         in latex
     )
 
@@ -62,8 +62,8 @@ def test_derived_columns_are_defined_but_those_of_the_user_are_not():
     latex = accord.sweep("negotiation", domain="trade(value=80, cost=30)", network="path(n=2)").latex(
         "price", "buyer_gain"
     )
-    assert "``Price'': agreed value of this issue" in latex
-    assert "``Buyer gain'': gain of the first party" in latex
+    assert "``Agreed price'': agreed value of this issue" in latex
+    assert "``Gain per buyer'': gain of the first party" in latex
 
 
 def test_a_note_omits_neutral_values_and_remarks_on_defaults(servers, ledger):
@@ -117,7 +117,7 @@ def test_both_forms_of_a_summary_explain_missing_intervals(servers):
 
 def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
     latex = ledger.tolerance().latex()
-    assert r"complete(n=7) & $\geq$ 1 & $\geq$ 1" in latex
+    assert r"Complete (n = 7) & $\geq$ 1 & $\geq$ 1" in latex
     assert r"$\geq$ marks the largest number that was tried." in latex
     assert (
         "Attacks: silent = say nothing to any party; forging = send invented messages; equivocating ="
@@ -126,7 +126,7 @@ def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
     assert (
         "Placements: cut = the fewest nodes that cut somebody off, or that stall a quorum; around =" in latex
     )
-    assert "Watts-Strogatz(n=8, k=4, p=0.3) has 8 nodes and 16 links" in latex
+    assert "Watts-Strogatz (n = 8, k = 4, p = 0.3) has 8 nodes and 16 links" in latex
     assert "use at least" not in latex
     assert "The network has 4 nodes and 6 links." in servers.tolerance().latex()
 

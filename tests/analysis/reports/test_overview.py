@@ -30,17 +30,17 @@ def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path,
 def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
     report = result.report(tmp_path).read_text()
-    assert "## Answer\n\n![Efficiency]" in report
-    assert "\n\n- Efficiency with `traitors = 8`, compared with `traitors = 0`: lower" in report
+    assert "## Answer\n\n![Allocative efficiency]" in report
+    assert "\n\n- Allocative efficiency with `traitors = 8`, compared with `traitors = 0`: lower" in report
     assert re.findall(r"!\[(.+?)\]", report) == [
-        "Efficiency",
-        "Honest change",
-        "Price",
-        "Traitor change",
-        "Honest change buyer",
-        "Honest change seller",
+        "Allocative efficiency",
+        "Change in gain per honest party",
+        "Mean transaction price",
+        "Change in gain per traitor",
+        "Change in gain per honest buyer",
+        "Change in gain per honest seller",
     ]
-    assert "- **Price (money)**: mean price of the deals" in report
+    assert "- **Mean transaction price**: mean price of the deals" in report
     assert (tmp_path / "tables" / "means.tex").read_text() == result.latex() + "\n"
     means = (tmp_path / "tables" / "means.csv").read_text()
     assert "agreement_inconclusive" in means
@@ -65,9 +65,9 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
     }
     result = accord.sweep("averaging", factors, replicates=10, record=())
     header, *rows = [line for line in result.latex("steps").splitlines() if "&" in line]
-    assert header == r"Network & Runs & Stopped at limit & Steps \\"
-    assert re.fullmatch(r"complete\(n=10\) & 10 & 0 & \d\.\d \(\d\.\d to \d+\.\d\) \\\\", rows[0])
-    assert re.fullmatch(r"ring\(n=10\) & 10 & (\d) & \$\\geq\$ \d+\.\d \(\1 unfinished\) \\\\", rows[1])
+    assert header == r"Network & Runs & Stopped at limit & Duration of a run (steps) \\"
+    assert re.fullmatch(r"Complete \(n = 10\) & 10 & 0 & \d\.\d \(\d\.\d to \d+\.\d\) \\\\", rows[0])
+    assert re.fullmatch(r"Ring \(n = 10\) & 10 & (\d) & \$\\geq\$ \d+\.\d \(\1 unfinished\) \\\\", rows[1])
     changes = result.latex("steps", against={"network": "complete(n=10)"})
     assert "Paired differences to the runs with" in changes
     assert "geq" not in changes

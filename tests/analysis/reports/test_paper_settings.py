@@ -88,7 +88,7 @@ def test_figures_state_the_threshold_of_the_runs_that_they_show():
         ({"network.rows": [3, 4]}, "`network=torus(columns=6)`"),
         ({"network": "harary(k=3, n=12)"}, "`network=harary(k=3, n=12)`"),
         ({"network": "harary(k=3)", "network.n": [8, 12]}, "`network=harary(k=3)`"),
-        ({"network": ["harary(k=3, n=10)", "petersen"]}, "Harary(k=3, n=10) has 10 nodes"),
+        ({"network": ["harary(k=3, n=12)", "petersen"]}, "Harary (k = 3, n = 12) has 12 nodes"),
         ({"traitors": 1, "placement": "local"}, "`placement=local(most=1)`"),
         ({"traitors": 1, "placement": ["random", "local"]}, "`local(most=1)`"),
     ],

@@ -35,5 +35,6 @@ def test_tables_print_labels_and_keep_levels() -> None:
     table = result.summary(["efficiency", "price"])
     assert table.equals(result.summary("efficiency", "price"))
     assert table["reputation"].tolist() == ["accusers", "accusers(q=1)"]
-    for text in (str(table.round(2)), table._repr_html_(), result.latex(["price"]), result._repr_html_()):
+    for text in (str(table.round(2)), table._repr_html_(), result._repr_html_()):
         assert "accusers(q=3)" in text
+    assert "Accusers (q = 3)" in result.latex(["price"])
