@@ -155,12 +155,12 @@ class Cells:
         )
         x_axis["nameGap"] = 70 if len(self._columns) > _MAX_UPRIGHT_LABELS else 46
         y_axis = _draw_axis(self._titles.get(self._selection.rows, ""), self._rows, width=180)
-        y_axis |= {"inverse": True, "nameLocation": "start"}
+        y_axis |= {"inverse": True, "nameLocation": "start", "nameTextStyle": {"align": "left"}}
 
         return {
             "animation": False,
             "tooltip": {},
-            "grid": {"left": 16, "right": 100, "top": 28, "bottom": 30, "containLabel": True},
+            "grid": {"left": 16, "right": 100, "top": 28, "bottom": 40, "containLabel": True},
             "xAxis": x_axis,
             "yAxis": y_axis,
             "visualMap": self._draw_colour_bar(least, most),

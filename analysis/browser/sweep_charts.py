@@ -42,11 +42,12 @@ def draw_heat_map(
     scale = gradient(least, most, dimension=2, ends=ends)
 
     axis = {"type": "category", "nameLocation": "middle", "axisLabel": {"interval": 0}}
+    name_above = {"nameLocation": "end", "nameTextStyle": {"align": "left"}}
     return {
         "animation": False,
         "grid": {"left": 50, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
         "xAxis": {**axis, "data": columns, "name": column_title, "nameGap": 30},
-        "yAxis": {**axis, "data": rows, "name": row_title, "nameLocation": "end"},
+        "yAxis": {**axis, "data": rows, "name": row_title, **name_above},
         "tooltip": {"confine": True},
         "visualMap": {**scale, "itemHeight": 90},
         "series": [

@@ -182,7 +182,8 @@ def test_the_tables_of_a_core_model_fit_the_page(model, tmp_path):
     if model not in ("market", "negotiation"):
         tables["tolerance"] = result.tolerance().latex()
 
-    assert r"\multicolumn{4}{c@{}}{Number of traitors}" in tables["grid"]
+    spanner = "Number of faulty servers" if model == "servers" else "Number of traitors"
+    assert rf"\multicolumn{{4}}{{c@{{}}}}{{{spanner}}}" in tables["grid"]
     assert not ADVICE.search(" ".join(tables.values()))
     assert compile_tables(tables, tmp_path) == {}
 
