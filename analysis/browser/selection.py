@@ -237,7 +237,8 @@ def outcomes(result: Result) -> dict[str, str]:
         name for name, quantity in quantities.items() if quantity.fits_columns({*columns, *result.factors})
     ]
     descriptive = {*NO_OUTCOMES, *result.factors}  # these columns describe a run, but are no results
-    names += [name for name in columns if name not in descriptive and columns[name].dtype in _RESULT_DTYPES]
+    numeric = [name for name, column in columns.items() if column.dtype in _RESULT_DTYPES]
+    names += [name for name in numeric if name not in descriptive]
     labels |= {name: str(name_result(result.runs, name)) for name in names}
 
     headlines = (_choose_shown_outcome(result, name) for name in find_headlines(result).names)

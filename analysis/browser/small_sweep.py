@@ -80,11 +80,11 @@ def _label_level(level: object) -> str:
 
 def tabulate_parts(model: type[AgreementModel], scenarios: Iterable[Scenario]) -> pd.DataFrame:
     """Return the model and the parts of some scenarios as a frame of runs has them. They decide the factors' titles."""
-    rows = [
-        {name: written(part) for name, part in scenario if isinstance(part, Parameters)}
-        for scenario in scenarios
-    ]
-    return pd.DataFrame(rows).assign(model=get_model_address(model))
+    return pd.DataFrame([*map(_write_parts, scenarios)]).assign(model=get_model_address(model))
+
+
+def _write_parts(scenario: Scenario) -> dict[str, str]:
+    return {name: written(part) for name, part in scenario if isinstance(part, Parameters)}
 
 
 def _name_axis(parts: pd.DataFrame, factor: str, labels: Sequence[str]) -> tuple[str, list[str]]:

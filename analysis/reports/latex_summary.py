@@ -195,10 +195,12 @@ def _write_caption(
     """Return a sentence such as "Share of true entries by network.". `columns` has the column of each result."""
     shown = [name for name, column in columns.items() if summary[column].notna().any()]
     caption = _join_titles([name_result(result.runs, name) for name in shown or columns], "results")
+    level_counts = {
+        factor: summary[summary.attrs["factor_titles"][factor]].nunique(dropna=False)
+        for factor in list_varied_factors(result)
+    }
     varied = [
-        name_factor(result.runs, factor)
-        for factor, column in summary.attrs["factor_titles"].items()
-        if factor == across or (column in summary and summary[column].nunique(dropna=False) > 1)
+        name_factor(result.runs, name) for name, count in level_counts.items() if count > 1 or name == across
     ]
     if varied:
         caption += f" by {_join_titles(varied, 'setting')}"

@@ -97,13 +97,12 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     write_text_file(folder / "tables" / "means.tex", latex)
 
     table = word_summary(result, means, outcomes)
-    declared = result.columns["runs"]
-    definitions = {
-        column: declared[outcome].meaning
-        for outcome, column in zip(dict.fromkeys(outcomes), table.attrs["result_titles"], strict=True)
-        if outcome in declared
-        and declared[outcome].meaning != outcome  # an undocumented column has its name as its meaning
+    # an undocumented column has its name as its meaning
+    meanings = {
+        name: column.meaning for name, column in result.columns["runs"].items() if column.meaning != name
     }
+    columns = zip(dict.fromkeys(outcomes), table.attrs["result_titles"], strict=True)
+    definitions = {column: meanings[outcome] for outcome, column in columns if outcome in meanings}
     runs = select_finished_runs(result.runs)
     return MeansSection(
         interval_note=_explain_intervals(result, means),

@@ -131,10 +131,9 @@ def typeset_tolerance(
 ) -> str:
     """Return the printed cells in LaTeX. The numbers of runs mean nothing without the folder, and are left out."""
     check_caption_and_label(caption, label)
+    words = note.words or {}
     columns = {
-        name: _build_column(name, cells[name].tolist(), note.words or {})
-        for name in cells.columns
-        if name != "run"
+        name: _build_column(name, cells[name].tolist(), words) for name in cells.columns if name != "run"
     }
     brackets = [column for name, column in columns.items() if name in _BRACKETS]
     headings = {name: column.heading for name, column in columns.items()}

@@ -34,7 +34,7 @@ def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     capsys.readouterr()
     assert called("plot", "first") == 0
     answer, *_, measures, figures = capsys.readouterr().out.splitlines()
-    assert answer.startswith("answer   Steps: ")
+    assert answer.startswith("answer   Duration of a run (steps): ")
     assert measures.startswith("measures ")
     assert "tolerance" in measures
     assert "threshold" not in measures
@@ -155,7 +155,11 @@ def test_a_column_of_the_runs_can_be_the_measure(called: Called, capsys: pytest.
     report = Path("r/report.md").read_text()
     assert all(
         each in report
-        for each in ("\nFinal mean with `traitors = 1`", "(figures/final-mean.png)", "### Validity")
+        for each in (
+            "\nMean final honest opinion with `traitors = 1`",
+            "(figures/final-mean.png)",
+            "### Validity",
+        )
     )
     for name, hint in (
         ("final_maen", "did you mean 'final_mean'"),

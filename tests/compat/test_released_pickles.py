@@ -75,7 +75,7 @@ def test_a_result_and_its_selection_can_be_analysed(stored):
         result = pickle.loads(stored[name])
         assert result.to_pandas()["efficiency"].tolist() == efficiency
         assert "efficiency" in str(result.summary())
-        assert "Efficiency" in result.latex()
+        assert "Allocative efficiency" in result.latex()
         assert len(result.to_pandas("nodes")) > 0
 
 

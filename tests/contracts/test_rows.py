@@ -191,6 +191,6 @@ def test_robustness_gives_an_alternative_its_own_kind_of_interval():
 )
 def test_a_label_borrows_no_parameter_from_another_class(model, plain, other):
     result = sweep(model, {"conduct": [plain, other], "traitors": 1, "max_steps": 1}, replicates=1)
-    for text in (str(result.summary("steps")), result.latex("steps")):
-        assert re.search(rf"{plain} +[^( ]", text)
-        assert f"{plain}(" not in text
+    for text, label in ((str(result.summary("steps")), plain), (result.latex("steps"), plain.capitalize())):
+        assert re.search(rf"{label} +[^( ]", text)
+        assert not re.search(rf"{label} ?\(", text)

@@ -40,7 +40,7 @@ def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
         "Change in gain per honest buyer",
         "Change in gain per honest seller",
     ]
-    assert "- **Mean transaction price**: mean price of the deals" in report
+    assert "- **Mean transaction price (monetary units)**: mean price of the deals" in report
     assert (tmp_path / "tables" / "means.tex").read_text() == result.latex() + "\n"
     means = (tmp_path / "tables" / "means.csv").read_text()
     assert "agreement_inconclusive" in means

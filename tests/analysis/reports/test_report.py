@@ -139,7 +139,7 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
 @pytest.mark.usefixtures("blank_figures")
 def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path: Path) -> None:
     text = write_report(result, study(measures=()), tmp_path).read_text(encoding="utf-8")
-    assert "- Agreed and stayed valid with `network = petersen`" in text
+    assert "- Agreement and validity held with `network = petersen`" in text
     assert "Available measures: " in text
     assert "`tolerance`" in text
     assert "`tolerance-map`" in text

@@ -92,13 +92,13 @@ def test_against_no_traitors_the_changes_appear_as_themselves(star):
     row = star.select(deadline=100).summary(against=NO_TRAITORS).iloc[0]
     assert row[["honest_change", "traitor_change", "honest_gain"]].tolist() == pytest.approx([-12, 48, -30])
     assert pd.isna(row["traitor_gain"])
-    assert "Traitor change" in star.latex(against=NO_TRAITORS)
+    assert "Change in gain per traitor" in star.latex(against=NO_TRAITORS)
 
 
 @pytest.mark.heavy
 def test_the_gains_stay_in_other_comparisons_and_without_traitors(star):
     assert "honest_gain" in read_titles(star.summary(against={"deadline": 100}))
-    assert "Honest gain" in star.latex(against={"deadline": 100})
+    assert "Gain per honest party" in star.latex(against={"deadline": 100})
     assert "honest_change" not in star.select(traitors=0).summary().columns
     assert "honest_change" in find_headlines(star.select(traitors=1)).names
 
@@ -140,8 +140,11 @@ def test_the_changes_of_the_roles_follow_a_leading_gain_of_a_side():
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_report_states_each_change_once_and_against_no_traitors(tmp_path):
     report = accord.sweep(Toll, LIES, traitors=[1, 0]).report(tmp_path).read_text()
-    assert "Honest change with `traitors = 1`, compared with `traitors = 0`: lower (-10)" in report
-    assert "Honest change: mean at each setting." in report
+    assert (
+        "Change in gain per honest party with `traitors = 1`, compared with `traitors = 0`: lower (-10)"
+        in report
+    )
+    assert "Change in gain per honest party: mean at each setting." in report
     assert "| 1 | -10 |" in report
 
 
