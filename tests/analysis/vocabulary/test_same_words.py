@@ -12,7 +12,9 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.selection import Selection
 from accord.analysis.browser.small_sweep import SmallSweep
 from accord.analysis.reports.factor_effects import build_effects_section
+from accord.analysis.reports.sections import compute_sections
 from accord.experiments.result import Result
+from accord.experiments.study import Study
 from accord.models.catalogue import models
 from matplotlib.text import Text
 
@@ -103,3 +105,11 @@ def test_the_names_of_a_user_stay_as_typed() -> None:
     latex = accord.sweep(Pond, pH=[0.99999, 1], fish=["raft", "pbft"], max_steps=1).latex("anti-trust")
     assert r"pH & Fish & Runs & anti-trust \\" in latex
     assert "\n0.99999 & pbft & 1 & " in latex
+
+
+def test_the_table_of_a_measure_has_the_words_for_its_factors(result: Result, tmp_path: Path) -> None:
+    study = Study(name="rules", question="", model="averaging", factors={}, measures=("agreement-time",))
+    (section,) = compute_sections(result, study, tmp_path, workers=1).measures
+    assert f"| {FACTOR} |" in "\n".join(section.to_markdown())
+    assert LEVEL in (tmp_path / "tables" / "agreement-time.tex").read_text(encoding="utf-8")
+    assert "w-msr(f=2)" in (tmp_path / "tables" / "agreement-time.csv").read_text(encoding="utf-8")
