@@ -15,9 +15,10 @@ from ...models.placements import placements
 from ...models.placements.local import Local
 from ...models.society.run import SocietyRun
 from ..plain_frames import label_factor
-from ..reports.latex.proper_names import write_level_in_note
+from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
 from .notes import Trials, join_levels
 from .rows import UNKNOWN_CONDUCT, list_own_labels
+from .words import Words
 
 __all__ = ["define_attacks_and_placements"]
 
@@ -29,40 +30,48 @@ _LIES_IN_MESSAGES = {
 _NAME = re.compile(r"(?:^|(?<= \+ )|(?<=\(of=))[a-z][a-z-]*(?=$|[(),]| \+ )")
 
 
-def define_attacks_and_placements(trials: Trials) -> list[str]:
+def define_attacks_and_placements(trials: Trials, words: Words) -> list[str]:
     """Return sentences on the attacks that were tried, and on the placements if the sweep chose them."""
     attacks = pd.concat([row.attacks for row in trials.rows])
     if attacks.empty:
         return []
     runs = trials.result.runs.loc[attacks.index]
-    return [*_define_attacks(trials, runs, attacks), *_define_placements(trials, runs)]
+    names = {factor: levels for factor, (_, levels) in words.items()}
+    return [
+        *_define_attacks(trials, runs, attacks, names.get("conduct", {})),
+        *_define_placements(trials, runs, names.get("placement", {})),
+    ]
 
 
-def _define_attacks(trials: Trials, runs: pd.DataFrame, labels: "pd.Series[str]") -> Iterator[str]:
+def _define_attacks(
+    trials: Trials, runs: pd.DataFrame, labels: "pd.Series[str]", names: Mapping[str, str]
+) -> Iterator[str]:
     if labels.eq(UNKNOWN_CONDUCT).all():
         return
     cells = runs["conduct"].astype(str) if "conduct" in trials.result.factors else labels
-    yield f"Attacks: {_define_levels(trials, 'conduct', dict(zip(labels, cells, strict=True)))}."
+    yield f"Attacks: {_define_levels(trials, 'conduct', dict(zip(labels, cells, strict=True)), names)}."
 
     pooled = [row.attacks for row in trials.rows if row.levels.get("conduct") == BYZANTINE]
     if pooled:
-        yield f'"{BYZANTINE}" pools {join_levels(pd.concat(pooled).unique())}.'
+        yield f'"{names[BYZANTINE]}" pools {join_levels(map(names.get, pd.concat(pooled).unique()))}.'
 
 
-def _define_placements(trials: Trials, runs: pd.DataFrame) -> Iterator[str]:
+def _define_placements(trials: Trials, runs: pd.DataFrame, names: Mapping[str, str]) -> Iterator[str]:
     if "placement" not in trials.result.factors:
         return
     cells = runs["placement"].astype(str)
     labels = label_factor(trials.result, "placement", runs["placement"]).astype(str)
-    yield f"Placements: {_define_levels(trials, 'placement', dict(zip(labels, cells, strict=True)))}."
+    yield f"Placements: {_define_levels(trials, 'placement', dict(zip(labels, cells, strict=True)), names)}."
 
     if any(row.levels.get("placement") == WEAK_SPOTS for row in trials.rows):
         pooled = labels[cells.isin(trials.model.Scenario.standard_placements)]
-        yield f'"{WEAK_SPOTS}" pools {join_levels(pooled.unique())}.'
+        yield f'"{names[WEAK_SPOTS]}" pools {join_levels(map(names.get, pooled.unique()))}.'
 
 
-def _define_levels(trials: Trials, factor: str, cell_by_label: Mapping[str, str]) -> str:
-    """Return clauses such as "silent = say nothing to any party". Levels with the same definition share a clause."""
+def _define_levels(
+    trials: Trials, factor: str, cell_by_label: Mapping[str, str], words: Mapping[str, str]
+) -> str:
+    """Return clauses such as "Silent = say nothing to any party". Levels with the same definition share a clause."""
     own_classes = list_own_labels(trials.result, factor)
     user_names = trials.result._levels.get_names(factor).values()
 
@@ -72,7 +81,7 @@ def _define_levels(trials: Trials, factor: str, cell_by_label: Mapping[str, str]
         definition = ", and ".join(filter(None, (_define_entry(trials, factor, name) for name in names)))
         if f"{factor}.most" not in trials.result.factors and "local" in names and "most=" not in cell:
             definition = definition.replace("`most`", str(Local().most))  # a label omits the default
-        shown = write_level_in_note(label)
+        shown = allow_breaks(words.get(label, label), MAX_LEVEL_LENGTH)
         if label in user_names and label != cell:
             shown += f" (`{cell}`)"
         labels_by_definition.setdefault(definition, []).append(shown)

@@ -78,7 +78,7 @@ def write_paper_note(
         sentences=[
             *([define_success(model)] if criterion is None else []),
             *write_notes(model, result, rows, criterion, for_paper=True),
-            *define_attacks_and_placements(trials),
+            *define_attacks_and_placements(trials, words),
             *_state_network_sizes(trials, words),
             *remove_advice(assumptions),
         ],

@@ -7,9 +7,8 @@ import re
 from collections.abc import Sequence
 
 from ...labels import heading
-from .widths import MAX_LEVEL_LENGTH, allow_breaks
 
-__all__ = ["name_classes", "spell_classes", "spell_levels", "write_level_in_note"]
+__all__ = ["name_classes", "spell_classes", "spell_levels"]
 
 # `heading` knows the names with a capital after the first letter, so these are only the others
 _CAPITALISED = {
@@ -62,11 +61,6 @@ def spell_classes(levels: Sequence[str]) -> list[str]:
     """Return the cells of a column with plain names for classes. Classes with the same name keep their modules."""
     are_distinct = len(set(map(name_classes, levels))) == len(set(levels))
     return [_CLASS.sub(r"\2" if are_distinct else r"\1\2", level) for level in levels]
-
-
-def write_level_in_note(level: str) -> str:
-    """Return a level as the cells show it. A user's name for it can be long, so lines may break within it."""
-    return allow_breaks(_spell_level(level), MAX_LEVEL_LENGTH)
 
 
 def _find_proper_name(name: str, title: str) -> str:

@@ -120,11 +120,11 @@ def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
     assert r"Complete (n = 7) & $\geq$ 1 & $\geq$ 1" in latex
     assert r"$\geq$ marks the largest number that was tried." in latex
     assert (
-        "Attacks: silent = say nothing to any party; forging = send invented messages; equivocating ="
+        "Attacks: Silent = say nothing to any party; Forging = send invented messages; Equivocating ="
         in latex
     )
     assert (
-        "Placements: cut = the fewest nodes that cut somebody off, or that stall a quorum; around =" in latex
+        "Placements: Cut = the fewest nodes that cut somebody off, or that stall a quorum; Around =" in latex
     )
     assert "Watts-Strogatz (n = 8, k = 4, p = 0.3) has 8 nodes and 16 links" in latex
     assert "use at least" not in latex
