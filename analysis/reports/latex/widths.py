@@ -6,10 +6,13 @@ from typing import NamedTuple
 
 from .characters import BREAK
 
-__all__ = ["EM", "Box", "allow_breaks", "measure_numbers", "measure_text", "wrap_text"]
+__all__ = ["EM", "MAX_LEVEL_LENGTH", "Box", "allow_breaks", "measure_numbers", "measure_text", "wrap_text"]
 
 EM = 9.25
 """The unit in which LaTeX gets widths, so that they grow with the document's font."""
+
+MAX_LEVEL_LENGTH = 30
+"""A note may break a longer word of a level. So many wide letters fit a line."""
 
 _CHARACTERS_BY_WIDTH = {
     0.0: BREAK,
@@ -41,7 +44,8 @@ def _measure_words(text: str) -> tuple[tuple[float, float], ...]:
     """Return the width of each word, and that of the space after it."""
     words = []
     word_width = 0.0
-    for position, passage in enumerate(re.split("``?([^`]+)``?", text)):
+    # a cell does not break within "n = 10", so hyphens, which are as wide, stand in for these blanks
+    for position, passage in enumerate(re.split("``?([^`]+)``?", text.replace(" = ", "-=-"))):
         is_code = position % 2 == 1
         for character in passage:
             width = _CODE_WIDTH if is_code and character.isascii() else _WIDTHS.get(character, _WIDEST)
