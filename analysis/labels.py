@@ -258,7 +258,7 @@ def _write_setting(setting: str) -> str:
     parameter, equals, value = setting.partition("=")
     if not (equals and parameter.isidentifier()):
         return setting
-    return f"{_GREEK.get(parameter, parameter.replace('_', ' '))} = {_TRUTH_VALUES.get(value, value)}"
+    return f"{_GREEK.get(parameter, parameter.replace('_', ' '))} = {_TRUTH_VALUES.get(value) or number(value)}"
 
 
 def panel_title(column: str, label: str) -> str:

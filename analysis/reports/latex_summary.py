@@ -153,7 +153,7 @@ def format_latex_table(
         *_explain_bounds(content, is_change=is_change),
         *content.notes,
         *describe_misleading_means(result.runs, names),
-        *describe_missing_values(result.runs, names),
+        *describe_missing_values(result.runs, names, for_paper=True),
         *describe_populations(result, names),
         describe_missing_runs(result),
         *state_circumstances(result),

@@ -49,7 +49,7 @@ def draw_picture(
     """Draw a picture on the user's Axes, or else on a new grid of panels. Either gets the attribute `caption`."""
     with style():
         look = choose_look(picture, options)
-        drawn = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
+        drawn: FacetGrid | Axes = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
     if ax is not None:
         fit_axes(ax)
         marks.drop_crowded_annotations([ax])

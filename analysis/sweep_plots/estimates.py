@@ -135,8 +135,8 @@ def by_setting(
     numbers["is_inapplicable"] = is_inapplicable.groupby(groups).all().to_numpy(dtype=bool)
     if outcome.is_share:
         tested_runs = table["runs"] - count_gaps(table, _SHOWN, "untested")
-        counts = zip(tested_runs, table["runs"], strict=True)
-        numbers["among"] = [f"{tested} of {total} runs" if tested < total else "" for tested, total in counts]
+        pairs = zip(tested_runs, table["runs"], strict=True)
+        numbers["among"] = [f"{tested} of {total} runs" if tested < total else "" for tested, total in pairs]
 
     title = name_result(runs, name)
     quantity = find_quantity(runs, name)

@@ -53,7 +53,8 @@ def find_declaring_model(runs: pd.DataFrame) -> type[AgreementModel] | None:
     if model is not None or "inherited" not in runs.attrs:
         return model
     inherited = {*runs.attrs["inherited"]}
-    bases = [base for base in (*models.values(), SocietyRun) if base.outcomes.keys() <= inherited]
+    built_in: list[type[AgreementModel]] = [*models.values(), SocietyRun]
+    bases = [base for base in built_in if base.outcomes.keys() <= inherited]
     return max(bases, key=lambda base: len(base.outcomes), default=None)
 
 
