@@ -71,7 +71,7 @@ def plot(
         its run.
     *columns
         For a result: the column to draw, such as "steps" or the name of a reporter, or a list of columns. By
-        default, this is the first headline result of the model.
+        default, this is the result that `summary()` prints first.
     ax
         Your own Axes, for a picture with one panel.
     width

@@ -37,7 +37,6 @@ from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
 from ...models.verdict import Status
-from ..labels import write_text_form
 from ..questions.tally import marks_of, tally_of
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
 from ..statistics.endings import read_outcome
@@ -50,6 +49,7 @@ from ..statistics.missing_values import (
 from ..statistics.population_notes import describe_population
 from ..vocabulary.factors import find_built_in_fields, name_factor
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import write_text_form
 from .address import Address
 from .allowance import without_answers
 from .cell_texts import describe_tally_of_cells, run_texts

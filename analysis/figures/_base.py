@@ -1,8 +1,6 @@
 """The class of all figures, and the decorator that turns a function into one."""
 
-from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import AbstractContextManager
 from functools import update_wrapper
 from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
 
@@ -211,6 +209,7 @@ class Figure:
     def _draw_only_panel(self, result: "Result", ax: "Axes", options: Mapping[str, Any]) -> "Axes":
         """Draw a result on the given Axes. Raise InputError if it needs several panels."""
         from ..styles.pages import panels_of, split
+        from ..vocabulary.levels import show_level_words
 
         with_short_paths = result.without_absolute_paths()
         frame, selection_note = self._chosen(with_short_paths)
@@ -227,7 +226,7 @@ class Figure:
                 f"ax, or draw {advice}"
             )
 
-        with _show_names_of(with_short_paths):
+        with show_level_words(with_short_paths):
             self._draw_panel(frame, ax, selection_note, options)
         return ax
 
@@ -330,6 +329,7 @@ class Figure:
         from ..runs.scenarios import described, join_run_settings
         from ..runs.setting_columns import explain_missing_columns
         from ..runs.spelling import spell_out_objects
+        from ..vocabulary.levels import show_level_words
 
         name = f"figure {self._name}"
         require_model_declarations(result, self.features, self.theory, name)
@@ -337,7 +337,7 @@ class Figure:
         finished = select_finished_runs(result.runs)
         require_rows_and_columns(finished, (), name)
 
-        with explain_missing_columns(result.runs, name), _show_names_of(result):
+        with explain_missing_columns(result.runs, name), show_level_words(result):
             # `described` adds a column for each field of the scenario.
             runs = self._cases(result) if self._cases else described(finished)
             require_rows_and_columns(runs, (), name)
@@ -380,6 +380,7 @@ class Figure:
         from ..runs.separation import describe_shown_levels
         from ..statistics.ending_notes import describe_endings
         from ..statistics.endings import is_cut
+        from ..vocabulary.levels import show_level_words
 
         run_numbers = [*runs["run"]]
         if self._compares and "control" in runs.columns:
@@ -391,7 +392,7 @@ class Figure:
             "cut": is_cut(finished)[shown.index].sum(),
         }
 
-        with _show_names_of(result):
+        with show_level_words(result):
             shown_levels = describe_shown_levels(finished, shown, self.combines, reduced_settings)
         shown_columns = [*self.needs, self.overview.shown] if self.overview else self.needs
         sentences = (
@@ -429,13 +430,14 @@ class Figure:
         """
         from ..styles.fitting import check_place
         from ..styles.pages import add_legend, draw_page, panels_of
+        from ..vocabulary.levels import show_level_words
 
         if self._adapt is not None:
             return self._adapt_to(result.runs).page(result, width=width, **options)
         check_place(None, width)
         result = result.without_absolute_paths()
         frame, selection_note = self._chosen(result)
-        with _show_names_of(result):
+        with show_level_words(result):
             return draw_page(
                 panels_of(frame, self.rows, self.columns, width),
                 lambda panel_frame, ax: self._paint_and_find_formulas(panel_frame, ax, options),
@@ -472,28 +474,6 @@ def _find_texts_with_dollars(frame: "DataFrame") -> set[str]:
     texts = frame.select_dtypes(exclude="number")
     values = (str(value) for name in texts for value in texts[name].astype(str).unique())
     return {value.casefold() for value in values if "$" in value}
-
-
-def _show_names_of(result: "Result") -> AbstractContextManager[None]:
-    """Return a context in which the labels of a result's levels are the user's names, or the vocabulary's words."""
-    from ...experiments.user_code.loading import find_known_model
-    from ..labels import show_names
-    from ..runs.level_names import find_level_names
-    from ..runs.spelling import spell_out_texts
-    from ..vocabulary.levels import name_levels_in_words
-
-    names = find_level_names(result)
-    # `cases` can write a name such as "near-by" into a column of titles, where it must keep its spelling.
-    candidates = defaultdict(set, {name: {name} for by_level in names.values() for name in by_level.values()})
-    for factor in result.factors:
-        words = name_levels_in_words(result, factor)
-        texts = [level for level in result.factors[factor] if isinstance(level, str)]
-        for short, long in spell_out_texts(find_known_model(result.model), factor, texts).items():
-            candidates[short].add(words[short])
-            candidates[long].add(words[short])
-    # two factors can have different words for the same text
-    unambiguous = {text: labels.pop() for text, labels in candidates.items() if len(labels) == 1}
-    return show_names({**names, "": unambiguous})
 
 
 def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:

@@ -9,12 +9,13 @@ from matplotlib.patches import Patch
 from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame, Series
 
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome
 from ..styles.heat_map import heat_map
 from ..styles.style import GREY
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
+from ..vocabulary.text_forms import level_labels
 
 __all__ = ["add_tolerance_key", "draw_tolerance_cells", "note_undecided_runs", "tabulate_worst_attacks"]
 

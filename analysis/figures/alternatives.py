@@ -7,12 +7,12 @@ from matplotlib.ticker import FixedLocator
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import GREY, colour_of, marker_of
 from ..subjects.negotiation import with_seller
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["alternatives"]

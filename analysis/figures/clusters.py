@@ -6,10 +6,10 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame, Series
 
 from ...core.errors import InputError
-from ..labels import level_labels
 from ..runs.stored_fields import read_field_values
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 from ..subjects.opinions import with_clusters
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["clusters"]

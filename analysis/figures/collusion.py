@@ -7,11 +7,12 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..runs.frames import require_rows_and_columns
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.market import is_last, last_prices
 from ..vocabulary.results import name_step_result, name_time
+from ..vocabulary.text_forms import level_labels
 from ..vocabulary.title import lower_first_word
 from . import Overview, figure
 

@@ -10,13 +10,14 @@ from matplotlib.ticker import LogLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..labels import heading, level_labels
+from ..labels import heading
 from ..measures.command_cost import command_cost as measured
 from ..runs.scenarios import require_finished_runs
 from ..styles.levels import log_axis
 from ..styles.style import GREY, colour_of, marker_of
 from ..subjects.messages import label_complete_network_theory
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["command_cost"]

@@ -6,7 +6,6 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.scenarios import described, require_finished_runs
 from ..runs.verdicts import ADVERSE_FACTORS, JUDGED
 from ..statistics.ending_notes import describe_gaps
@@ -15,6 +14,7 @@ from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import mark_range, mark_undecided, note
 from ..subjects.messages import needed_connectivity
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["connectivity_threshold"]

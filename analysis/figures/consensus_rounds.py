@@ -7,7 +7,6 @@ from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
 from ..statistics.ending_notes import describe_gaps
 from ..statistics.summary import summarise
@@ -18,6 +17,7 @@ from ..subjects.messages import label_complete_network_theory
 from ..subjects.messages import rounds as predicted
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["consensus_rounds"]

@@ -6,7 +6,7 @@ from pandas import DataFrame, isna
 
 from ...core.errors import InputError
 from ...experiments.result import Result
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..runs.delay_bounds import find_stability
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
@@ -15,6 +15,7 @@ from ..styles.undecided import mark_undecided, note
 from ..subjects.messages import label_complete_network_theory
 from ..theory.message_cost import delays
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["decision_time"]

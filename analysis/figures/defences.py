@@ -12,7 +12,7 @@ from pandas import DataFrame, Series, concat
 
 from ...core.errors import InputError
 from ...experiments.result import Result
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.spelling import spell_out_objects
 from ..runs.stored_fields import UNKNOWN, read_field_values
@@ -20,6 +20,7 @@ from ..statistics.intervals import compute_ratio_terms
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 from ._baselines import note_missing_baseline
 

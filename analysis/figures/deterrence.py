@@ -4,8 +4,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels, panel_title
 from ..subjects.reputation import kept_gains, with_profits
+from ..vocabulary.text_forms import level_labels, panel_title
 from . import Overview, figure
 from ._baselines import note_missing_baseline
 

@@ -9,13 +9,14 @@ from pandas import DataFrame, concat
 
 from ...agents.conducts.misreport import Misreport
 from ...experiments.result import Result
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import require_finished_runs
 from ..runs.separation import select_unmixed_runs
 from ..runs.stored_fields import read_field_values
 from ..runs.verdicts import ATTACK_FACTORS
 from ..styles.style import BLACK, VALUES, VERMILION
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 if TYPE_CHECKING:

@@ -6,12 +6,12 @@ from pandas import DataFrame, concat
 
 from ...core.errors import InputError
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
 from ..runs.spelling import spell_out_objects
 from ..statistics.intervals import compute_ratio_terms
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["efficiency_liars"]

@@ -4,13 +4,13 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..measures.gode_sunder import gode_sunder as measured
 from ..measures.gode_sunder import select_paper_markets
 from ..runs.scenarios import require_finished_runs
 from ..styles.levels import draw_means
 from ..styles.style import GREY
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["gode_sunder"]

@@ -7,11 +7,11 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import GREY, colour_of, marker_of
 from ..subjects.language import spoken
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["language_models"]

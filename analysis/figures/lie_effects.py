@@ -6,11 +6,11 @@ from pandas import DataFrame, Series, concat
 from ...core.errors import InputError
 from ...experiments.frames.controls import compute_lie_effect
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.scenarios import described, require_finished_runs
 from ..runs.spelling import spell_out_objects
 from ..statistics.summary import summarise
 from ..styles.style import GREY, colour_of, marker_of
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 from ._baselines import note_missing_baseline
 

@@ -5,11 +5,12 @@ from matplotlib.ticker import StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..labels import heading, level_labels
+from ..labels import heading
 from ..measures.locks import locks as locks_measure
 from ..runs.scenarios import require_finished_runs
 from ..styles.levels import log_axis
 from ..styles.style import colour_of, marker_of
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["locks"]

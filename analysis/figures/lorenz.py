@@ -5,11 +5,11 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...models.deals.inequality import lorenz as lorenz_curve
-from ..labels import level_labels
 from ..runs.frames import select_last_steps
 from ..styles.style import BLACK, GREY, colour_of
 from ..subjects.exchange import pays, runs_with_wealth
 from ..theory.wealth import geometric_lorenz
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["lorenz"]

@@ -12,13 +12,13 @@ from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
 from ..styles.fitting import spread_apart
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, SMALL, VERMILION, font_size
 from ..subjects.messages import label_complete_network_theory
 from ..theory.message_cost import messages
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["message_cost"]

@@ -9,7 +9,7 @@ from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
@@ -18,6 +18,7 @@ from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
 from ..styles.undecided import note
 from ..subjects.stores import nemeses
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["nemesis"]

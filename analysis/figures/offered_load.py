@@ -6,13 +6,14 @@ from pandas import DataFrame, concat
 
 from ...core.errors import InputError
 from ...experiments.result import Result
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import note
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["offered_load"]

@@ -5,13 +5,13 @@ from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
 from ..runs.spelling import spell_out_objects
 from ..statistics.intervals import compute_ratio_terms
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREY, GROUND, VERMILION, font_size
 from ..subjects.settlement import BY_NAME, DEFENCES, named_defences, with_lies
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 from ._baselines import note_missing_baseline
 

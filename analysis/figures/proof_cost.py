@@ -7,9 +7,9 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import FuncFormatter
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..theory.merkle import longest_path
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["proof_cost"]

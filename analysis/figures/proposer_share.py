@@ -7,12 +7,13 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels, number
+from ..labels import number
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.levels import log_axis
 from ..styles.style import BLACK, colour_of, marker_of
 from ..subjects.bargaining import proposer_share as equilibrium_share
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["proposer_share"]

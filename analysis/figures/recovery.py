@@ -4,7 +4,7 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..labels import level_labels, plural
+from ..labels import plural
 from ..statistics.endings import is_cut
 from ..statistics.summary import summarise
 from ..statistics.tallies import count_gaps
@@ -12,6 +12,7 @@ from ..styles.levels import draw_means, log_axis
 from ..styles.style import colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
 from ..subjects.deadlock import end as predicted_end
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["recovery"]

@@ -5,9 +5,9 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..measures.decision_time import decision_time as measured
 from ..styles.style import GROUND, SMALL, colour_of, font_size, marker_of
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["safety_liveness"]

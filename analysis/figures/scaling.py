@@ -7,12 +7,13 @@ from matplotlib.ticker import StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..labels import heading, level_labels
+from ..labels import heading
 from ..measures.scaling import scaling as scaling_measure
 from ..runs.scenarios import require_finished_runs
 from ..statistics.ending_notes import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import mark_range, note
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["scaling"]

@@ -4,10 +4,10 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
 from ..styles.style import colour_of, marker_of
 from ..subjects.negotiation import with_prices
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["stable_prices"]

@@ -4,10 +4,10 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import NullLocator, StrMethodFormatter
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..measures.stale_blocks import stale_blocks as measured
 from ..styles.levels import draw_means
 from ..styles.style import colour_of
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["stale_blocks"]

@@ -9,13 +9,13 @@ from ...core.errors import InputError
 from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import decide_properties
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, get_field_name
 from ..runs.withstanding import can_judge_withstanding, judge_withstanding, name_pooled_spots
 from ..statistics.endings import Outcome, read_outcome
 from ..vocabulary.factors import name_factor
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 from ._base import FigureOptions
 from ._tolerance_cells import (

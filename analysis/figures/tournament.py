@@ -11,10 +11,10 @@ from matplotlib.patches import Rectangle
 from matplotlib.patheffects import withStroke
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..styles.heat_map import heat_map
 from ..styles.style import BLACK, VERMILION
 from ..subjects.tournaments import encounters, payoffs
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["tournament"]

@@ -7,11 +7,11 @@ from matplotlib.axes import Axes
 from matplotlib.ticker import FixedLocator, FuncFormatter, MaxNLocator, NullLocator
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..measures.wrong_reads import wrong_reads as measured
 from ..statistics.ending_notes import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import note
+from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
 __all__ = ["wrong_reads"]

@@ -3,7 +3,6 @@
 from pandas import DataFrame, to_numeric
 
 from ...core.errors import InputError
-from ..labels import level_labels
 from ..runs.scenarios import described
 from ..runs.verdicts import ADVERSE_FACTORS, JUDGED
 from ..statistics.endings import read_outcome
@@ -11,6 +10,7 @@ from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_other_keys
 from ..subjects.guarantees import guarantee_counts
 from ..subjects.messages import needed_connectivity, passed_from
+from ..vocabulary.text_forms import level_labels
 from . import measure
 
 __all__ = ["connectivity"]

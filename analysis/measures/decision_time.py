@@ -3,7 +3,6 @@
 import numpy as np
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..runs.delay_bounds import find_stability
 from ..runs.frames import number_groups
 from ..runs.quantities import quantities
@@ -14,6 +13,7 @@ from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns
 from ..statistics.tallies import build_duration, count_gaps, judge_safety, judge_termination
 from ..subjects.guarantees import guarantee_counts
+from ..vocabulary.text_forms import level_labels
 from . import measure
 
 __all__ = ["decision_time"]

@@ -3,7 +3,6 @@
 import numpy as np
 from pandas import DataFrame, Series
 
-from ..labels import level_labels
 from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
@@ -15,6 +14,7 @@ from ..statistics.summary_tables import list_key_columns
 from ..statistics.tallies import build_duration
 from ..subjects.messages import is_lockstep
 from ..theory.message_cost import messages
+from ..vocabulary.text_forms import level_labels
 from . import measure
 
 __all__ = ["message_cost"]

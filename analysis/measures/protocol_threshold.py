@@ -5,7 +5,7 @@ from typing import Any
 import pandas as pd
 from pandas import DataFrame
 
-from ..labels import level_labels, number
+from ..labels import number
 from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
 from ..runs.sizes import separate_sizes
@@ -16,6 +16,7 @@ from ..statistics.summary_tables import list_other_keys, spread_levels
 from ..statistics.tallies import judge_safety, negate_share
 from ..subjects.guarantees import guarantee_counts
 from ..subjects.messages import passed_from, proven_bound
+from ..vocabulary.text_forms import level_labels
 from . import measure
 
 __all__ = ["protocol_threshold"]

@@ -3,7 +3,6 @@
 import numpy as np
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
 from ..runs.sizes import separate_sizes
@@ -13,6 +12,7 @@ from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_other_keys
 from ..statistics.tallies import count_gaps
 from ..subjects.guarantees import guarantee_counts
+from ..vocabulary.text_forms import level_labels
 from . import measure
 
 __all__ = ["wrong_reads"]

@@ -195,9 +195,8 @@ class Sensitivity:
             for position, (name, label) in enumerate(self._method.names.items()):
                 value = self.table[name]
                 above = self.table[f"{name}_high"] - value
-                below = above.clip(
-                    upper=value.clip(lower=0)
-                )  # no index is negative, although an estimate can be
+                # no index is negative, although an estimate can be
+                below = above.clip(upper=value.clip(lower=0))
                 ax.errorbar(
                     value,
                     rows + _INDEX_SPACING * position,

@@ -9,7 +9,7 @@ from matplotlib.axes import Axes
 from matplotlib.legend import Legend
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 
-from ..labels import number, panel_title
+from ..labels import number
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
 from ..statistics.summary_tables import list_key_columns
@@ -30,6 +30,7 @@ from ..styles.style import (
 )
 from ..vocabulary.levels import write_setting
 from ..vocabulary.results import SHARE_OF_RUNS
+from ..vocabulary.text_forms import panel_title
 from .threshold_answer import Threshold
 
 __all__ = ["draw", "title"]

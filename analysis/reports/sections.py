@@ -19,7 +19,7 @@ from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.file_paths import without_folders
 from ..figures import figures
-from ..labels import heading, show_names
+from ..labels import heading
 from ..measures import measures
 from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
 from ..statistics import by_factor
@@ -27,6 +27,7 @@ from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
 from ..sweep_plots import main_effects
 from ..vocabulary.cautions import list_paper_cautions
+from ..vocabulary.levels import show_level_words
 from .column_words import attach_words
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
@@ -164,7 +165,7 @@ def _write_measure(
             if len(answer) >= _MAX_ANSWER_LENGTH:  # it probably lists every setting
                 answer = ""
         else:
-            with show_names(level_names):  # for labels that the digest writes itself
+            with show_level_words(result):  # for labels that the digest writes itself
                 digest = measure.digest(labelled_table)
             digest = name_levels_in_table(digest, level_names)  # for the cells of its factors
             digest = attach_words(result, digest, {factor: factor for factor in result.factors}, results={})

@@ -18,13 +18,14 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
 from ...models.society.society import Society
-from ..labels import number, plural, shortened, write_text_form
+from ..labels import number, plural, shortened
 from ..styles.fitting import fit, keep_width
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import PAGE, Page, font_size, recolour, style, use_print_settings
 from ..subjects.held_values import Trail
 from ..subjects.mesa_model import agents_in, space_of
 from ..subjects.model_types import has_mesa_model
+from ..vocabulary.text_forms import write_text_form
 from .diagrams import main_diagrams
 from .diagrams.plots import Plot
 from .panels import (

@@ -23,7 +23,8 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...models.shares import SHARE
-from ..labels import find_name, number
+from ..labels import number
+from ..vocabulary.text_forms import find_name
 from .frames import number_groups
 from .setting_columns import add_traitor_share, find_model_class, get_field_name, list_settings
 from .sizes import number_networks, read_network_kinds

@@ -19,7 +19,7 @@ from pandas import DataFrame, concat
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form
 from ...experiments.frames.summary_names import ENDS
-from ..labels import level_labels
+from ..vocabulary.text_forms import level_labels
 from .excerpts import add_missing_levels
 from .summary_tables import list_key_columns, spread_levels
 

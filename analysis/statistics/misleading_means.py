@@ -17,7 +17,7 @@ from ..runs.stored_scenarios import sample_scenarios
 from ..runs.traitor_effects import advise_on_missing_change
 from .ending_notes import describe_misleading_times
 
-__all__ = ["describe_composition_effect", "describe_misleading_mean", "describe_misleading_means"]
+__all__ = ["describe_composition_effect", "describe_misleading_means"]
 
 
 def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:
@@ -27,11 +27,6 @@ def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[
     sentences.append(describe_composition_effect(runs, names))
     sentences += [_describe_missing_change(runs, name) for name in names]
     return [sentence for sentence in dict.fromkeys(sentences) if sentence]
-
-
-def describe_misleading_mean(runs: pd.DataFrame, name: str) -> str:
-    """Return what a reader must know about the means of a result; usually empty."""
-    return " ".join(describe_misleading_means(runs, [name]))
 
 
 def _describe_missing_change(runs: pd.DataFrame, name: str) -> str:

@@ -1,4 +1,4 @@
-"""The titles of results in tables and figures.
+"""The titles of results in the console, where they stay close to the names that can be typed.
 
 The built-in `quantities`, which accord derives from other columns, have titles of their own. A user's column can have
 the same name and another meaning, so its title is only its name, written as a heading.

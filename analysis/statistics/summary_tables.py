@@ -11,8 +11,9 @@ from typing import Any
 import pandas as pd
 
 from ...models.shares import SHARE
-from ..labels import level_labels, number, panel_title, plural
+from ..labels import number, plural
 from ..runs.setting_columns import Row
+from ..vocabulary.text_forms import level_labels, panel_title
 from .endings import GAPS
 
 __all__ = ["drop_intervals", "list_key_columns", "list_other_keys", "name_row", "spread_levels"]

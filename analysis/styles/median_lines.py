@@ -3,9 +3,9 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..labels import level_labels
 from ..statistics.step_values import tabulate_steps
 from ..vocabulary.results import name_time
+from ..vocabulary.text_forms import level_labels
 from .levels import draw_curve
 
 __all__ = ["median_lines"]

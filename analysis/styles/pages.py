@@ -13,8 +13,8 @@ from matplotlib.ticker import FixedLocator
 from numpy.typing import NDArray
 from pandas import DataFrame
 
-from ..labels import find_name, level_labels, panel_title
 from ..runs.frames import select_marked_rows
+from ..vocabulary.text_forms import find_name, level_labels, panel_title
 from .fitting import NARROWEST, fit, panels_across, wrap_rows
 from .lettering import keep_as_text
 from .style import COLUMN, PAGE, SMALL, Page, font_size, recolour, style

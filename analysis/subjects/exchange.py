@@ -27,11 +27,12 @@ from ...experiments.result import Result
 from ...models.declarations import Theory
 from ...models.networks.topologies import Topology
 from ...models.networks.topologies.complete import Complete
-from ..labels import level_labels, number
+from ..labels import number
 from ..runs.scenarios import require_finished_runs
 from ..theory.savings import gamma_gini, savings_shape
 from ..theory.wealth import coin_distribution, coin_gini, mean_wealth_beside_defaulters
 from ..theory.yard_sale import RATIOS, condensed_gini, taxed_distribution, taxed_gini
+from ..vocabulary.text_forms import level_labels
 from . import prediction
 
 __all__ = ["Wealth", "economies", "pays", "runs_with_wealth", "tail", "wealth"]

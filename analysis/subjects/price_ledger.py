@@ -7,7 +7,8 @@ from collections.abc import Callable
 from pandas import DataFrame, Series
 
 from ...agents.mechanisms.quorum import Quorum
-from ..labels import find_name, level_labels, panel_title, plural
+from ..labels import plural
+from ..vocabulary.text_forms import find_name, level_labels, panel_title
 
 __all__ = ["mechanism_names", "topology_names"]
 

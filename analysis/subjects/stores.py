@@ -12,10 +12,10 @@ from ...agents.stores.protocols.merkle_disk import MerkleDisk
 from ...core.parameters import get_public_name
 from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
-from ..labels import level_labels
 from ..runs.stored_fields import UNKNOWN, read_field_values
 from ..statistics.summary_tables import spread_levels
 from ..theory.merkle import false_accept
+from ..vocabulary.text_forms import level_labels
 from . import prediction
 
 __all__ = ["Cut", "by_protocol", "cut", "false_accepts", "nemeses"]

@@ -11,11 +11,11 @@ from ...agents.messages.protocols.ratification import Ratification
 from ...models.bargaining.domains import Domain
 from ...models.bargaining.domains.random import Random
 from ...models.declarations import Theory
-from ..labels import level_labels
 from ..runs.scenarios import described
 from ..runs.sizes import count_parties
 from ..theory import ratification as theory
 from ..theory.connectivity import least_connectivity
+from ..vocabulary.text_forms import level_labels
 from . import prediction
 
 __all__ = ["approval", "ratified", "treaties"]

@@ -8,13 +8,13 @@ from typing import Any
 
 from ..labels import join_names, plural
 from ..runs.fault_thresholds import write_threshold_note
+from ..runs.missing_runs import describe_missing_runs
 from ..runs.replicates import describe_replicates, describe_single_replicate
 from ..runs.traitor_effects import explain_changes
 from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.population_notes import describe_populations
 from ..vocabulary.definitions import define_in_words
 from ..vocabulary.factors import name_factor
-from ..vocabulary.title import lower_first_word, read_title
 from .content import Picture
 from .estimates import STEP, Estimates
 from .look import Look
@@ -22,6 +22,8 @@ from .seaborn_marks import can_draw_rings
 
 __all__ = ["write_caption"]
 
+_SPREADS = {"sd": "standard deviation", "se": "standard error"}
+_PERCENTILES = {"ci": "bootstrap confidence", "pi": "percentile"}
 _CHANGING_PARTIES = (
     "The honest parties differ between the numbers of traitors, so their mean can change even if nobody lies."
 )
@@ -29,11 +31,13 @@ _CHANGING_PARTIES = (
 
 def write_caption(picture: Picture, look: Look) -> str:
     """Return the subject of a picture, the definitions of its results, and how its marks and axes must be read."""
-    result, names = picture.result, list(picture.estimates)
+    result, names = picture.compared, list(picture.estimates)
     sentences = [
         _state_subject(picture),
         *_define_results(picture),
+        picture.fixed_settings,
         *_describe_means(picture, look),
+        describe_missing_runs(result),
         *_describe_combined_factors(picture),
         *_describe_axes(picture, look),
     ]
@@ -49,8 +53,8 @@ def write_caption(picture: Picture, look: Look) -> str:
 def _state_subject(picture: Picture) -> str:
     """Return the first sentence, such as "Median latency by number of traitors and protocol."."""
     roles = picture.roles
-    first, *others = (read_title(estimates.label).words for estimates in picture.estimates.values())
-    subject = join_names([first, *map(lower_first_word, others)])
+    first, *others = (estimates.title for estimates in picture.estimates.values())
+    subject = join_names([first.words, *(title.phrase for title in others)])
     if roles.x == STEP:
         subject += " over time"
     factors = [name for name in (roles.x, roles.by, *roles.panels) if name not in ("", "model", STEP)]
@@ -69,7 +73,7 @@ def _define_results(picture: Picture) -> Iterator[str]:
         if not explain_changes(result.runs, [name]):
             yield define_in_words(result, name, is_over_time=picture.roles.x == STEP)
     if picture.baseline:
-        yield f"Each run is compared with the same replicate of the baseline ({picture.baseline})."
+        yield f"Each run is compared with the same replicate of the baseline, which has {picture.baseline}."
 
 
 def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
@@ -86,15 +90,22 @@ def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
         yield f"Each setting has {describe_replicates(result)}."
     elif shows_intervals:
         yield f"Means with 95 % confidence intervals, from {describe_replicates(result)}."
-        yield picture.padding_note
+        if picture.padding_note:
+            added = "−1 and 1" if picture.baseline else "0 and 1"
+            yield f"{picture.padding_note} They are t intervals with the pseudo-observations {added}."
     else:
         yield f"Means of {describe_replicates(result)}."
+        yield _describe_chosen_intervals(look.seaborn_options.get("errorbar"))
 
-    whole = result._find_whole()
-    if (missing := int(whole._layout.wanted.sum()) - len(whole.runs)) > 0:
-        yield f"The sweep is unfinished, and lacks {missing:,} of its runs."
-    if picture.roles.x == STEP:
-        yield "A run that has ended keeps its last value."
+
+def _describe_chosen_intervals(errorbar: Any) -> str:
+    """Return what seaborn's option `errorbar` draws; empty for None and for a function."""
+    method, level = errorbar if isinstance(errorbar, tuple | list) else (errorbar, None)
+    if method in _SPREADS:
+        return f"Intervals show ± {plural(level or 1, _SPREADS[method])}."
+    if method in _PERCENTILES:
+        return f"Intervals are {level or 95} % {_PERCENTILES[method]} intervals."
+    return ""
 
 
 def _describe_combined_factors(picture: Picture) -> Iterator[str]:
@@ -104,7 +115,7 @@ def _describe_combined_factors(picture: Picture) -> Iterator[str]:
         averaged = roles.combined
         if end := picture.worst_ends.get(name):
             averaged = [factor for factor in roles.combined if factor not in roles.attacks]
-            words = lower_first_word(read_title(estimates.label).words.removesuffix(", worst attack"))
+            words = estimates.title.phrase.removesuffix(", worst attack")
             yield f"Each point shows the {_join_factors(picture, roles.attacks)} with the {end} mean of {words}."
         if averaged and roles.is_sample:
             yield f"The points of the sample also differ in {_join_factors(picture, averaged)}."
@@ -116,7 +127,7 @@ def _describe_axes(picture: Picture, look: Look) -> Iterator[str]:
     if look.x_scale.description:
         yield f"The horizontal axis {look.x_scale.description}."
     for name, scale in look.y_scales.items():
-        words = lower_first_word(read_title(picture.estimates[name].label).words)
+        words = picture.estimates[name].title.phrase
         axis = "The vertical axis" if len(look.y_scales) == 1 else f"The axis of {words}"
         if scale.description:
             yield f"{axis} {scale.description}."

@@ -2,21 +2,17 @@
 
 from collections.abc import Mapping, Sequence
 from copy import copy
-from math import prod
 from typing import Any, NamedTuple
 
 from ...core.errors import InputError, UnknownNameError
 from ...experiments.frames.gain_changes import list_changes, list_group_changes
 from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.interval_choice import watch_padding
-from ...experiments.frames.outcomes import find_model_of_runs, issues
+from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...experiments.result import Result
-from ...models.deals.party_gains import CHANGES
 from ...models.records import has_traitors
-from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
-from ..labels import join_names
 from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_headlines, find_stable_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
@@ -26,12 +22,11 @@ from ..runs.reporters import add_reporter_advice, add_reporter_means, find_hones
 from ..runs.traitor_effects import order_reporter_means
 from ..statistics.endings import read_outcome
 from ..statistics.misleading_means import describe_composition_effect
-from ..statistics.pairs import Pairs, list_varied_factors, pair_with_baseline
-from ..vocabulary.factor_labels import find_level_label
-from ..vocabulary.factors import name_factor
-from ..vocabulary.levels import name_levels_in_words, write_setting
-from ..vocabulary.title import Title, lower_first_word, read_title
+from ..statistics.pairs import Pairs, pair_with_baseline
+from ..vocabulary.levels import describe_fixed_settings, name_setting
+from ..vocabulary.title import Title
 from .estimates import STEP, Estimates, by_setting, over_time
+from .hints import refer_to_changes, refer_to_selection, refer_to_tolerance
 from .roles import (
     Choice,
     Roles,
@@ -42,22 +37,22 @@ from .roles import (
     rename_step_factor,
     require_one_panel,
 )
-from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means, list_attack_factors
+from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means
 
-__all__ = ["Picture", "list_step_columns", "name_setting", "plan_picture"]
-
-_FEW_PANELS = 6
+__all__ = ["Picture", "list_step_columns", "plan_picture"]
 
 
 class Picture(NamedTuple):
     """What a picture shows, before anything is drawn."""
 
     result: Result  # without the runs of the baseline
+    compared: Result  # with these runs
     roles: Roles
     estimates: dict[str, Estimates]  # by the name of the result
     worst_ends: dict[str, WorstEnd]  # of the results that show the worst attack
     baseline: str  # the setting to which differences refer; empty if the picture shows means
     padding_note: str  # empty if no interval is padded
+    fixed_settings: str  # a sentence; empty if the user has fixed nothing
     hints: list[str]  # for the user, and not for the readers of the picture
 
 
@@ -88,7 +83,7 @@ def plan_picture(
         names, lacking_headlines = _choose_default_results(result, choice.x, against)
         if has_one_panel or wraps_columns:
             names = names[:1]
-        hints += [lacking_headlines, _refer_to_changes(result, names)]
+        hints += [lacking_headlines, refer_to_changes(result, names)]
     if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
         _require_steps(result, names)
         choice = choice._replace(x=STEP)
@@ -110,10 +105,20 @@ def plan_picture(
 
     hints += [
         describe_composition_effect(result.runs, names).replace("`", ""),
-        _refer_to_selection(roles, shows_worst=len(worst_ends) == len(names)),
-        _refer_to_tolerance(shown, roles),
+        refer_to_selection(roles, shows_worst=len(worst_ends) == len(names)),
+        refer_to_tolerance(shown, roles),
     ]
-    return Picture(shown, roles, estimates, worst_ends, baseline, padding.note, [*filter(None, hints)])
+    return Picture(
+        shown,
+        result,
+        roles,
+        estimates,
+        worst_ends,
+        baseline,
+        padding_note=padding.note,
+        fixed_settings=describe_fixed_settings(shown, list_separated_factors(roles)),
+        hints=[*filter(None, hints)],
+    )
 
 
 def _choose_default_results(
@@ -132,45 +137,6 @@ def _choose_default_results(
     if names[0] in of_classes:
         return [name for name in names if name in of_classes], note
     return [names[0]], note
-
-
-def _refer_to_changes(result: Result, drawn: Sequence[str]) -> str:
-    """Return a sentence with the call that draws the changes, if one that is not `drawn` differs from 0.
-
-    A lie that only moves money leaves the efficiency flat, so that the default picture alone would show no harm.
-    """
-    runs = result.runs
-    pooled = [name for name in list_changes(runs) if name in CHANGES]
-    changes = [name for name in pooled if runs[name].notna().any()]
-    omitted = [name for name in changes if name not in drawn]
-    if not any(runs[name].fillna(0).any() for name in omitted):
-        return ""
-    listed = ", ".join(f'"{name}"' for name in changes)
-    return f"To see who gains and who loses, use result.plot([{listed}])."
-
-
-def _refer_to_selection(roles: Roles, *, shows_worst: bool) -> str:
-    """Return a sentence on the factors whose levels are averaged, which only the caption would reveal."""
-    averaged = [factor for factor in roles.combined if not (shows_worst and factor in roles.attacks)]
-    if not averaged or roles.is_sample:
-        return ""
-    return f"The means cover all levels of {join_names(averaged)}. To draw one level, use result.select(...).plot()."
-
-
-def _refer_to_tolerance(result: Result, roles: Roles) -> str:
-    """Return a sentence with the call that combines the attacks, if their picture has many panels."""
-    runs = result.runs
-    model = find_model_of_runs(runs)
-    panel_count = prod(runs[factor].nunique() for factor in roles.panels)
-    has_attacks = bool(list_attack_factors(runs, list_varied_factors(result)))
-    varies_traitors = not {"traitors", SHARE}.isdisjoint(list_varied_factors(result))
-    has_table = model is not None and bool(model.Scenario.standard_attacks) and varies_traitors
-    if panel_count <= _FEW_PANELS or not (has_attacks and has_table):
-        return ""
-    return (
-        f"This figure has {panel_count} panels. To see how many traitors each setting withstands, use "
-        "accord.plot(result.tolerance())."
-    )
 
 
 def _choose_default_curve(result: Result) -> str:
@@ -199,24 +165,16 @@ def _estimate_means(
         estimates = by_setting(
             result.runs.iloc[pairs.treated], name, places, change, compared_runs=result.runs
         )
-    title = read_title(estimates.label)
+    title = estimates.title
     is_change = name in list_changes(result.runs) and not has_traitors(result.runs[pairs.is_baseline])
     # a difference of lower bounds is no lower bound
     note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
     note = note.replace("are lower bounds", "are uncertain in both directions")
-    label = str(title if is_change else Title(f"Difference in {title.phrase}", title.unit))
+    if not is_change:
+        title = Title(f"Difference in {title.phrase}", title.unit)
     return estimates._replace(
-        numbers=estimates.numbers.assign(is_bound=False), label=label, note=note, span=(0,)
+        numbers=estimates.numbers.assign(is_bound=False), title=title, note=note, span=(0,)
     )
-
-
-def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
-    """Return the levels of some factors in the run at a place, such as "traitors: 0; network: Ring"."""
-    settings = []
-    for factor in factors:
-        level = find_level_label(result.runs[factor].iloc[place], name_levels_in_words(result, factor))
-        settings.append(lower_first_word(write_setting(name_factor(result.runs, factor), level)))
-    return "; ".join(settings)
 
 
 def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from logging import getLogger
 from math import ceil
 from typing import TYPE_CHECKING, Any
 
@@ -15,7 +16,6 @@ from ..styles.fitting import add_cautions, fit_axes
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import GREY, SMALL, font_size, style
 from ..vocabulary.results import name_time
-from ..vocabulary.title import read_title
 from . import marks
 from .captions import write_caption
 from .content import Picture
@@ -36,6 +36,10 @@ __all__ = ["draw_picture"]
 
 _MAX_BARS = 30  # largest number of levels whose intervals are bars
 _MIN_RANGE = 0.05  # smallest range of a vertical axis, as a share of the value in its middle
+_MOVED_LEVELS = (
+    "ax had other levels on its horizontal axis, so its earlier marks no longer stand at their labels; "
+    "give all sweeps on one ax the same levels"
+)
 
 
 def draw_picture(
@@ -48,7 +52,7 @@ def draw_picture(
 ) -> "FacetGrid | Axes":
     """Draw a picture on the user's Axes, or else on a new grid of panels. Either gets the attribute `caption`."""
     with style():
-        look = choose_look(picture, options)
+        look = choose_look(picture, options, ax)
         drawn: FacetGrid | Axes = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
     if ax is not None:
         fit_axes(ax)
@@ -70,7 +74,7 @@ def _draw_panels(
     note = _join_notes(picture)
     first = next(iter(frames))
     x_label = str(name_time(picture.result.runs) if look.along is None else look.along.heading)
-    y_label = picture.estimates[first].label if len(frames) == 1 else ""
+    y_label = str(picture.estimates[first].title) if len(frames) == 1 else ""
     key_title = "" if look.hue is None else str(look.hue.heading)
 
     if ax is None:
@@ -84,7 +88,10 @@ def _draw_panels(
 
     formulas = formulas_in(ax)
     all_rows = np.ones(len(frames[first]), dtype=bool)
+    earlier_names = _locate_named_levels(ax)
     key = _fill_panel(ax, picture, look, first, frames[first], all_rows)
+    if not earlier_names <= _locate_named_levels(ax):
+        getLogger(__name__).warning(_MOVED_LEVELS)
     ax.set(xlabel=x_label, ylabel=y_label)
     if note:
         ax.set_title(note, loc="left", fontsize=font_size(SMALL))
@@ -93,6 +100,12 @@ def _draw_panels(
     keep_as_text(ax, but=formulas)
     add_cautions(ax, cautions)
     return ax
+
+
+def _locate_named_levels(ax: "Axes") -> set[tuple[str, float]]:
+    """Return the ticks of the horizontal axis that have words instead of numbers, each with its coordinate."""
+    ticks = [(label.get_text(), label.get_position()[0]) for label in ax.get_xticklabels()]
+    return {(text, x) for text, x in ticks if text[:1].isalpha()}
 
 
 def _tabulate_points(picture: Picture, y: str, look: Look) -> pd.DataFrame:
@@ -120,7 +133,7 @@ def _build_grid(
         for name, side in zip(roles.panels, sides, strict=False)
     ]
     if len(frames) > 1:
-        factors.append(Factor(RESULT, [*frames], [picture.estimates[y].label for y in frames]))
+        factors.append(Factor(RESULT, [*frames], [str(picture.estimates[y].title) for y in frames]))
     data = pd.concat(frames.values(), ignore_index=True)
     return Panels(data, factors, width, options, look.along, rows_first=roles.rows_first)
 
@@ -164,7 +177,7 @@ def _fill_panel(
         _scale_vertical_axis(ax, estimates)
     set_scale(ax, "y", look.y_scales[y])
     if picture.baseline:
-        key[f"Baseline ({picture.baseline})"] = _draw_zero_line(ax)
+        key[f"Baseline: {picture.baseline}"] = _draw_zero_line(ax)
     elif y in list_changes(picture.result.runs):
         _draw_zero_line(ax)
     else:
@@ -205,7 +218,7 @@ def _join_notes(picture: Picture) -> str:
     if len(notes) == 1:
         return notes.pop()
     noted = [estimates for estimates in all_estimates if estimates.note]
-    return " ".join(f"{read_title(estimates.label).words}: {estimates.note}" for estimates in noted)
+    return " ".join(f"{estimates.title.words}: {estimates.note}" for estimates in noted)
 
 
 def _shows_runs(x: str, estimates: Estimates) -> bool:

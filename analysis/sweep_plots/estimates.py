@@ -40,7 +40,7 @@ from ..statistics.pairs import Pairs
 from ..statistics.step_values import read_values_at_steps
 from ..statistics.summary import summarise
 from ..statistics.tallies import count_gaps
-from ..vocabulary.results import SHARE_OF_RUNS, name_result, name_step_result
+from ..vocabulary.results import name_result, name_share_of_runs, name_step_result
 from ..vocabulary.title import Title
 from .collection_steps import list_collections, mark_skipped_steps
 from .signs import can_be_negative
@@ -72,7 +72,7 @@ class Estimates(NamedTuple):
         proven bounds. `is_inapplicable` marks those that need no mean: the traitors' change without any traitors.
     values
         The value of each run. For curves, there is a column for each step.
-    label
+    title
         The label of the vertical axis.
     note
         Sentences about the runs that did not end normally; empty if all did.
@@ -89,7 +89,7 @@ class Estimates(NamedTuple):
     levels: pd.DataFrame
     numbers: pd.DataFrame
     values: pd.DataFrame
-    label: str
+    title: Title
     note: str
     is_share: bool = False
     span: tuple[float, ...] = ()
@@ -142,7 +142,7 @@ def by_setting(
     quantity = find_quantity(runs, name)
     # A declared fraction is no share of runs, even if it happens to be 0 or 1 in all of them.
     if outcome.is_share and (quantity is None or quantity.is_share):
-        title = _name_share_of_runs(title)
+        title = name_share_of_runs(title)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     all_runs = runs if compared_runs is None else compared_runs
     counts, method, bounds = separate_endings(table, _SHOWN, for_paper=True)
@@ -165,7 +165,7 @@ def by_setting(
 
     values = outcome.compute_range().lower.to_frame()  # inconclusive runs have their smallest possible value
     estimates = Estimates(
-        levels, numbers, values, str(title), note, outcome.is_share, span, remarks=tuple(remarks)
+        levels, numbers, values, title, note, outcome.is_share, span, remarks=tuple(remarks)
     )
     if is_difference or can_be_negative(runs, name, find_declaration(runs, name), values):
         return estimates
@@ -246,17 +246,19 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     numbers = numbers[is_shown].reset_index(drop=True)
 
     remarks = []
+    if (last_steps[~is_cut(runs)] < all_steps[-1]).any():
+        remarks.append("A run that has ended keeps its last value.")
     if (last_steps[is_cut(runs)] < all_steps[-1]).any():
         remarks.append("A run that hit the step limit has no later values.")
     if len(curve_steps) < len(all_steps):
         remarks.append(f"The curves have {len(curve_steps):,} of {len(all_steps):,} steps.")
     title = name_step_result(runs, name)
     if is_share:
-        title = _name_share_of_runs(title)
+        title = name_share_of_runs(title)
 
     span = (0, 1) if is_share else ()
     note = describe_endings(table)
-    estimates = Estimates(levels, numbers, values, str(title), note, is_share, span, remarks=tuple(remarks))
+    estimates = Estimates(levels, numbers, values, title, note, is_share, span, remarks=tuple(remarks))
     if pairs is not None or can_be_negative(runs, name, column, values):
         return estimates
     return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not is_share and case is None)
@@ -326,11 +328,6 @@ def _reports_truth_values(result: Result, steps: pd.DataFrame, name: str) -> boo
     last_values = result.runs.get(name, steps[name])
     is_boolean = last_values.dtype.kind == "b"
     return is_boolean and set(steps[name].dropna().unique()) <= {0, 1}
-
-
-def _name_share_of_runs(title: Title) -> Title:
-    """Return the title of the mean of a result that is true or false."""
-    return title if title.words.startswith("Share") else title._replace(unit=SHARE_OF_RUNS)
 
 
 def _choose_indices(count: int, most: int) -> list[int]:

@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from matplotlib.axes import Axes
+
 from ...core.errors import InputError, quote_value
 from .content import Picture
 from .estimates import STEP
@@ -33,8 +35,8 @@ class Look(NamedTuple):
         return kind in ("line", "point", "bar") and "estimator" not in self.seaborn_options
 
 
-def choose_look(picture: Picture, options: Mapping[str, Any]) -> Look:
-    """Return the look that suits the estimates and the user's options."""
+def choose_look(picture: Picture, options: Mapping[str, Any], ax: Axes | None) -> Look:
+    """Return the look that suits the estimates and the user's options. An `ax` keeps a scale that is not linear."""
     result, roles = picture.result, picture.roles
     along = None if roles.x == STEP else Factor.of(result, roles.x, options.get("order"))
     hue = Factor.of(result, roles.by, options.get("hue_order")) if roles.by else None
@@ -48,13 +50,15 @@ def choose_look(picture: Picture, options: Mapping[str, Any]) -> Look:
 
     # seaborn has numbers on its horizontal axis only for lines and dots
     has_lines = kind == "line" and "orient" not in of_marks and "log_scale" not in of_marks
+    is_x_free = ax is None or ax.get_xscale() == "linear"
+    is_y_free = ax is None or ax.get_yscale() == "linear"
     y_scales = {}
     for name, estimates in picture.estimates.items():
-        can_be_steep = has_lines and estimates.is_magnitude
+        can_be_steep = is_y_free and has_lines and estimates.is_magnitude
         y_scales[name] = choose_result_scale(estimates.numbers["mean"]) if can_be_steep else LINEAR
 
     x_scale = LINEAR
-    if along is not None and (not seaborn_options or (along.is_numeric and has_lines)):
+    if is_x_free and along is not None and (not seaborn_options or (along.is_numeric and has_lines)):
         is_steep = any(scale is not LINEAR for scale in y_scales.values())
         x_scale = choose_level_scale(along.values, is_steep=is_steep)
     return Look(along, hue, shades, seaborn_options, "errorbar" not in of_marks, x_scale, y_scales)

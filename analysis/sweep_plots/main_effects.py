@@ -7,7 +7,6 @@ from typing import Any
 import pandas as pd
 
 from ...experiments.result import Result
-from ..labels import level_labels
 from ..statistics.by_factor import (
     MAX_LISTED_LEVELS,
     average_points,
@@ -21,6 +20,7 @@ from ..styles.style import BLUE, GREY, PAGE, Page, recolour, style
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import name_levels_in_words
 from ..vocabulary.results import name_result
+from ..vocabulary.text_forms import level_labels
 
 __all__ = ["draw"]
 

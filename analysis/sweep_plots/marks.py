@@ -200,13 +200,15 @@ def _has_overlap(texts: Iterable[Text]) -> bool:
 
 
 def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
-    """Draw means with their intervals as a band. Equal curves stay visible, because their marks alternate."""
-    look = group.line_look | {"marker": "o" if len(x) == 1 else ""}
-    if group.places > 1 and numbers["mean"].count() > 1:
+    """Draw means with their intervals as a band. The marks of long curves alternate, so that equal ones show."""
+    look = group.line_look | {"marker": "o" if len(x) == 1 else "", "markersize": 3}
+    if group.places > 1 and len(x) <= _FEW_POINTS:
+        look |= {"marker": marker_of(group.place), "markersize": 3 * (1 + 0.6 * group.depth)}
+    elif group.places > 1 and numbers["mean"].count() > 1:
         # The marks are a quarter of the panel's diagonal apart, and each group starts at another distance.
         start = 0.25 * group.place / group.places
         look |= {"marker": marker_of(group.place), "markevery": (start, 0.25)}
-    (line,) = ax.plot(x, numbers["mean"], color=group.colour, markersize=3, **look)
+    (line,) = ax.plot(x, numbers["mean"], color=group.colour, **look)
     if numbers["low"].notna().any():
         low, high = (numbers[end].fillna(numbers["mean"]) for end in ("low", "high"))
         ax.fill_between(x, low, high, color=group.colour, alpha=0.15, linewidth=0)

@@ -23,7 +23,8 @@ from ..statistics.result_cautions import list_result_captions
 from ..styles.fitting import add_cautions, check_place, wrap_titles
 from ..styles.style import style
 from ..vocabulary.cautions import list_paper_cautions
-from .content import list_step_columns, name_setting, plan_picture
+from ..vocabulary.levels import name_setting
+from .content import list_step_columns, plan_picture
 from .drawing import draw_picture
 from .roles import Choice, assign_roles, choose_factors
 from .worst_attacks import find_worst_end
@@ -101,10 +102,10 @@ def draw(
 
 
 def draw_for_report(result: Result, y: str, x: str) -> Any:
-    """Draw a grid without hints, and without the cautions about the sweep, which a report lists above its figures."""
+    """Draw a grid without hints, fixed settings and cautions about the sweep. A report lists these two elsewhere."""
     picture = plan_picture(result, [y], Choice(x), None, has_one_panel=False, wraps_columns=False)
     cautions = list_result_captions(result, picture.estimates)
-    return draw_picture(picture, cautions, ax=None, width=None, options={})
+    return draw_picture(picture._replace(fixed_settings=""), cautions, ax=None, width=None, options={})
 
 
 def _draw_from_catalogue(

@@ -16,7 +16,6 @@ from ...experiments.frames.outcomes import find_model_of_runs, find_quantity, is
 from ...models.society.class_gains import list_class_gains
 from ..runs.frames import number_groups
 from ..runs.traitor_effects import find_pooled_gain
-from ..vocabulary.title import read_title
 from .estimates import STEP, Estimates
 
 __all__ = ["WorstEnd", "find_worst_end", "keep_worst_means", "list_attack_factors"]
@@ -93,12 +92,12 @@ def keep_worst_means(
     worst = harm.fillna(-np.inf).groupby(number_groups(levels, others)).idxmax().to_numpy()
 
     is_kept = _mark_values_of_points(estimates.values, runs, levels.loc[worst])
-    title = read_title(estimates.label)
+    title = estimates.title
     return estimates._replace(
         levels=levels.loc[worst, others].reset_index(drop=True),
         numbers=numbers.loc[worst].reset_index(drop=True),
         values=estimates.values.where(is_kept),
-        label=str(title._replace(words=f"{title.words}, worst attack")),
+        title=title._replace(words=f"{title.words}, worst attack"),
     )
 
 

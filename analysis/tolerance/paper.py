@@ -14,20 +14,23 @@ from ..reports.latex.content import Column, Table
 from ..reports.latex.floats import typeset_floats
 from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
 from ..reports.latex.proper_names import spell_classes, spell_levels
-from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
+from ..reports.latex.widths import BREAK, MAX_LEVEL_LENGTH, allow_breaks
 from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
 from ..runs.cautions import select_placed_runs
+from ..runs.fault_thresholds import write_threshold_note
 from ..runs.frames import select_finished_runs
 from ..runs.withstanding import list_success_columns
 from ..statistics.by_factor import MAX_LISTED_LEVELS
 from ..vocabulary.cautions import list_paper_cautions
+from ..vocabulary.levels import describe_fixed_settings
 from .criteria import list_criterion_cautions
+from .failures import LIMIT
 from .glossary import define_attacks_and_placements
-from .notes import Trials, write_notes
+from .notes import Trials, describe_scope, write_notes
 from .rows import Row
 from .words import Words, name_factors_and_levels
 
-__all__ = ["PaperNote", "define_success", "typeset_tolerance", "write_paper_note"]
+__all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
 
 _CAPTION = "Numbers of traitors that each setting tolerated."
 _DEFINITIONS = (
@@ -55,6 +58,7 @@ class PaperNote(NamedTuple):
     sentences: list[str]
     cautions: list[str]
     words: Words | None = None  # the pickles of earlier versions lack them
+    method: str = ""  # the end of the figure's caption
 
 
 def write_paper_note(
@@ -76,7 +80,7 @@ def write_paper_note(
         factors=list(rows[0].levels),
         row_count=len(rows),
         sentences=[
-            *([define_success(model)] if criterion is None else []),
+            *([_define_success(model)] if criterion is None else []),
             *write_notes(model, result, rows, criterion, for_paper=True),
             *define_attacks_and_placements(trials, words),
             *_state_network_sizes(trials, words),
@@ -87,10 +91,26 @@ def write_paper_note(
             *list_criterion_cautions(result, criterion, for_paper=True),
         ],
         words=words,
+        method=_describe_method(trials, criterion, words),
     )
 
 
-def define_success(model: type[AgreementModel]) -> str:
+def _describe_method(trials: Trials, criterion: str | None, words: Words) -> str:
+    """Return when a run succeeds and what was tried. Unlike a table's note, a caption has no columns to explain."""
+    result = trials.result.without_absolute_paths()
+    hits_limit = any(row.failure == LIMIT for row in trials.rows)
+    sentences = [
+        _define_success(trials.model) if criterion is None else "",
+        "A run that hit the step or event limit counts as a failure." if hits_limit else "",
+        *describe_scope(trials, criterion, for_paper=True),
+        *define_attacks_and_placements(trials, words),
+        describe_fixed_settings(result, shown=["traitors", *_FACTOR_OF_COLUMN.values()]),
+        write_threshold_note(result, result.runs),
+    ]
+    return " ".join(filter(None, sentences)).replace("`", "").replace(BREAK, "")
+
+
+def _define_success(model: type[AgreementModel]) -> str:
     """Return a sentence on the model's own criterion."""
     criterion = model.Scenario.tolerance_criterion
     if criterion.meaning:

@@ -13,11 +13,11 @@ from ...core.errors import escape_control_characters
 from ...experiments.designs.idle_levels import find_idle_conduct
 from ...experiments.expected_cautions import list_unexpected_cautions
 from ...experiments.result import Result
-from ..labels import write_text_form
 from ..runs.cautions import format_caution, shorten_caution
 from ..runs.traitor_effects import find_pooled_gain
 from .factors import find_built_in_fields, name_factor
 from .levels import name_levels_in_words
+from .text_forms import write_text_form
 
 __all__ = ["list_paper_cautions"]
 

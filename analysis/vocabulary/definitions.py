@@ -16,9 +16,11 @@ __all__ = ["define_in_words", "define_result"]
 
 # The descriptions exist only as prose. `test_paper_wording.py` fails if one is reworded so that these patterns miss it.
 _YES_OR_NO = re.compile(r"^(whether|held, violated or inconclusive:) (the run is )?")
-_REFERENCE = re.compile(r", as in the frame of steps| \(see `\w+`\)")
+_REFERENCE = re.compile(r", as in the frame of steps| \(see `\w+`\)|^(benchmark of \S+|Smith's alpha): ")
 _PART_OF_COLUMN = re.compile(r"`(\w+)` of (the class .*)")  # such as `honest_change_buyer`
 _NAMED_UNITS = ("rounds", "steps", "turns", "MW", "money/MWh")
+_LEARNERS = "the honest servers that are not witnesses"
+_FILLERS = "a alpha all from have in its number of period that the this to with"
 # this description relies on another column, which the table need not show
 _SUCCEEDED = (
     "whether agreement, validity, integrity and termination held, and, outside the proven bounds, at least one "
@@ -58,13 +60,21 @@ def define_in_words(result: Result, name: str, *, is_over_time: bool = False) ->
             meaning = "last value that the model reported in each run"
 
     clause = _shorten_meaning(meaning, "").replace("`", "").replace("_", " ")
-    new_words = {*clause.lower().split()} - {*title.words.lower().split(), "a", "in", "of", "that", "the"}
-    return f"{title.words}: {clause}." if new_words else ""
+    if _list_stems(clause) - _list_stems(f"{title.words} {_FILLERS}"):
+        return f"{title.words}: {clause}."
+    has_final_value = name in result.columns["runs"] and name_result(result.runs, name) == title
+    return define_in_words(result, name) if is_over_time and has_final_value else ""
+
+
+def _list_stems(text: str) -> set[str]:
+    """Return the beginnings of the words, so that "opinion" and "opinions" count as one."""
+    return {word[:5].removesuffix("s") for word in re.findall(r"\w\w+", text.lower())}
 
 
 def _shorten_meaning(meaning: str, unit: str) -> str:
     """Return the first clause of a column's description, as it applies to a mean over runs."""
     clause, *special_cases = re.split(r"; |\. (?=[A-Z])", _REFERENCE.sub("", meaning))
+    clause = clause.replace(_LEARNERS, "honest non-witness servers")
     clause = _YES_OR_NO.sub(lambda start: f"share of runs {'that are' if start[2] else 'in which'} ", clause)
     if unit in _NAMED_UNITS and unit.removesuffix("s") not in clause:
         clause += f", in {unit}"

@@ -1,6 +1,8 @@
 """The words for the levels of a factor, such as "Trimmed averaging (f = 2)". Users' own names stay as typed."""
 
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from contextlib import AbstractContextManager
 from numbers import Real
 from typing import Any, Literal, get_args, get_origin
 
@@ -8,12 +10,21 @@ from pydantic.fields import FieldInfo
 
 from ...core.fields import list_entry_names
 from ...experiments.result import Result
-from ..labels import write_text_form
-from .factor_labels import factor_labels
-from .factors import find_built_in_fields
+from ...experiments.user_code.loading import find_known_model
+from ..runs.level_names import find_level_names
+from ..runs.spelling import spell_out_texts
+from .factor_labels import factor_labels, find_level_label
+from .factors import find_built_in_fields, name_factor
+from .text_forms import show_names, write_text_form
 from .title import Title
 
-__all__ = ["name_levels_in_words", "write_setting"]
+__all__ = [
+    "describe_fixed_settings",
+    "name_levels_in_words",
+    "name_setting",
+    "show_level_words",
+    "write_setting",
+]
 
 _MAX_EXACT_LENGTH = 8  # a longer number is rounded
 # the built-in parameters for which None does not mean that something is absent
@@ -37,17 +48,17 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
     named = result._levels.get_names(factor) | result._levels.get_differences(factor)
     fields = find_built_in_fields(result.runs, factor)
     choices = {choice for field in fields for choice in _list_choices(field)}
+    # if the levels have different types, the frame has them all as texts
+    typed_levels = {str(level): level for level in result.factors[factor]}
     words = {}
     for level, label in labels.items():
+        typed = typed_levels.get(str(level), level)
         if str(level) in named:
             words[level] = label
-        elif level is None or (level, label) == (
-            "None",
-            "none",
-        ):  # among other levels, a frame has None as a text
+        elif typed is None:
             words[level] = _WORDS_FOR_NONE.get(factor.rpartition(".")[2], "None") if fields else "None"
         else:
-            words[level] = _write_level(level, label, choices)
+            words[level] = _write_level(typed, label, choices)
     return words if len(set(words.values())) == len(words) else labels
 
 
@@ -64,6 +75,44 @@ def write_setting(factor: Title, level: str) -> str:
         counted = words.removeprefix("Number of ")
         words = counted[0].upper() + counted[1:]
     return f"{words} = {level}" if len(words) == 1 else f"{words}: {level}"
+
+
+def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
+    """Return the levels of some factors in the run at a place, as a part of a sentence.
+
+    >>> from accord import sweep
+    >>> name_setting(sweep("negotiation", {"deadline": 10, "traitors": 0}), ["deadline", "traitors"], 0)
+    'deadline (rounds) = 10; number of traitors = 0'
+    """
+    settings = []
+    for factor in factors:
+        title = name_factor(result.runs, factor)
+        level = find_level_label(result.runs[factor].iloc[place], name_levels_in_words(result, factor))
+        settings.append(f"{title._replace(words=title.phrase)} = {level}")
+    return "; ".join(settings)
+
+
+def describe_fixed_settings(result: Result, shown: Collection[str] = ()) -> str:
+    """Return a sentence with the factors that have the same level in all runs, unless they are already `shown`."""
+    unshown = [factor for factor in result.factors if factor not in shown]
+    fixed = [factor for factor in unshown if result.runs[factor].nunique(dropna=False) == 1]
+    return f"Fixed settings: {name_setting(result, fixed, 0)}." if fixed else ""
+
+
+def show_level_words(result: Result) -> AbstractContextManager[None]:
+    """Return a context in which the labels of a result's levels are the user's names, or the vocabulary's words."""
+    names = find_level_names(result)
+    # A figure can write a name such as "near-by" into a column of titles, where it must keep its spelling.
+    candidates = defaultdict(set, {name: {name} for by_level in names.values() for name in by_level.values()})
+    for factor in result.factors:
+        words = name_levels_in_words(result, factor)
+        texts = [level for level in result.factors[factor] if isinstance(level, str)]
+        for short, long in spell_out_texts(find_known_model(result.model), factor, texts).items():
+            candidates[short].add(words[short])
+            candidates[long].add(words[short])
+    # two factors can have different words for the same text
+    unambiguous = {text: labels.pop() for text, labels in candidates.items() if len(labels) == 1}
+    return show_names({**names, "": unambiguous})
 
 
 def _write_level(level: Any, label: str, choices: Collection[str]) -> str:

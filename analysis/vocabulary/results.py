@@ -19,7 +19,14 @@ from ..runs.quantities import quantities
 from .factors import find_declaring_model
 from .title import Title, read_title, write_own_name
 
-__all__ = ["SHARE_OF_RUNS", "is_built_in_quantity", "name_result", "name_step_result", "name_time"]
+__all__ = [
+    "SHARE_OF_RUNS",
+    "is_built_in_quantity",
+    "name_result",
+    "name_share_of_runs",
+    "name_step_result",
+    "name_time",
+]
 
 SHARE_OF_RUNS = "share of runs"
 """The unit of the mean of a result that is true or false in each run."""
@@ -43,9 +50,19 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
     """
     model = find_declaring_model(runs)
     if model is not None and name in model.outcomes:
-        return _name_column(name, model.outcomes[name])
-    title = _name_verdict(runs, name) or _name_derived_result(runs, name) or _name_added_column(runs, name)
-    return title or write_own_name(name)
+        title = _name_column(name, model.outcomes[name])
+    else:
+        known = (
+            _name_verdict(runs, name) or _name_derived_result(runs, name) or _name_added_column(runs, name)
+        )
+        title = known or write_own_name(name)
+    is_true_or_false = name in runs and runs[name].dtype.kind == "b"
+    return name_share_of_runs(title) if is_true_or_false else title
+
+
+def name_share_of_runs(title: Title) -> Title:
+    """Return the title of the mean of a result that is true or false."""
+    return title if title.words.startswith("Share") else title._replace(unit=SHARE_OF_RUNS)
 
 
 def name_step_result(runs: pd.DataFrame, name: str) -> Title:

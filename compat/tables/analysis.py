@@ -56,6 +56,10 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "analysis.browser.verdict_panel": {"Judged": Keywords({"told": "text"})},
     "analysis.labels": {
+        "find_name": Alias("analysis.vocabulary.text_forms:find_name"),
+        "level_labels": Alias("analysis.vocabulary.text_forms:level_labels"),
+        "panel_title": Alias("analysis.vocabulary.text_forms:panel_title"),
+        "show_names": Alias("analysis.vocabulary.text_forms:show_names"),
         "spelled_out": Wrapper("runs:spelled_out", "accord.analysis.runs.spelling.spell_out_texts"),
     },
     "analysis.questions.fitting.fit_answer": {"Fit.caveats": Alias("notes")},

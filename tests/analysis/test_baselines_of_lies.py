@@ -52,9 +52,10 @@ def test_the_recorded_change_replaces_a_control_that_keeps_the_lies():
     assert changes == pytest.approx([run["traitor_change"], run["honest_change"]])
 
 
-def test_a_figure_without_a_baseline_says_why_it_is_empty():
+def test_a_figure_without_a_baseline_says_why_it_is_empty(caplog):
     result = sweep("market", MARKET, traitors=3, conduct="breach", control={"escrow": False}, seed=1)
-    assert "conduct=honest" in figures["lie-effects"](result).axes[0].texts[0].get_text()
+    assert "no runs without lies" in figures["lie-effects"](result).axes[0].texts[0].get_text()
+    assert "conduct=honest" in caplog.text
 
 
 def test_harmless_traitors_cost_nothing_against_a_control_without_traitors():

@@ -4,7 +4,8 @@ import math
 
 import numpy as np
 import pytest
-from accord.analysis.labels import heading, level_labels, number, panel_title, share, write_text_form
+from accord.analysis.labels import heading, number, share
+from accord.analysis.vocabulary.text_forms import level_labels, panel_title, write_text_form
 
 
 def test_names_alone_where_they_tell_levels_apart() -> None:

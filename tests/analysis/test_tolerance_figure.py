@@ -28,7 +28,8 @@ def test_bars_ranges_open_ends_and_proven_bounds(result):
     arrows, diamonds = (line.get_xydata().tolist() for line in ax.lines)
     assert (arrows, diamonds) == ([[3, 1]], [[1, 0], [3, 1]])
     assert list_texts(grid.legend.get_texts()) == ["At least (no run failed)", "Not tried", "Proven safe"]
-    assert "Attacks: Silent, Colluding, Forging and Random." in grid.caption
+    assert "Attacks: Silent = say nothing to any party; Colluding = " in grid.caption
+    assert "needs n" not in grid.caption
     assert "this is no proof" in grid.caption
 
 

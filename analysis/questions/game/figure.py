@@ -9,9 +9,9 @@ from matplotlib.ticker import PercentFormatter
 from ....agents.bargaining.tactics import tactics
 from ....agents.conducts import conducts
 from ....agents.market.traders import traders
-from ...labels import write_text_form
 from ...styles.lettering import keep_as_text
 from ...styles.style import BLACK, GREY, PAGE, SMALL, Page, colour_of, font_size, ink, style
+from ...vocabulary.text_forms import write_text_form
 
 __all__ = ["draw"]
 

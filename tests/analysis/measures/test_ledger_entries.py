@@ -35,7 +35,7 @@ def test_other_settings_get_rows_and_similar_networks_keep_their_parameters():
         false_share=[0.1, 0.6, None],
     )
     digest = ledger_entries.digest(ledger_entries(runs)).fillna("")
-    assert [*digest][1:] == ["pairs", "Torus (rows=3, columns=3)", "Torus (rows=4, columns=4)"]
+    assert [*digest][1:] == ["pairs", "Torus (rows = 3, columns = 3)", "Torus (rows = 4, columns = 4)"]
     assert digest.iloc[:, 1:].to_numpy().tolist() == [[1, "70/10", "20/60"], [2, "", ""]]
 
 

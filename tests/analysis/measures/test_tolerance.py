@@ -33,4 +33,4 @@ def test_the_tolerated_number_ends_before_the_first_run_without_success() -> Non
     ).reset_index(drop=True)
     table = tolerance(runs.assign(model="averaging", validity="held"))
     assert table["most_traitors"].fillna(-1).tolist() == [0] * 3 + [4] * 3 + [-1] * 3 + [2] * 3
-    assert tolerance.digest(table).to_numpy().tolist() == [["Karate", "0", "≥ 4", "fails with 0", "≥ 2"]]
+    assert tolerance.digest(table).to_numpy().tolist() == [["Karate club", "0", "≥ 4", "fails with 0", "≥ 2"]]

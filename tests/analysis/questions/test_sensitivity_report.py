@@ -43,15 +43,15 @@ def test_noise_is_a_note(analysed: Sensitivity, monkeypatch: pytest.MonkeyPatch)
 
 def test_the_figure_shows_each_index_with_its_interval(analysed: Sensitivity) -> None:
     ax = analysed.plot()
-    assert [each.get_text() for each in ax.get_yticklabels()] == analysed.table[
-        "parameter"
-    ].str.title().tolist()
+    assert [each.get_text() for each in ax.get_yticklabels()] == analysed.table["parameter"].tolist()
     for drawn, index in zip(ax.containers, ("ST", "S1"), strict=True):
         marks, _, (bars,) = drawn
         assert marks.get_xdata().tolist() == analysed.table[index].tolist()
         ends = [(low, high) for (low, _), (high, _) in bars.get_segments()]
-        assert np.allclose(ends, analysed.table[[f"{index}_low", f"{index}_high"]])
-    assert ax.get_xlabel() == "Share of the variance of y"
+        table = analysed.table
+        lows = table[f"{index}_low"].clip(lower=table[index].clip(upper=0))  # at 0, or at a negative estimate
+        assert np.allclose(ends, np.column_stack([lows, table[f"{index}_high"]]))
+    assert ax.get_xlabel() == 'Share of the variance of\n"y"'
     plt.close(ax.figure)
 
 

@@ -163,7 +163,7 @@ def test_levels_are_spelled_out(tmp_path: Path) -> None:
     text = write_report(found, study(measures=("tolerance",)), tmp_path).read_text(encoding="utf-8")
     assert "| network | `ring(n=5)`, `ring(n=20)` |" in text
     assert "| tolerance | `1` |" in text
-    assert "| Ring (n=20) |" in text
+    assert "| Ring (n = 20) |" in text
 
 
 @pytest.mark.usefixtures("blank_figures")

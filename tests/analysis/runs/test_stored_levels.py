@@ -7,11 +7,11 @@ import mesa
 import pytest
 from accord import Result, sweep
 from accord.agents.language.scripted import scripted_server
-from accord.analysis.labels import level_labels
 from accord.analysis.runs.rebuilding import rebuild_model
 from accord.analysis.runs.scenarios import described
 from accord.analysis.subjects.language import spoken
 from accord.analysis.vocabulary.factor_labels import factor_labels
+from accord.analysis.vocabulary.text_forms import level_labels
 from accord.experiments import resume
 
 TEXTS = [

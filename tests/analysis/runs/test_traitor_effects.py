@@ -160,7 +160,7 @@ def test_robustness_shows_a_setting_with_traitors_if_nothing_moves():
 
 def test_the_plot_of_a_society_has_the_change(tolls):
     ax = tolls.plot().ax
-    assert ax.get_ylabel() == "Honest change"
+    assert ax.get_ylabel() == "Change in gain per honest party"
     assert ax.lines[0].get_ydata().tolist() == [0, -10]
     assert list(ax.lines[-1].get_ydata()) == [0, 0]
     assert tolls.plot("traitor_change", against=NO_TRAITORS).ax.lines[0].get_ydata().tolist() == [50]
@@ -168,7 +168,7 @@ def test_the_plot_of_a_society_has_the_change(tolls):
 
 def test_the_default_plot_keeps_its_result_and_refers_to_the_changes(star):
     grid = star.plot()
-    assert grid.ax.get_ylabel() == "Realised efficiency"
+    assert grid.ax.get_ylabel() == "Share of possible gains realised"
     assert grid.ax.lines[0].get_ydata().tolist() == [1, 1]
     assert PLOT_OF_CHANGES in read_note(grid)
 
@@ -234,8 +234,8 @@ def test_the_honest_mean_comes_first_unless_only_traitors_change_the_reporter(re
 @pytest.mark.parametrize(
     ("reporter", "recorded", "label", "last"),
     [
-        ("toll", ["steps"], "Honest toll", 52),
-        ("toll", ["trajectories"], "Honest toll", 52),
+        ("toll", ["steps"], "Toll of honest agents", 52),
+        ("toll", ["trajectories"], "Toll of honest agents", 52),
         ("loot", ["steps", "trajectories"], "Loot", 1),
     ],
 )

@@ -81,7 +81,7 @@ def test_plots_show_the_share(result: accord.Result) -> None:
         ax = plt.subplots()[1]
         result.plot(x=x, ax=ax)
         plt.close("all")
-        assert ax.get_ylabel() == "Share of runs: heads"
+        assert ax.get_ylabel() == "Heads (share of runs)"
 
     first_step = over_time(result, "heads", ["bias"]).numbers.iloc[1]
     assert first_step[["mean", "low", "high"]].tolist() == pytest.approx(estimate_share(result, 0.3))

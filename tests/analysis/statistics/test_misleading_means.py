@@ -5,7 +5,6 @@ import mesa
 import pytest
 from accord.analysis.statistics.misleading_means import describe_misleading_means
 from accord.core.errors import InputError
-from matplotlib.text import Text
 
 NOTE = "averages over different parties at each number of traitors"
 STAR = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)"}
@@ -85,5 +84,5 @@ def test_a_missing_change_is_explained():
 def test_a_plot_against_no_traitors_says_that_the_honest_parties_differ():
     star = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "placement": "first"}
     result = accord.sweep("negotiation", star, traitors=[0, 1], conduct="bluff(share=0.4)", replicates=2)
-    figure = result.plot("honest_gain", against={"traitors": 0}).figure
-    assert NOTE in " ".join(word for text in figure.findobj(Text) for word in text.get_text().split())
+    grid = result.plot("honest_gain", against={"traitors": 0})
+    assert "The honest parties differ between the numbers of traitors" in grid.caption

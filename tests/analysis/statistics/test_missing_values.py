@@ -174,7 +174,7 @@ def test_a_summary_and_a_table_give_the_reason_only_for_the_results_that_they_sh
     reason = "The means of price omit runs without a deal."
     summary = result.summary("price", "total_gain")
     assert reason in " ".join(repr(summary).split())
-    assert reason in result.latex("price")
+    assert "The means of the agreed price omit runs without a deal." in result.latex("price")
     assert "omit" not in repr(summary[["total_gain"]])
 
 

@@ -1,7 +1,10 @@
 """A figure has words for its reader, a caption with the methods, and hints only in the log."""
 
 import accord
+import mesa
 import pytest
+from accord.analysis.vocabulary.definitions import define_in_words
+from matplotlib.figure import Figure
 
 ATTACKS = {"traitors": [0, 1], "rule": ["linear", "median"], "conduct": "byzantine", "max_steps": 3}
 
@@ -53,8 +56,71 @@ def test_the_caption_defines_the_result_and_the_method():
     assert grid.ax.get_ylabel() == "Median latency (rounds)"
     assert grid.caption == (
         "Median latency, by probability that a message is lost. Median latency: median time from a command to its "
-        "answer. Means with 95 % confidence intervals, from 4 replicates."
+        "answer. Fixed settings: channel = Loss; protocol = PBFT; number of commands per client = 2. Means with 95 % "
+        "confidence intervals, from 4 replicates."
     )
+
+
+class Pond(mesa.Model):
+    def __init__(self, depth=1.0, rng=None):
+        super().__init__(rng=rng)
+        reporters = {"fish": lambda model: 2.0, "Alice's catch": lambda model: model.random.random()}
+        self.datacollector = mesa.DataCollector(reporters)
+        self.datacollector.collect(self)
+        self.running = False
+
+
+@pytest.fixture(scope="module")
+def pond():
+    return accord.sweep(Pond, depth=[0.9, 0.999, 0.99999], replicates=4, seed=1)
+
+
+def test_a_finished_sweep_is_not_unfinished_without_its_baseline(pond):
+    caption = pond.plot("Alice's catch", against={"depth": 0.9}).caption
+    assert "the baseline, which has depth = 0.9." in caption
+    assert "unfinished" not in caption
+
+
+def test_the_caption_counts_the_replicates_of_a_selection(pond):
+    selection = pond.only(pond.runs.query("replicate < 3")["run"])
+    assert "from 3 replicates." in selection.plot("Alice's catch").caption
+
+
+def test_the_caption_keeps_the_capitals_of_a_user(pond):
+    assert pond.plot(["fish", "Alice's catch"]).caption.startswith("Fish and Alice's catch, by depth.")
+
+
+@pytest.mark.parametrize(
+    ("errorbar", "sentence"),
+    [
+        ("sd", "Intervals show ± 1 standard deviation."),
+        (("pi", 80), "Intervals are 80 % percentile intervals."),
+    ],
+)
+def test_the_caption_names_the_chosen_intervals(pond, errorbar, sentence):
+    assert sentence in pond.plot("Alice's catch", errorbar=errorbar).caption
+
+
+def test_the_caption_describes_no_scale_that_the_user_has_replaced(pond):
+    assert "distance from 1" in pond.plot("fish", ax=Figure().add_subplot()).caption
+    assert "axis" not in pond.plot("fish", ax=Figure().add_subplot(xscale="log")).caption
+
+
+def test_levels_beside_none_stay_exact_and_a_moved_level_is_reported(caplog):
+    ax = accord.sweep(Pond, depth=[0.5, 0.99999, None]).plot("fish", ax=Figure().add_subplot())
+    assert [label.get_text() for label in ax.get_xticklabels()] == ["0.5", "0.99999", "None"]
+    accord.sweep(Pond, depth=[0.5, 0.99999, None]).plot("fish", ax=ax)
+    assert "other levels" not in caplog.text
+    accord.sweep(Pond, depth=[0.5, 3, None]).plot("fish", ax=ax)
+    assert "other levels" in caplog.text
+
+
+def test_a_definition_adds_something_to_the_title():
+    result = accord.sweep("market", periods=2, record=["steps"], seed=1)
+    caption = result.plot("alpha", x="step").caption
+    assert "Smith's α: root mean squared difference" in caption
+    assert "last value" not in caption, "all runs end together"
+    assert define_in_words(result, "equilibrium_surplus", is_over_time=True) == ""
 
 
 def test_a_hint_goes_to_the_log(caplog):

@@ -37,6 +37,10 @@ def test_equal_curves_look_different() -> None:
     ax = Figure().add_subplot()
     one, two = (curve(ax, [0, 1, 2], NUMBERS, Group("red", place, 2)) for place in (0, 1))
     assert one.get_linestyle() != two.get_linestyle()
+    assert one.get_markersize() > two.get_markersize()
+
+    numbers = NUMBERS.iloc[[0] * 30]
+    one, two = (curve(ax, range(30), numbers, Group("red", place, 2)) for place in (0, 1))
     assert one.get_markevery() != two.get_markevery()
 
 

@@ -130,7 +130,7 @@ def test_a_tiny_difference_to_a_baseline_fills_the_axis(drift):
     grid = drift.plot("level", against={"push": 0})
     low, high = grid.ax.get_ylim()
     assert 0.0007 / (high - low) > 0.8
-    assert list_entries(grid) == ["Baseline (push: 0)"]
+    assert list_entries(grid) == ["Baseline: push = 0"]
 
 
 def test_the_short_form_of_a_caution_keeps_its_number_of_runs():

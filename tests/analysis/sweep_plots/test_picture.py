@@ -221,4 +221,4 @@ def test_a_report_draws_one_level_of_the_factors_that_have_no_room() -> None:
     factors = {"periods": [1, 2], "shouts": [1, 2], "escrow": [False, True], "traitors": [0, 1]}
     result = accord.sweep("market", {**factors, "conduct": ["bluff", "breach"]}, record=())
     some, levels = without_pooling(result)
-    assert (levels, len(some.runs)) == ("conduct of traitors: Bluff", 16)
+    assert (levels, len(some.runs)) == ("conduct of traitors = Bluff", 16)

@@ -8,6 +8,7 @@ from accord.analysis.sweep_plots.estimates import Estimates
 from accord.analysis.sweep_plots.picture import without_pooling
 from accord.analysis.sweep_plots.roles import Choice
 from accord.analysis.sweep_plots.worst_attacks import find_worst_end, keep_worst_means
+from accord.analysis.vocabulary.title import Title
 
 SHOWN = ["traitors", "network", "mechanism"]
 
@@ -71,7 +72,7 @@ def test_a_report_fixes_the_attack_only_if_it_cannot_show_the_worst(attacked):
     assert without_pooling(attacked, y="true_share") == (attacked, "")
     assert (
         without_pooling(attacked, y="messages")[1]
-        == "conduct of traitors: Silent; placement of traitors: Random"
+        == "conduct of traitors = Silent; placement of traitors = Random"
     )
 
 
@@ -79,6 +80,6 @@ def test_each_step_of_a_curve_has_its_own_worst_attack():
     runs = pd.DataFrame({"model": "averaging", "conduct": ["silent", "extreme"]})
     levels = runs.loc[[0, 0, 1, 1]].assign(step=[0, 5, 0, 5]).reset_index(drop=True)
     values = pd.DataFrame({0: [3.0, 2.0], 5: [1.0, 4.0]})
-    curves = Estimates(levels, pd.DataFrame({"mean": [3.0, 1.0, 2.0, 4.0]}), values, "", "")
+    curves = Estimates(levels, pd.DataFrame({"mean": [3.0, 1.0, 2.0, 4.0]}), values, Title("Error"), "")
     worst = keep_worst_means(curves, runs, ["conduct"], "highest")
     assert worst.numbers["mean"].tolist() == worst.values.mean().tolist() == [3, 4]

@@ -3,8 +3,8 @@
 import pytest
 from accord.agents.opinions.rules import rules
 from accord.analysis.figures import figures
-from accord.analysis.labels import level_labels
 from accord.analysis.measures.tolerance import tolerance
+from accord.analysis.vocabulary.text_forms import level_labels
 from accord.experiments.studies import studies
 from accord.models import Averaging
 
