@@ -5,9 +5,8 @@ declares in `reported_assumptions` which parameters are worth stating. The table
 the user set, so the values come from rebuilt scenarios, which hold all parameters of the model.
 """
 
-from collections.abc import Hashable, Mapping
 from contextlib import suppress
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal
 
 import pandas as pd
 
@@ -28,11 +27,10 @@ from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.fault_thresholds import describe_fault_threshold
-from ..runs.frames import number_groups
 from ..runs.object_texts import merge_object_texts
-from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.points import Points, rebuild_points
+from ..runs.setting_columns import find_model_class
 from ..runs.stored_fields import read_field_values
-from ..runs.stored_scenarios import read_partial_scenario
 from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
 from .escaping import format_code
 from .part_texts import are_of_one_kind, find_typed_networks, format_shared_parameters
@@ -41,25 +39,8 @@ __all__ = ["describe_assumptions", "does_f_follow_traitors", "state_assumptions_
 
 _Form = Literal["full", "brief", "paper"]
 
-_MAX_POINTS = 1_000
 _MAX_VALUE_LENGTH = 50
 _MAX_TYPED_LENGTH = 200  # of a part whose parameters a paper states in full
-
-
-class _Points(NamedTuple):
-    """The combinations of levels that a sweep ran. The first three fields are indexed by the number of the point."""
-
-    levels: pd.DataFrame
-    """A column for each varied factor, in which the levels are numbered 0, 1, 2 and so on."""
-    scenarios: Mapping[Hashable, Scenario]
-    """All parameters of the model. Invalid points are missing, and a large sweep has only a sample."""
-    unknown: Mapping[Hashable, list[str]]
-    """The parameters that name a user's class that is not loaded. The scenario has defaults in their place.
-
-    A point that cannot be rebuilt at all has an entry here too.
-    """
-    first_run: Mapping[Any, Any]
-    """The cells of the first run, which also have the names of such classes."""
 
 
 def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
@@ -71,7 +52,7 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
     if model is None or runs.empty:
         return []
 
-    points = _rebuild_points(model, runs)
+    points = rebuild_points(model, runs)
     choices = _list_assumed_choices(model, points, "brief" if brief else "full")
     sentences = _write_assumptions(model, points, choices)
     sentences += describe_dependent_defaults(
@@ -89,7 +70,7 @@ def state_assumptions_for_paper(runs: pd.DataFrame, manifest: Manifest) -> list[
     typed_runs = runs
     if typed := find_typed_networks(manifest):
         typed_runs = runs.assign(network=runs["network"].map(lambda label: typed.get(label, label)))
-    points = _rebuild_points(model, typed_runs)
+    points = rebuild_points(model, typed_runs)
     choices = _list_assumed_choices(model, points, "paper")
     if clause := describe_fault_threshold(model, runs):
         choices.append(clause)
@@ -101,7 +82,7 @@ def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> b
 
     If the setting cannot be rebuilt, every threshold that the user has not fixed counts as following the traitors.
     """
-    scenarios = list(_rebuild_points(model, runs).scenarios.values())
+    scenarios = list(rebuild_points(model, runs).scenarios.values())
     if not scenarios:
         return _has_unset_threshold(model, runs)
 
@@ -121,7 +102,7 @@ def _has_unset_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> boo
     return any(isinstance(rule, ResilientRule) and rule.f is None for rule in rules)
 
 
-def _write_assumptions(model: type[AgreementModel], points: _Points, choices: list[str]) -> list[str]:
+def _write_assumptions(model: type[AgreementModel], points: Points, choices: list[str]) -> list[str]:
     """Return the sentence that lists the choices, and say if some points could not be rebuilt to find theirs."""
     sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
     are_all_rebuilt = points.scenarios.keys() == points.unknown.keys()
@@ -137,30 +118,7 @@ def _list_declared_choices(model: type[AgreementModel]) -> list[str]:
     return [name for name in model.reported_assumptions.list_choices() if name in model.Scenario.model_fields]
 
 
-def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:
-    """Return the points of a sweep. Each is rebuilt from its first run."""
-    factors = list_settings(model, runs.columns)
-    is_repeat = number_groups(runs, factors).duplicated().to_numpy()
-    first_runs = runs[~is_repeat].reset_index(drop=True)
-
-    level_numbers = {factor: number_groups(first_runs, [factor]) for factor in factors}
-    levels = pd.DataFrame(level_numbers, index=first_runs.index)
-    varied_levels = levels.loc[:, levels.nunique() > 1]
-
-    if len(first_runs) > _MAX_POINTS:
-        first_runs = first_runs.sample(_MAX_POINTS, random_state=0)
-    scenarios = {}
-    unknown: dict[Hashable, list[str]] = {}
-    # the results folder has copies of the files that a scenario reads
-    row_of_point = first_runs.filter([*factors, "results_folder"]).to_dict("index")
-    for point, row in row_of_point.items():
-        scenario, unknown[point] = read_partial_scenario(model, row)
-        if scenario is not None:
-            scenarios[point] = scenario
-    return _Points(varied_levels, scenarios, unknown, next(iter(row_of_point.values()), {}))
-
-
-def _list_assumed_choices(model: type[AgreementModel], points: _Points, form: _Form) -> list[str]:
+def _list_assumed_choices(model: type[AgreementModel], points: Points, form: _Form) -> list[str]:
     """Return a text for each choice that the model declares, unless it is varied or unknown."""
     varied = {factor.partition(".")[0] for factor in points.levels.columns}  # "rule.f" varies "rule"
     unknown = {name for names in points.unknown.values() for name in names}
@@ -183,7 +141,7 @@ def _list_assumed_choices(model: type[AgreementModel], points: _Points, form: _F
     return choices + _list_numbered_roles(declared, points)
 
 
-def _list_numbered_roles(declared: Assumptions[Any], points: _Points) -> list[str]:
+def _list_numbered_roles(declared: Assumptions[Any], points: Points) -> list[str]:
     """Return texts such as "the first node sends" for the settings whose networks have hubs."""
     if declared.numbered_role is None:
         return []
@@ -198,7 +156,7 @@ def _list_numbered_roles(declared: Assumptions[Any], points: _Points) -> list[st
     return sorted(roles)
 
 
-def _select_worst_placements(points: _Points) -> _Points:
+def _select_worst_placements(points: Points) -> Points:
     """Keep only the scenarios with ``placement="worst"``."""
     scenarios = {
         point: scenario
@@ -208,7 +166,7 @@ def _select_worst_placements(points: _Points) -> _Points:
     return points._replace(scenarios=scenarios)
 
 
-def _describe_thresholds(declared: Assumptions[Any], name: str, points: _Points) -> list[str]:
+def _describe_thresholds(declared: Assumptions[Any], name: str, points: Points) -> list[str]:
     """Return a text such as "`quorum(size=2)`" for each compared defence whose threshold the sweep does not vary."""
     texts_by_defence: dict[type, set[str]] = {}
     for point, scenario in points.scenarios.items():
@@ -224,7 +182,7 @@ def _format_threshold(declared: Assumptions[Any], name: str, scenario: Scenario)
     return f"local(most={value.most})" if type(value) is Local else declared.format_threshold(name, scenario)
 
 
-def _name_swept_part(name: str, points: _Points) -> list[str]:
+def _name_swept_part(name: str, points: Points) -> list[str]:
     """Return a text such as "`mechanism=quorum`" for a sweep over `mechanism.size`."""
     if any(name in unknown for unknown in points.unknown.values()):
         class_name, _, _ = str(points.first_run[name]).partition("(")
@@ -236,7 +194,7 @@ def _name_swept_part(name: str, points: _Points) -> list[str]:
     return [_format_setting(name, format_shared_parameters(parts), _MAX_TYPED_LENGTH)]
 
 
-def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, form: _Form) -> list[str]:
+def _describe_choice(declared: Assumptions[Any], name: str, points: Points, form: _Form) -> list[str]:
     """Return a text such as "`rule=linear`" if a parameter has the same value wherever it has an effect."""
     affected = [
         scenario

@@ -92,7 +92,7 @@ def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
         yield f"Means with 95 % confidence intervals, from {describe_replicates(result)}."
         if picture.padding_note:
             added = "−1 and 1" if picture.baseline else "0 and 1"
-            yield f"{picture.padding_note} They are t intervals with the pseudo-observations {added}."
+            yield f"{picture.padding_note} They are t intervals with the weighted pseudo-observations {added}."
     else:
         yield f"Means of {describe_replicates(result)}."
         yield _describe_chosen_intervals(look.seaborn_options.get("errorbar"))

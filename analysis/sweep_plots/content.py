@@ -23,7 +23,7 @@ from ..runs.traitor_effects import order_reporter_means
 from ..statistics.endings import read_outcome
 from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.pairs import Pairs, pair_with_baseline
-from ..vocabulary.levels import describe_fixed_settings, name_setting
+from ..vocabulary.settings import describe_fixed_settings, name_setting
 from ..vocabulary.title import Title
 from .estimates import STEP, Estimates, by_setting, over_time
 from .hints import refer_to_changes, refer_to_selection, refer_to_tolerance

@@ -23,7 +23,7 @@ from ..statistics.result_cautions import list_result_captions
 from ..styles.fitting import add_cautions, check_place, wrap_titles
 from ..styles.style import style
 from ..vocabulary.cautions import list_paper_cautions
-from ..vocabulary.levels import name_setting
+from ..vocabulary.settings import name_setting
 from .content import list_step_columns, plan_picture
 from .drawing import draw_picture
 from .roles import Choice, assign_roles, choose_factors

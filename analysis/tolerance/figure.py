@@ -27,7 +27,8 @@ _AT_LEAST, _NOT_TRIED, _PROVEN = "At least (no run failed)", "Not tried", "Prove
 _EXPLANATIONS = {
     _AT_LEAST: "An arrow marks the largest number that was tried.",
     _NOT_TRIED: "The true number can lie anywhere in a pale part, which ends before the first number that failed.",
-    _PROVEN: "A diamond marks the largest number tried for which the protocol is proven to be safe.",
+    _PROVEN: "A diamond marks the largest number tried for which the protocol is proven to be safe. Beyond it, or "
+    "without it, no proof applies, and further runs could fail.",
 }
 
 
@@ -137,11 +138,11 @@ def _draw_bars(ax: Axes, numbers: pd.DataFrame, bars: Factor | None, most: int) 
     labels = [""] if bars is None else bars.labels
     ax.set_yticks(range(len(labels)), labels)
     ax.tick_params(axis="y", length=0)
-    ax.xaxis.set_major_locator(MaxNLocator(6, integer=True))
+    ticks = MaxNLocator(6, integer=True).tick_values(0, max(most, 1))
+    ax.set_xticks([tick for tick in ticks if 0 <= tick <= max(most, 1)])
     margin = max(0.5, 2 - len(labels) / 2)  # few bars must not fill a panel
-    ax.set(
-        xlim=(0, 1.3 * max(most, 1)), ylim=(len(labels) - 1 + margin, -margin)
-    )  # with room for the last text
+    ax.set_xlim(0, 1.3 * max(most, 1))  # with room for the last text
+    ax.set_ylim(len(labels) - 1 + margin, -margin)
     return key
 
 

@@ -22,7 +22,7 @@ from ..runs.frames import select_finished_runs
 from ..runs.withstanding import list_success_columns
 from ..statistics.by_factor import MAX_LISTED_LEVELS
 from ..vocabulary.cautions import list_paper_cautions
-from ..vocabulary.levels import describe_fixed_settings
+from ..vocabulary.settings import describe_fixed_settings
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
 from .glossary import define_attacks_and_placements

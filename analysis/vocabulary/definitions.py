@@ -6,11 +6,11 @@ import pandas as pd
 
 from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
 from ...experiments.frames.outcomes import issues
-from ...experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES
+from ...experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES, find_trade_side
 from ...experiments.result import Result
 from ...models.society.class_gains import list_class_gains
 from ..runs.quantities import quantities
-from .results import is_built_in_quantity, name_result, name_step_result
+from .results import find_final_event, is_built_in_quantity, name_result, name_step_result
 
 __all__ = ["define_in_words", "define_result"]
 
@@ -62,7 +62,9 @@ def define_in_words(result: Result, name: str, *, is_over_time: bool = False) ->
     clause = _shorten_meaning(meaning, "").replace("`", "").replace("_", " ")
     if _list_stems(clause) - _list_stems(f"{title.words} {_FILLERS}"):
         return f"{title.words}: {clause}."
-    has_final_value = name in result.columns["runs"] and name_result(result.runs, name) == title
+    has_final_value = (
+        bool(meaning) and name in result.columns["runs"] and name_result(result.runs, name) == title
+    )
     return define_in_words(result, name) if is_over_time and has_final_value else ""
 
 
@@ -88,6 +90,11 @@ def _find_meaning_and_unit(result: Result, name: str) -> tuple[str, str]:
     columns = result.columns["runs"]
     if is_built_in_quantity(result.runs, name) and quantities[name].meaning:
         return _SUCCEEDED if name == "succeeded" else quantities[name].meaning, ""
+
+    if name == "steps" and (event := find_final_event(result.runs)):
+        return f"number of steps until {event.meaning}", ""
+    if name in ROLE_GAINS.values() and (side := find_trade_side(result.runs, name)):
+        return f"mean gain of the {side}s, including those without a deal", ""
 
     if name not in columns and name in TRADE_NAMES:
         name = _choose_trade_column(result.runs, name)

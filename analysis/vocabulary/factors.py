@@ -1,5 +1,7 @@
 """The titles of factors: the parameters of a model, such as `traitors`, and those of its parts, such as `channel.p`."""
 
+import re
+
 import pandas as pd
 from pydantic.fields import FieldInfo
 
@@ -23,12 +25,14 @@ def name_factor(runs: pd.DataFrame, factor: str) -> Title:
     >>> str(name_factor(runs, "channel.p"))
     'Probability that a message is lost'
     """
+    owner, _, parameter = factor.partition(".")
     declarations = _find_declarations(runs, factor)
     titles = {_find_title(kind, name) for kind, name in declarations}
     if len(titles) == 1 and (declared := titles.pop()):
-        return read_title(declared)
+        return (
+            _add_owner(read_title(declared), name_factor(runs, owner)) if parameter else read_title(declared)
+        )
 
-    owner, _, parameter = factor.partition(".")
     if parameter and declarations:
         return Title(f"{name_factor(runs, owner).words} parameter {parameter.replace('_', ' ')}")
     return Title(heading(factor)) if find_built_in_fields(runs, factor) else write_own_name(factor)
@@ -56,6 +60,12 @@ def find_declaring_model(runs: pd.DataFrame) -> type[AgreementModel] | None:
     built_in: list[type[AgreementModel]] = [*models.values(), SocietyRun]
     bases = [base for base in built_in if base.outcomes.keys() <= inherited]
     return max(bases, key=lambda base: len(base.outcomes), default=None)
+
+
+def _add_owner(title: Title, part: Title) -> Title:
+    """Say whose parameter it is, if the title of its part does so, as in "Opponents' tactic"."""
+    possessive = re.match(r".*?('s|s')(?= )", part.words)
+    return title._replace(words=f"{possessive[0]} {title.phrase}") if possessive else title
 
 
 def _find_title(kind: type[Parameters], name: str) -> str | None:

@@ -1,30 +1,26 @@
 """The words for the levels of a factor, such as "Trimmed averaging (f = 2)". Users' own names stay as typed."""
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from contextlib import AbstractContextManager
 from numbers import Real
 from typing import Any, Literal, get_args, get_origin
 
+import pandas as pd
 from pydantic.fields import FieldInfo
 
 from ...core.fields import list_entry_names
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
+from ..labels import number
 from ..runs.level_names import find_level_names
 from ..runs.spelling import spell_out_texts
-from .factor_labels import factor_labels, find_level_label
-from .factors import find_built_in_fields, name_factor
+from .factor_labels import factor_labels
+from .factors import find_built_in_fields
 from .text_forms import show_names, write_text_form
 from .title import Title
 
-__all__ = [
-    "describe_fixed_settings",
-    "name_levels_in_words",
-    "name_setting",
-    "show_level_words",
-    "write_setting",
-]
+__all__ = ["name_levels_in_words", "show_level_words", "write_setting", "write_value"]
 
 _MAX_EXACT_LENGTH = 8  # a longer number is rounded
 # the built-in parameters for which None does not mean that something is absent
@@ -77,26 +73,10 @@ def write_setting(factor: Title, level: str) -> str:
     return f"{words} = {level}" if len(words) == 1 else f"{words}: {level}"
 
 
-def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
-    """Return the levels of some factors in the run at a place, as a part of a sentence.
-
-    >>> from accord import sweep
-    >>> name_setting(sweep("negotiation", {"deadline": 10, "traitors": 0}), ["deadline", "traitors"], 0)
-    'deadline (rounds) = 10; number of traitors = 0'
-    """
-    settings = []
-    for factor in factors:
-        title = name_factor(result.runs, factor)
-        level = find_level_label(result.runs[factor].iloc[place], name_levels_in_words(result, factor))
-        settings.append(f"{title._replace(words=title.phrase)} = {level}")
-    return "; ".join(settings)
-
-
-def describe_fixed_settings(result: Result, shown: Collection[str] = ()) -> str:
-    """Return a sentence with the factors that have the same level in all runs, unless they are already `shown`."""
-    unshown = [factor for factor in result.factors if factor not in shown]
-    fixed = [factor for factor in unshown if result.runs[factor].nunique(dropna=False) == 1]
-    return f"Fixed settings: {name_setting(result, fixed, 0)}." if fixed else ""
+def write_value(runs: pd.DataFrame, parameter: str, value: object) -> str:
+    """Return the words for the value of a parameter that is no factor."""
+    choices = {choice for field in find_built_in_fields(runs, parameter) for choice in _list_choices(field)}
+    return _write_level(value, number(value), choices)
 
 
 def show_level_words(result: Result) -> AbstractContextManager[None]:

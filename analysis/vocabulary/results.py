@@ -9,18 +9,20 @@ from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.outcomes import find_deal_counts, find_quantity, is_property, issues
 from ...experiments.frames.quantities import UNRESERVED
-from ...experiments.frames.trade_names import ROLE_GAINS
+from ...experiments.frames.trade_names import ROLE_GAINS, find_trade_side
 from ...models.agreement import USAGE
 from ...models.deals.party_gains import CHANGES
 from ...models.records import Column
 from ...models.society.class_gains import list_class_gains
+from ...models.verdict import Property
 from ..labels import heading
 from ..runs.quantities import quantities
 from .factors import find_declaring_model
-from .title import Title, read_title, write_own_name
+from .title import Title, lower_first_word, read_title, write_own_name
 
 __all__ = [
     "SHARE_OF_RUNS",
+    "find_final_event",
     "is_built_in_quantity",
     "name_result",
     "name_share_of_runs",
@@ -49,7 +51,9 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
     ('Median latency (rounds)', 'Agreement held (share of runs)')
     """
     model = find_declaring_model(runs)
-    if model is not None and name in model.outcomes:
+    if side := find_trade_side(runs, name):
+        title = Title(f"Gain per {side}" if name in ROLE_GAINS.values() else f"Gain of the {side}")
+    elif model is not None and name in model.outcomes:
         title = _name_column(name, model.outcomes[name])
     else:
         known = (
@@ -89,6 +93,14 @@ def is_built_in_quantity(runs: pd.DataFrame | Sequence[str], name: str) -> bool:
     if name in UNRESERVED and isinstance(runs, pd.DataFrame):
         return find_quantity(runs, name) is not None
     return True
+
+
+def find_final_event(runs: pd.DataFrame) -> Property | None:
+    """Return the termination that ends all complete runs, if the model has a word for it, such as "Convergence"."""
+    model = find_declaring_model(runs)
+    if model is None or not is_property(runs, "termination") or runs["termination"].isin(["violated"]).any():
+        return None
+    return next((known for known in model.properties if known.name == "termination" and known.title), None)
 
 
 def _name_time_unit(runs: pd.DataFrame) -> str:
@@ -151,7 +163,9 @@ def _name_derived_result(runs: pd.DataFrame, name: str) -> Title | None:
 def _name_added_column(runs: pd.DataFrame, name: str) -> Title | None:
     """Return the title of a column that accord records although no model declares it; None for other columns."""
     if name == "steps":
-        return Title("Duration of a run", _name_time_unit(runs))
+        goal = find_final_event(runs)
+        words = "Duration of a run" if goal is None else f"Time to {lower_first_word(goal.title)}"
+        return Title(words, _name_time_unit(runs))
     if name == "seconds":
         return Title("Computing time per run", "seconds")
 

@@ -15,6 +15,14 @@ __all__ = ["find_name", "level_labels", "panel_title", "show_names", "write_text
 
 # as the name of a column or of a user's level, these words mean something else
 _PARTS = {
+    "accusers": "Bans after accusations",
+    "approximate": "Approximate agreement",
+    "bits": "Random bits",
+    "dissemination": "Dissemination quorums",
+    "loss": "Message loss",
+    "masking": "Masking quorums",
+    "own": "Own experience",
+    "shaded": "Bid shading",
     "dutch": "Dutch auction",
     "english": "English auction",
     "max": "Maximum",

@@ -9,7 +9,14 @@ from ...models.records import find_price_column
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["ROLE_GAINS", "TRADE_NAMES", "add_needed_trade_names", "add_trade_names", "depends_on_domain"]
+__all__ = [
+    "ROLE_GAINS",
+    "TRADE_NAMES",
+    "add_needed_trade_names",
+    "add_trade_names",
+    "depends_on_domain",
+    "find_trade_side",
+]
 
 TRADE_NAMES = {"price": "issue_price", "buyer_gain": "first_party_gain", "seller_gain": "other_parties_gain"}
 """The stored column for each name, in a trade without roles."""
@@ -38,14 +45,25 @@ def add_trade_names(runs: "pd.DataFrame") -> "pd.DataFrame":
     if find_price_column(runs.columns) or prices.notna().any():
         columns["price"] = prices
 
-    is_trade = runs["domain"].astype(str).str.match(r"trade(?:\(|$)") if "domain" in runs else None
-    if is_trade is not None and is_trade.any():
+    is_trade = _mark_trades(runs)
+    if is_trade.any():
         columns["price"] = prices  # also if all runs have failed, and thus recorded no issues
         for name, by_role in ROLE_GAINS.items():
             by_session = TRADE_NAMES[name]
             if by_role in runs and by_session in runs:
                 columns[name] = runs[by_role].fillna(runs[by_session]).where(is_trade)
     return runs.assign(**{name: column for name, column in columns.items() if name not in runs})
+
+
+def find_trade_side(runs: "pd.DataFrame", name: str) -> str:
+    """Return "buyer" or "seller" for the stored column with that side's gain, if all runs are trades; else ""."""
+    sides = [alias for alias in ROLE_GAINS if name in (ROLE_GAINS[alias], TRADE_NAMES[alias])]
+    are_trades = bool(sides) and "outcome_count" in runs and _mark_trades(runs).all()
+    return sides[0].removesuffix("_gain") if are_trades else ""
+
+
+def _mark_trades(runs: "pd.DataFrame") -> "pd.Series[bool]":
+    return runs.reindex(columns=["domain"])["domain"].astype(str).str.match(r"trade(?:\(|$)", na=False)
 
 
 def add_needed_trade_names(runs: "pd.DataFrame", names: Iterable[str]) -> "pd.DataFrame":

@@ -75,7 +75,7 @@ class NegotiationScenario(DealingScenario):
     tactic: _TacticChoice = tactics.option(
         "time-dependent",
         "tactic of the first party of each session, or of all parties as attribute(name=...)",
-        "Tactic",
+        "First party's tactic",
     )
     rivals: _TacticChoice = tactics.option(
         "time-dependent", "tactic of all parties of a session except the first", "Opponents' tactic"

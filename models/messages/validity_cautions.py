@@ -15,7 +15,6 @@ __all__ = ["list_validity_cautions"]
 _REQUIRED = ["agreement", "validity", "integrity", "termination"]
 _ALL_ONES = 'initial="bits(p=1)"'
 _THREE_INPUTS = 'initial=["bits", "bits(p=0)", "bits(p=1)"]'
-_DEFAULT_DECISION = "even a default decision without any messages"
 _DRAWN_PLACEMENTS = r"(?:random|worst|highest-degree)(?:\(.*)?"
 _CONDUCTS_WITH_OWN_NODES = r"\{|\b(?:named|attribute|adaptive)\b"
 
@@ -116,9 +115,12 @@ def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
         reasons.append("mixed inputs permit any decision")
     if cases["fallback"].any():
         reasons.append("all inputs were the fallback, which parties decide even if nothing arrives")
-    valid = _DEFAULT_DECISION if cases["fallback"].any() else "any decision"
     untested = _describe_untested_successes(
-        "in consensus", cases["vacuous"] | cases["fallback"], " or ".join(reasons), _THREE_INPUTS, valid
+        "in consensus",
+        cases["vacuous"] | cases["fallback"],
+        " or ".join(reasons),
+        _THREE_INPUTS,
+        "consensus run",
     )
     return untested or _list_equal_input_cautions(cases)
 
@@ -148,9 +150,8 @@ def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
     fix = _ALL_ONES
     if placement := _advise_honest_sender(cases):
         fix += f" and {placement}"
-    valid = _DEFAULT_DECISION if cases["fallback"].any() else "any decision"
     return _describe_untested_successes(
-        "of a broadcast", has_faulty_sender | cases["fallback"], " or ".join(reasons), fix, valid, "broadcast"
+        "of a broadcast", has_faulty_sender | cases["fallback"], " or ".join(reasons), fix, "broadcast"
     )
 
 
@@ -163,7 +164,7 @@ def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caut
         else "a separate sweep of the commit protocol with the default inputs"
     )
     return _describe_untested_successes(
-        "of a commit", cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix, "even an abort"
+        "of a commit", cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix, "commit"
     )
 
 
@@ -173,7 +174,7 @@ def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
     if placement := _advise_honest_sender(cases):
         fix += f", and in a broadcast also {placement}"
     untested = _describe_untested_successes(
-        "of your protocol", cases["vacuous"], "any decision was permitted", fix, "any decision"
+        "of your protocol", cases["vacuous"], "any decision was permitted", fix, "run"
     )
     return untested or _list_equal_input_cautions(cases)
 
@@ -191,19 +192,20 @@ def _advise_honest_sender(cases: "pd.DataFrame") -> str:
 
 
 def _describe_untested_successes(
-    problem: str, is_untested: "pd.Series[bool]", reason: str, fix: str, valid: str, noun: str = "run"
+    problem: str, is_untested: "pd.Series[bool]", reason: str, fix: str, noun: str
 ) -> list[Caution]:
-    """Return a caution about the marked runs, if there are any. `valid` names the decisions that would pass."""
+    """Return a caution about the marked runs, if there are any. A paper calls each of them a `noun`."""
     count = int(is_untested.sum())
     if not count:
         return []
     successes = "1 success" if count == 1 else f"{count:,} successes"
     finding = f"{successes} outside the proven bounds did not test validity"
+    subject = f"1 successful {noun} was" if count == 1 else f"{count:,} successful {noun}s were"
     caution = Caution(
         f"{finding}, because {reason}; to test it, use {fix}",
         CautionKind.UNTESTED_VALIDITY,
         results=("succeeded", "solved"),
         caption=f"{successes} {problem} did not test validity",
-        plain=f"in {count:,} successful {noun}{'' if count == 1 else 's'}, {valid} would have counted as valid",
+        plain=f"{subject} so easy that the parties could have agreed without any messages",
     )
     return [caution]

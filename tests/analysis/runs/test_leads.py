@@ -48,7 +48,7 @@ def test_the_lead_is_printed_first_but_keeps_its_column(model, factors, lead, fi
 
 def test_the_plot_draws_the_lead():
     result = accord.sweep("averaging", network=["ring(n=6)", "complete(n=6)"], workers=1)
-    assert result.plot().ax.get_ylabel() == "Duration of a run (steps)"
+    assert result.plot().ax.get_ylabel() == "Time to convergence (steps)"
 
 
 def test_results_of_traitors_are_appended():

@@ -166,21 +166,26 @@ def test_the_plot_of_a_society_has_the_change(tolls):
     assert tolls.plot("traitor_change", against=NO_TRAITORS).ax.lines[0].get_ydata().tolist() == [50]
 
 
-def test_the_default_plot_keeps_its_result_and_refers_to_the_changes(star):
+def test_the_default_plot_keeps_its_result_and_refers_to_the_changes(star, caplog):
     grid = star.plot()
     assert grid.ax.get_ylabel() == "Share of possible gains realised"
     assert grid.ax.lines[0].get_ydata().tolist() == [1, 1]
-    assert PLOT_OF_CHANGES in read_note(grid)
+    assert PLOT_OF_CHANGES in caplog.text
 
 
 @pytest.mark.heavy
-def test_only_a_default_plot_that_omits_a_change_refers_to_the_changes(star, tolls):
-    assert PLOT_OF_CHANGES in read_note(tolls.plot())  # it has only the honest change
-    assert "plot(" not in read_note(star.plot("realised_efficiency"))
+def test_only_a_default_plot_that_omits_a_change_refers_to_the_changes(star, tolls, caplog):
+    def read_hints(result, *names):
+        caplog.clear()
+        result.plot(*names)
+        return caplog.text
+
+    assert PLOT_OF_CHANGES in read_hints(tolls)  # it has only the honest change
+    assert "plot(" not in read_hints(star, "realised_efficiency")
     harmless = accord.sweep("negotiation", STAR | {"conduct": "honest"}, traitors=[0, 1], workers=1)
-    assert "plot(" not in read_note(harmless.plot())
+    assert "plot(" not in read_hints(harmless)
     only_traitors = accord.sweep("negotiation", STAR, traitors=[0, 5], workers=1).select(traitors=5)
-    assert 'plot(["traitor_change"])' in read_note(only_traitors.plot())
+    assert 'plot(["traitor_change"])' in read_hints(only_traitors)
 
 
 def test_the_plot_of_the_changes_does_not_count_runs_without_traitors_as_missing(star):
@@ -196,7 +201,8 @@ def test_the_plot_of_the_changes_does_not_count_runs_without_traitors_as_missing
 def test_a_change_is_still_missing_in_a_run_with_traitors():
     result = accord.sweep("negotiation", ROLES, traitors=[0, 1, 2], workers=1)
     grid = result.plot("traitor_change_buyer")  # the first traitor is a seller
-    assert "Of 3 runs, 1 has no value. A cross on the axis" in read_note(grid)
+    assert "Of 3 runs, 1 has no value." in read_note(grid)
+    assert "No value" in [text.get_text() for text in grid.legend.get_texts()]
     assert list_crosses(grid.ax) == [1]
 
 

@@ -56,8 +56,8 @@ def test_the_caption_defines_the_result_and_the_method():
     assert grid.ax.get_ylabel() == "Median latency (rounds)"
     assert grid.caption == (
         "Median latency, by probability that a message is lost. Median latency: median time from a command to its "
-        "answer. Fixed settings: channel = Loss; protocol = PBFT; number of commands per client = 2. Means with 95 % "
-        "confidence intervals, from 4 replicates."
+        "answer. Fixed settings: number of servers = 5; channel = Message loss; protocol = PBFT; number of commands "
+        "per client = 2; network = Complete (n = 5). Means with 95 % confidence intervals, from 4 replicates."
     )
 
 
@@ -113,6 +113,11 @@ def test_levels_beside_none_stay_exact_and_a_moved_level_is_reported(caplog):
     assert "other levels" not in caplog.text
     accord.sweep(Pond, depth=[0.5, 3, None]).plot("fish", ax=ax)
     assert "other levels" in caplog.text
+
+
+def test_a_curve_of_a_reporter_is_not_called_its_last_value(pond):
+    assert "last value" in pond.plot("fish").caption
+    assert "last value" not in define_in_words(pond, "fish", is_over_time=True)
 
 
 def test_a_definition_adds_something_to_the_title():

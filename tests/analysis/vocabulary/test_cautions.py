@@ -163,7 +163,7 @@ SWEEPS = [
             "conduct": "silent",
             "initial": "bits(p=0)",
         },
-        ["in 1 successful run, even a default decision without any messages would have counted as valid"],
+        ["1 successful consensus run was so easy that the parties could have agreed without any messages"],
     ),
     (
         "generals",
@@ -174,7 +174,7 @@ SWEEPS = [
             "conduct": "silent",
             "initial": "bits(p=0.8)",
         },
-        ["in 1 successful run, any decision would have counted as valid"],
+        ["1 successful consensus run was so easy that the parties could have agreed without any messages"],
     ),
     (
         "generals",

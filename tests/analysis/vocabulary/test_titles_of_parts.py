@@ -83,7 +83,11 @@ def test_entries_agree_on_the_title_of_a_shared_parameter(factor: str) -> None:
         ("averaging", {"network.n": [5, 6], "network": ["ring", "star"]}, "Number of nodes"),
         ("averaging", {"rule.epsilon": [0.1, 0.3], "rule": "deffuant"}, "Confidence bound ε"),
         ("generals", {"channel.mean": [0.1, 0.3], "channel": "exponential"}, "Mean delay (rounds)"),
-        ("negotiation", {"tactic.beta": [0.5, 2], "tactic": "time-dependent"}, "Concession exponent β"),
+        (
+            "negotiation",
+            {"tactic.beta": [0.5, 2], "tactic": "time-dependent"},
+            "First party's concession exponent β",
+        ),
         ("negotiation", {"domain.discount": [0.9, 1], "domain": "pie"}, "Discount factor per round"),
     ],
 )

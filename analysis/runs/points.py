@@ -1,0 +1,55 @@
+"""The points of a sweep as scenarios, which hold all parameters of the model, and not only those that the user set."""
+
+from collections.abc import Hashable, Mapping
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ...models.agreement import AgreementModel
+from ...models.scenario import Scenario
+from .frames import number_groups
+from .setting_columns import list_settings
+from .stored_scenarios import read_partial_scenario
+
+__all__ = ["Points", "rebuild_points"]
+
+_MAX_POINTS = 1_000
+
+
+class Points(NamedTuple):
+    """The combinations of levels that a sweep ran. The first three fields are indexed by the number of the point."""
+
+    levels: pd.DataFrame
+    """A column for each varied factor, in which the levels are numbered 0, 1, 2 and so on."""
+    scenarios: Mapping[Hashable, Scenario]
+    """All parameters of the model. Invalid points are missing, and a large sweep has only a sample."""
+    unknown: Mapping[Hashable, list[str]]
+    """The parameters that name a user's class that is not loaded. The scenario has defaults in their place.
+
+    A point that cannot be rebuilt at all has an entry here too.
+    """
+    first_run: Mapping[Any, Any]
+    """The cells of the first run, which also have the names of such classes."""
+
+
+def rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> Points:
+    """Return the points of a sweep. Each is rebuilt from its first run."""
+    factors = list_settings(model, runs.columns)
+    is_repeat = number_groups(runs, factors).duplicated().to_numpy()
+    first_runs = runs[~is_repeat].reset_index(drop=True)
+
+    level_numbers = {factor: number_groups(first_runs, [factor]) for factor in factors}
+    levels = pd.DataFrame(level_numbers, index=first_runs.index)
+    varied_levels = levels.loc[:, levels.nunique() > 1]
+
+    if len(first_runs) > _MAX_POINTS:
+        first_runs = first_runs.sample(_MAX_POINTS, random_state=0)
+    scenarios = {}
+    unknown: dict[Hashable, list[str]] = {}
+    # the results folder has copies of the files that a scenario reads
+    row_of_point = first_runs.filter([*factors, "results_folder"]).to_dict("index")
+    for point, row in row_of_point.items():
+        scenario, unknown[point] = read_partial_scenario(model, row)
+        if scenario is not None:
+            scenarios[point] = scenario
+    return Points(varied_levels, scenarios, unknown, next(iter(row_of_point.values()), {}))

@@ -1,0 +1,43 @@
+"""A caption states the settings that its figure does not show, and titles say whose result or parameter is meant."""
+
+import accord
+from accord.analysis.vocabulary.definitions import define_in_words
+from accord.analysis.vocabulary.factors import name_factor
+from accord.analysis.vocabulary.results import name_result
+from accord.analysis.vocabulary.settings import describe_fixed_settings
+
+
+def test_defaults_are_stated_only_where_they_have_an_effect():
+    result = accord.sweep("averaging", network="ring(n=7)", traitors=[0, 1], max_steps=2, seed=1)
+    start = "Fixed settings: number of parties = 7; network = Ring (n = 7); fixed step limit = 2; "
+    assert describe_fixed_settings(result).startswith(f"{start}conduct of traitors = Stubborn")
+    assert describe_fixed_settings(result.select(traitors=0), shown=["weights"]) == (
+        "Fixed settings: number of parties = 7; network = Ring (n = 7); number of traitors = 0; fixed step limit = 2; "
+        "update rule = Linear."
+    )
+
+
+def test_a_part_with_a_varied_parameter_has_no_fixed_default():
+    result = accord.sweep("negotiation", {"tactic.beta": [0.2, 1], "rivals.beta": [2, 3], "deadline": 4})
+    assert "tactic" not in describe_fixed_settings(result)
+    assert [str(name_factor(result.runs, name)) for name in ("tactic.beta", "rivals.beta")] == [
+        "First party's concession exponent β",
+        "Opponents' concession exponent β",
+    ]
+
+
+def test_gains_name_the_buyer_only_if_all_runs_are_trades():
+    result = accord.sweep("negotiation", domain=["trade", "pie"], deadline=4)
+    assert str(name_result(result.runs, "first_party_gain")) == "Gain of the first party"
+    trades = result.select(domain="trade").runs
+    assert str(name_result(trades, "first_party_gain")) == "Gain of the buyer"
+    assert str(name_result(trades, "other_roles_gain")) == "Gain per seller"
+
+
+def test_the_duration_is_a_time_to_convergence_only_if_no_run_diverged():
+    result = accord.sweep("averaging", network="complete(n=4)", seed=1)
+    assert define_in_words(result, "steps") == (
+        "Time to convergence: number of steps until the honest opinions come to rest."
+    )
+    diverged = result.runs.assign(termination="violated")
+    assert str(name_result(diverged, "steps")) == "Duration of a run (steps)"
