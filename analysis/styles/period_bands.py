@@ -1,13 +1,15 @@
 """Period bands: the mean of a quantity over the runs of markets in each period, with a band for most runs."""
 
-from typing import Final
+from typing import Any, Final
 
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
-from pandas import DataFrame
+from pandas import DataFrame, isna
 
-from ..labels import number
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import write_setting
 from ..vocabulary.results import name_time
+from ..vocabulary.text_forms import level_labels
 from .style import colour_of, marker_of
 
 __all__ = ["LINES", "period_bands"]
@@ -15,6 +17,11 @@ __all__ = ["LINES", "period_bands"]
 LINES: Final = ("trader", "sellers", "mix", "mix_side", "traders", "ceiling", "floor", "tax")
 """The settings of a market whose levels have their own lines."""
 _COLOUR_COUNT: Final = 6  # the seventh colour is grey, which marks the equilibrium
+
+
+def _name_level(steps: DataFrame, factor: str, level: Any) -> str:
+    words = "None" if isna(level) else level_labels(steps[factor].dropna())[level]
+    return write_setting(name_factor(steps, factor), words)
 
 
 def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, DataFrame]]:
@@ -31,7 +38,7 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
     lines = []
     for index, (levels, rows) in enumerate(groups):
         colour = colour_of(index % _COLOUR_COUNT)
-        settings = (f"{name} = {number(level) or 'none'}" for name, level in zip(varied, levels, strict=True))
+        settings = (_name_level(steps, name, level) for name, level in zip(varied, levels, strict=True))
         label = ", ".join(settings) or "Mean of the runs"
         values = rows[shown].astype(float).groupby(rows["step"])
         mean = values.mean()

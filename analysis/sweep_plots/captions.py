@@ -15,6 +15,7 @@ from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.population_notes import describe_populations
 from ..vocabulary.definitions import define_in_words
 from ..vocabulary.factors import name_factor
+from ..vocabulary.settings import describe_named_levels
 from .content import Picture
 from .estimates import STEP, Estimates
 from .look import Look
@@ -35,6 +36,7 @@ def write_caption(picture: Picture, look: Look) -> str:
     sentences = [
         _state_subject(picture),
         *_define_results(picture),
+        describe_named_levels(result, _list_shown_factors(picture)),
         picture.fixed_settings,
         *_describe_means(picture, look),
         describe_missing_runs(result),
@@ -57,8 +59,13 @@ def _state_subject(picture: Picture) -> str:
     subject = join_names([first.words, *(title.phrase for title in others)])
     if roles.x == STEP:
         subject += " over time"
-    factors = [name for name in (roles.x, roles.by, *roles.panels) if name not in ("", "model", STEP)]
+    factors = _list_shown_factors(picture)
     return f"{subject}, by {_join_factors(picture, factors)}." if factors else f"{subject}."
+
+
+def _list_shown_factors(picture: Picture) -> list[str]:
+    roles = picture.roles
+    return [name for name in (roles.x, roles.by, *roles.panels) if name not in ("", "model", STEP)]
 
 
 def _join_factors(picture: Picture, factors: Sequence[str]) -> str:

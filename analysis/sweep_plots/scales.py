@@ -16,9 +16,8 @@ MAX_TICKS = 13
 """The largest number of levels that each have a tick."""
 
 _MIN_LEVEL_RATIO = 16  # levels span decades if their distances from 0 or from 1 differ by this factor
-_MIN_STEEP_LEVEL_RATIO = (
-    8  # this suffices if the result has a logarithmic axis, on which a power law is straight
-)
+_MIN_STEEP_LEVEL_RATIO = 8  # this suffices beside a logarithmic result, where a power law is straight
+_NEAR_ONE = 0.25
 _CROWDED = 0.06  # neighbouring levels pile up if they are closer than this share of the axis
 _MIN_GAIN = 1.5  # a less familiar scale must move the closest levels this many times further apart
 _DECADES_TO_ORIGIN = 0.5  # the distance between the origin of a logarithmic scale and the nearest level
@@ -81,7 +80,8 @@ def _generate_level_scales(values: Numbers, min_ratio: float) -> Iterator[tuple[
         options = {"linthresh": nearest, "linscale": _DECADES_TO_ORIGIN}
         yield Scale("symlog", options, "is logarithmic, except near 0"), _take_logarithms(values)
 
-    crowds_near_one = values[0] >= 0 and values[-1] <= 2 and _compute_ratio(values - 1) >= _MIN_LEVEL_RATIO
+    comes_near_one = values[-1] <= 2 or np.count_nonzero(np.abs(values - 1) <= _NEAR_ONE) > 1
+    crowds_near_one = values[0] >= 0 and comes_near_one and _compute_ratio(values - 1) >= _MIN_LEVEL_RATIO
     if crowds_near_one and (is_crowded or values[-1] < 1):
         places = _take_logarithms(values - 1)
         yield _interpolate_scale(values, places, "is logarithmic in the distance from 1"), places

@@ -1,10 +1,12 @@
 """The titles of factors: the parameters of a model, such as `traitors`, and those of its parts, such as `channel.p`."""
 
 import re
+from typing import Literal, get_args, get_origin
 
 import pandas as pd
 from pydantic.fields import FieldInfo
 
+from ...core.fields import list_entry_names
 from ...core.parameters import Parameters, is_of_accord
 from ...experiments.frames.outcomes import find_model_of_runs
 from ...models.agreement import AgreementModel
@@ -14,7 +16,9 @@ from ..labels import heading
 from ..runs.stored_fields import read_field_values
 from .title import Title, read_title, write_own_name
 
-__all__ = ["find_built_in_fields", "find_declaring_model", "name_factor"]
+__all__ = ["find_built_in_fields", "find_declaring_model", "list_catalogue_names", "name_factor"]
+
+_MAX_SYMBOL_LENGTH = 3  # a parameter with so few letters, such as `p` or `eps`, needs the name of its part
 
 
 def name_factor(runs: pd.DataFrame, factor: str) -> Title:
@@ -33,6 +37,9 @@ def name_factor(runs: pd.DataFrame, factor: str) -> Title:
             _add_owner(read_title(declared), name_factor(runs, owner)) if parameter else read_title(declared)
         )
 
+    is_clear_alone = len(parameter) > _MAX_SYMBOL_LENGTH and len(declarations) == 1
+    if is_clear_alone:
+        return write_own_name(parameter)
     if parameter and declarations:
         return Title(f"{name_factor(runs, owner).words} parameter {parameter.replace('_', ' ')}")
     return Title(heading(factor)) if find_built_in_fields(runs, factor) else write_own_name(factor)
@@ -46,6 +53,18 @@ def find_built_in_fields(runs: pd.DataFrame, factor: str) -> list[FieldInfo]:
         if any(name in base.model_fields for base in filter(is_of_accord, bases)):
             fields.append(kind.model_fields[name])
     return fields
+
+
+def list_catalogue_names(runs: pd.DataFrame, factor: str) -> list[str]:
+    """Return accord's names for the values of a factor: the entries of its catalogue, or its fixed words."""
+    fields = [kind.model_fields[name] for kind, name in _find_declarations(runs, factor)]
+    names = [name for field in fields for name in list_entry_names(field)]
+    for field in find_built_in_fields(runs, factor):
+        members = [field.annotation, *get_args(field.annotation)]  # the members of a union
+        names += [
+            str(word) for member in members if get_origin(member) is Literal for word in get_args(member)
+        ]
+    return names
 
 
 def find_declaring_model(runs: pd.DataFrame) -> type[AgreementModel] | None:

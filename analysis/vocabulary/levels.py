@@ -4,19 +4,17 @@ from collections import defaultdict
 from collections.abc import Collection
 from contextlib import AbstractContextManager
 from numbers import Real
-from typing import Any, Literal, get_args, get_origin
+from typing import Any
 
 import pandas as pd
-from pydantic.fields import FieldInfo
 
-from ...core.fields import list_entry_names
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ..labels import number
 from ..runs.level_names import find_level_names
 from ..runs.spelling import spell_out_texts
 from .factor_labels import factor_labels
-from .factors import find_built_in_fields
+from .factors import find_built_in_fields, list_catalogue_names
 from .text_forms import show_names, write_text_form
 from .title import Title
 
@@ -43,7 +41,7 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
     labels = factor_labels(result, factor, keeps_typed=True)
     named = result._levels.get_names(factor) | result._levels.get_differences(factor)
     fields = find_built_in_fields(result.runs, factor)
-    choices = {choice for field in fields for choice in _list_choices(field)}
+    choices = list_catalogue_names(result.runs, factor)
     # if the levels have different types, the frame has them all as texts
     typed_levels = {str(level): level for level in result.factors[factor]}
     words = {}
@@ -75,8 +73,7 @@ def write_setting(factor: Title, level: str) -> str:
 
 def write_value(runs: pd.DataFrame, parameter: str, value: object) -> str:
     """Return the words for the value of a parameter that is no factor."""
-    choices = {choice for field in find_built_in_fields(runs, parameter) for choice in _list_choices(field)}
-    return _write_level(value, number(value), choices)
+    return _write_level(value, number(value), list_catalogue_names(runs, parameter))
 
 
 def show_level_words(result: Result) -> AbstractContextManager[None]:
@@ -102,10 +99,3 @@ def _write_level(level: Any, label: str, choices: Collection[str]) -> str:
         exact = f"{float(level):.10g}"
         return exact if len(exact) <= _MAX_EXACT_LENGTH and "e" not in exact else label
     return write_text_form(label, choices)
-
-
-def _list_choices(field: FieldInfo) -> list[str]:
-    """Return accord's names for the values of a field: the entries of its catalogue, or its fixed words."""
-    members = [field.annotation, *get_args(field.annotation)]  # the members of a union
-    words = [word for member in members if get_origin(member) is Literal for word in get_args(member)]
-    return [*list_entry_names(field), *map(str, words)]

@@ -111,7 +111,8 @@ def _name_column(name: str, column: Column) -> Title:
     """Return the declared title, or else the column's name with its unit."""
     if column.title:
         return read_title(column.title)
-    is_count = "number of" in column.meaning or column.unit.removesuffix("s") in name.split("_")
+    is_unit_named = not {column.unit, column.unit.removesuffix("s")}.isdisjoint(name.split("_"))
+    is_count = "number of" in column.meaning or is_unit_named
     if is_count or column.unit in (*_UNNAMED_UNITS, name):
         return write_own_name(name)
     return write_own_name(name)._replace(unit="monetary units" if column.unit == "money" else column.unit)

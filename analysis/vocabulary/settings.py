@@ -1,18 +1,21 @@
 """Settings within a sentence, such as "number of traitors = 2; no price ceiling"."""
 
+import re
 from collections.abc import Collection, Iterator, Sequence
 
 from ...core.parameters import Parameters
 from ...experiments.frames.outcomes import find_model_of_runs
 from ...experiments.result import Result
 from ..runs.points import rebuild_points
-from .factor_labels import find_level_label
+from .factor_labels import define_named_levels, find_level_label
 from .factors import name_factor
 from .levels import name_levels_in_words, write_value
 from .results import name_result
 from .title import Title
 
-__all__ = ["describe_fixed_settings", "name_setting"]
+__all__ = ["describe_fixed_settings", "describe_named_levels", "name_setting"]
+
+_NUMBER = re.compile(r"-?[\d.]+")
 
 
 def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
@@ -41,6 +44,20 @@ def describe_fixed_settings(result: Result, shown: Collection[str] = ()) -> str:
     # a mapping, such as that of the roles, has no words
     readable = [clause for clause in dict.fromkeys(clauses) if "{" not in clause]
     return f"Fixed settings: {'; '.join(readable)}." if readable else ""
+
+
+def describe_named_levels(result: Result, factors: Collection[str]) -> str:
+    """Return a sentence on the built-in parts and the numbers to which the user has given names."""
+    clauses = []
+    for factor in filter(result._levels.get_names, factors):
+        levels = {*result.runs[factor].astype(str)}
+        names = [name for level, name in result._levels.get_names(factor).items() if level in levels]
+        for name, text in define_named_levels(result, factor).items():
+            words = write_value(result.runs, factor, text)
+            is_readable = _NUMBER.fullmatch(text) or (words != text and "{" not in words)
+            if name in names and is_readable and words.lower() != name.lower():
+                clauses.append(f"“{name}” stands for {words}")
+    return f"{'; '.join(clauses)}." if clauses else ""
 
 
 def _list_defaults(result: Result, shown: Collection[str]) -> Iterator[str]:

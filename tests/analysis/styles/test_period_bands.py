@@ -10,7 +10,7 @@ def test_each_level_has_its_mean_and_a_band_for_nine_tenths_of_the_runs() -> Non
     ax = Figure().add_subplot()
     period_bands(DataFrame(rows, columns=["step", "ceiling", "price"]), "price", ax)
     shown = {each.get_label(): each.get_ydata().tolist() for each in ax.lines}
-    assert shown == {"ceiling = none": [50, 100], "ceiling = 3": [50, 100]}
+    assert shown == {"Ceiling: None": [50, 100], "Ceiling: 3": [50, 100]}
     assert set(ax.collections[0].get_paths()[0].vertices[:, 1]) == {5, 95, 10, 190}
 
 

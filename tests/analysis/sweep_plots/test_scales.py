@@ -124,3 +124,8 @@ def test_the_interval_of_a_gain_can_be_negative_although_no_run_is():
     (low,) = result.summary("traitor_gain")["traitor_gain_low"]
     assert low < 0 <= result.runs["traitor_gain"].min()
     assert list_lows(result.plot("traitor_gain")) == [low]
+
+
+def test_factors_just_above_one_do_not_pile_up_beside_large_ones():
+    assert "distance from 1" in choose_level_scale([1.02, 1.05, 1.1, 1.25, 1.5, 2, 4]).description
+    assert choose_level_scale([1, 2, 3, 50, 100]).name == "log"

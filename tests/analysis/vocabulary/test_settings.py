@@ -4,7 +4,7 @@ import accord
 from accord.analysis.vocabulary.definitions import define_in_words
 from accord.analysis.vocabulary.factors import name_factor
 from accord.analysis.vocabulary.results import name_result
-from accord.analysis.vocabulary.settings import describe_fixed_settings
+from accord.analysis.vocabulary.settings import describe_fixed_settings, describe_named_levels
 
 
 def test_defaults_are_stated_only_where_they_have_an_effect():
@@ -24,6 +24,17 @@ def test_a_part_with_a_varied_parameter_has_no_fixed_default():
         "First party's concession exponent β",
         "Opponents' concession exponent β",
     ]
+
+
+def test_named_levels_are_defined_if_they_are_shown():
+    rivals = accord.named(
+        {"hard": "time-dependent(beta=0.1)", "Tit-for-tat": "tit-for-tat", "soft": "time-dependent(beta=3)"}
+    )
+    result = accord.sweep("negotiation", rivals=rivals, deadline=accord.named({"short": 3, "long": 9}))
+    sentence = describe_named_levels(result.select(rivals="hard"), ["rivals", "deadline"])
+    assert sentence.startswith("“hard” stands for Time-dependent (β = 0.1")
+    assert sentence.endswith("; “short” stands for 3; “long” stands for 9.")
+    assert "soft" not in sentence
 
 
 def test_gains_name_the_buyer_only_if_all_runs_are_trades():
