@@ -23,8 +23,8 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...models.shares import SHARE
-from ..labels import number
-from ..vocabulary.text_forms import find_name
+from ..vocabulary.factors import name_factor
+from ..vocabulary.text_forms import find_name, level_labels
 from .frames import number_groups
 from .setting_columns import add_traitor_share, find_model_class, get_field_name, list_settings
 from .sizes import number_networks, read_network_kinds
@@ -159,16 +159,16 @@ def describe_shown_levels(
     --------
     >>> runs = pd.DataFrame({"model": "averaging", "traitors": [0, 1, 2], "rule": ["linear", "median", "median"]})
     >>> describe_shown_levels(runs, runs[:1])
-    'Shown: traitors = 0 (1 of 3 levels); rule = linear (1 of 2 levels).'
+    'Shown: number of traitors = 0 (1 of 3 levels); update rule = Linear (1 of 2 levels).'
     >>> describe_shown_levels(runs, runs, mixed=["rule"])
-    'Combined: rule (2 levels).'
+    'Combined: update rule (2 levels).'
     """
     mixed = add_traitor_share(mixed)
     clauses: dict[str, list[str]] = {"Shown": [], "Not shown": [], "Combined": []}
     fields_with_listed_levels = set()
     fields_with_nothing_to_list = set()
     for column in _list_setting_columns(runs):
-        field = get_field_name(column)
+        field, words = get_field_name(column), name_factor(runs, column).phrase
         all_levels = _list_effective_levels(runs, column)
         shown_levels = _list_effective_levels(shown, column)
         if len(all_levels) < 2 or not shown_levels:
@@ -176,15 +176,15 @@ def describe_shown_levels(
         elif len(shown_levels) < len(all_levels):
             fields_with_listed_levels.add(field)
             label, listed_levels = _choose_levels_to_list(all_levels, shown_levels)
-            clauses[label].append(_describe_levels(column, listed_levels, len(all_levels)))
+            clauses[label].append(f"{words} = {_describe_levels(column, listed_levels, all_levels)}")
         if field in mixed and len(shown_levels) > 1:
-            clauses["Combined"].append(f"{column} ({len(shown_levels)} levels)")
+            clauses["Combined"].append(f"{words} ({len(shown_levels)} levels)")
 
     # A thinned setting can still show all its levels, such as "linear" in one mark and "median" in the next.
     # No level is then missing from the drawing, but readers must learn that each mark has only one.
     for field in thinned:
         if field not in fields_with_listed_levels and field not in fields_with_nothing_to_list:
-            clauses["Shown"].append(f"only one {field} in each mark")
+            clauses["Shown"].append(f"only one {name_factor(runs, field).phrase} in each mark")
     return " ".join(f"{label}: {'; '.join(parts)}." for label, parts in clauses.items() if parts)
 
 
@@ -205,12 +205,12 @@ def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
     return list(levels.unique().tolist())
 
 
-def _describe_levels(column: str, levels: list[Any], total: int) -> str:
-    # prefer the name that the user gave to a level; `number` formats any value, and returns "" for a missing one
-    names = [find_name(level, column) or number(level) or "none" for level in levels[:_MAX_LISTED_LEVELS]]
+def _describe_levels(column: str, levels: list[Any], all_levels: list[Any]) -> str:
+    labels = level_labels(level for level in all_levels if not pd.isna(level))
+    names = [find_name(level, column) or labels.get(level, "None") for level in levels[:_MAX_LISTED_LEVELS]]
     if len(levels) > _MAX_LISTED_LEVELS:
         names.append("…")
-    return f"{column} = {', '.join(names)} ({len(levels)} of {total} levels)"
+    return f"{', '.join(names)} ({len(levels)} of {len(all_levels)} levels)"
 
 
 def _list_whole_settings(runs: pd.DataFrame) -> list[str]:

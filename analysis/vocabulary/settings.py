@@ -6,8 +6,9 @@ from collections.abc import Collection, Iterator, Sequence
 from ...core.parameters import Parameters
 from ...experiments.frames.outcomes import find_model_of_runs
 from ...experiments.result import Result
+from ..labels import number
 from ..runs.points import rebuild_points
-from .factor_labels import define_named_levels, find_level_label
+from .factor_labels import find_level_label
 from .factors import name_factor
 from .levels import name_levels_in_words, write_value
 from .results import name_result
@@ -50,12 +51,11 @@ def describe_named_levels(result: Result, factors: Collection[str]) -> str:
     """Return a sentence on the built-in parts and the numbers to which the user has given names."""
     clauses = []
     for factor in filter(result._levels.get_names, factors):
-        levels = {*result.runs[factor].astype(str)}
-        names = [name for level, name in result._levels.get_names(factor).items() if level in levels]
-        for name, text in define_named_levels(result, factor).items():
-            words = write_value(result.runs, factor, text)
-            is_readable = _NUMBER.fullmatch(text) or (words != text and "{" not in words)
-            if name in names and is_readable and words.lower() != name.lower():
+        shown = {*result.runs[factor].astype(str)}
+        for level, name in result._levels.get_names(factor).items():
+            words = write_value(result.runs, factor, level)
+            is_readable = _NUMBER.fullmatch(level) or (words != number(level) and "{" not in words)
+            if level in shown and is_readable and words.lower() != name.lower():
                 clauses.append(f"“{name}” stands for {words}")
     return f"{'; '.join(clauses)}." if clauses else ""
 

@@ -63,15 +63,15 @@ def read_texts(page):
     [
         pytest.param(figure, name, text, id=figure)
         for figure, name, text in [
-            ("trajectories", "opinions", f"network = {SMALL}"),
-            ("rule-tolerance", "opinions", f"network = {SMALL}"),
+            ("trajectories", "opinions", "network = Complete (n = 8)"),
+            ("rule-tolerance", "opinions", "network = Complete (n = 8)"),
             ("disagreement", "opinions", "Measured, 2 traitors"),
-            ("optimisers", "optimisers", f"network = {SMALL}"),
-            ("efficiency-liars", "matchings", f"network = {SMALL}"),
-            ("lie-effects", "thefts", "Combined: valuation (2 levels); traitor"),
-            ("deterrence", "thefts", "valuation = uniform(buyers=4, sellers=4)"),
+            ("optimisers", "optimisers", "network = Complete (n = 8)"),
+            ("efficiency-liars", "matchings", "network = Complete (n = 8)"),
+            ("lie-effects", "thefts", "Combined: values and costs (2 levels); share of traitors"),
+            ("deterrence", "thefts", "values and costs = Uniform (buyers = 4, sellers = 4)"),
             ("shards", "shards", "nodes = 8"),
-            ("ledger-entries", "ledgers", "Traitors among 16"),
+            ("ledger-entries", "ledgers", "Number of traitors (of 16)"),
         ]
     ],
 )
@@ -122,7 +122,7 @@ def test_combined_markets_keep_their_own_networks_and_shares():
     points = {"model": "market", **VALUATIONS, **NETWORKS, "traitor_share": [0.25, 0.125], "replicate": 0}
     runs = pd.DataFrame(points).assign(traitors=2)
     assert len(select_unmixed_runs(runs, runs[["traitors"]], mixed=["valuation"]).runs) == 2
-    assert describe_shown_levels(runs, runs, mixed=["traitors"]) == "Combined: traitor_share (2 levels)."
+    assert describe_shown_levels(runs, runs, mixed=["traitors"]) == "Combined: share of traitors (2 levels)."
 
 
 def test_shares_get_their_own_rows_only_if_they_give_the_same_number():
@@ -144,7 +144,7 @@ def test_clusters_do_not_pool_other_parameters_of_a_rule():
 def test_message_cost_does_not_join_a_ring_and_a_complete_network():
     result = sweep("generals", network=["ring(n=4)", "complete(n=5)"], protocol="bracha", relay=True)
     texts = read_texts(figures["message-cost"](result))
-    assert "network = ring(n=4)" in texts
+    assert "network = Ring (n = 4)" in texts
     assert "Formula on a complete network" in texts
 
 

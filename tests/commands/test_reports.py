@@ -34,7 +34,7 @@ def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     capsys.readouterr()
     assert called("plot", "first") == 0
     answer, *_, measures, figures = capsys.readouterr().out.splitlines()
-    assert answer.startswith("answer   Duration of a run (steps): ")
+    assert answer.startswith("answer   Time to convergence (steps): ")
     assert measures.startswith("measures ")
     assert "tolerance" in measures
     assert "threshold" not in measures

@@ -17,6 +17,7 @@ from accord.agents.language.scripted import scripted_server
 from accord.analysis.figures import figures
 from accord.analysis.runs.verdicts import ATTACK_FACTORS
 from accord.analysis.styles.style import GREY
+from accord.analysis.vocabulary.factors import name_factor
 from accord.core.errors import InputError
 from accord.experiments.designs.design import paired
 from accord.models.catalogue import models
@@ -517,10 +518,11 @@ def test_levels_are_separated_or_named(name: str) -> None:
     shown, _, combined = text.partition("Combined: ")
     apart = []
     for factor, levels in result.factors.items():
-        if f"{factor} (" in combined:
+        words = name_factor(result.runs, factor).phrase
+        if f"{words} (" in combined:
             word = "inputs" if factor == "initial" else factor[:7]
             assert word in figure.caption.lower()  # the caption says how the levels are combined
-        elif len(set(levels)) > 1 and f" {factor} = " not in shown:
+        elif len(set(levels)) > 1 and f" {words} = " not in shown:
             apart.append(factor)
     panels = {figure.rows, figure.columns}
     if "traitors" in result.factors and not result.factors["traitors"][0]:

@@ -261,7 +261,7 @@ def test_the_page_says_that_a_headline_is_missing(
     monkeypatch.setattr("accord.models.Averaging.headlines", ("newer", "steps"))
     every = rendered(ResultsPage("?results"))()
     assert "These runs lack the result newer" in alerts(every)
-    assert [each.name for each in every if hasattr(each, "option")] == ["Duration of a run (steps)"]
+    assert [each.name for each in every if hasattr(each, "option")] == ["Time to convergence (steps)"]
 
 
 @pytest.mark.heavy

@@ -247,11 +247,7 @@ def check_rules_for_print(page: Page) -> None:
     assert page.get_figwidth() <= 7.2
     texts = [text for text in page.findobj(Text) if text.get_visible() and text.get_text()]
     assert min(text.get_fontsize() for text in texts) * min(1, 6.5 / page.get_figwidth()) >= 6
-    words = [
-        text.get_text()
-        for text in texts
-        if not text.get_text().startswith(("Shown:", "Not shown:", "Combined:"))
-    ]
+    words = [text.get_text() for text in texts]
     assert list(filter(CODE_OR_HINT.search, words)) == []
 
 

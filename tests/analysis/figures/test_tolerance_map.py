@@ -78,7 +78,7 @@ def test_given_axes_show_the_first_mechanism_and_name_it(ring: Result) -> None:
     for source in (ring, ring.runs):
         ax = tolerance_map(source, ax=Figure().add_subplot())
         assert read_texts(ax) == ["0"]
-        assert ax.get_title(loc="left").startswith("Shown: mechanism = averaging (1 of 3\nlevels).")
+        assert ax.get_title(loc="left").startswith("Shown: mechanism = Averaging (1 of 3\nlevels).")
 
 
 @pytest.mark.heavy_except("generals-factors1")

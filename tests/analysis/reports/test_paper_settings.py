@@ -71,13 +71,13 @@ def test_the_protocols_that_can_ignore_the_threshold_exist():
 @pytest.mark.heavy
 def test_figures_state_the_threshold_of_the_runs_that_they_show():
     result = accord.sweep("averaging", TRIMMING, traitors=[0, 2], seed=1)
-    titles = [
-        result.plot("final_error", shows_cautions=False).figure.get_suptitle(),
-        result.plot("final_error", against={"traitors": 0}).figure.get_suptitle(),
-        result.plot("final_error", ax=plt.subplots()[1]).get_title("left"),
+    captions = [
+        result.plot("final_error", shows_cautions=False).caption,
+        result.plot("final_error", against={"traitors": 0}).caption,
+        result.plot("final_error", ax=plt.subplots()[1]).caption,
     ]
     plt.close("all")
-    assert all(CLAUSE.replace("`", "") in " ".join(title.split()) for title in titles)
+    assert all(CLAUSE.replace("`", "") in caption for caption in captions)
     assert not write_threshold_note(result, result.select(traitors=2).runs)
 
 

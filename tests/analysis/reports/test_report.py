@@ -259,7 +259,10 @@ def test_the_levels_are_also_in_latex(tmp_path: Path) -> None:
 def test_a_report_of_some_levels_says_so(result: Result, tmp_path: Path) -> None:
     asked = study(measures=("tolerance",), figures=("disagreement",))
     whole = write_report(result, asked, tmp_path / "whole").read_text(encoding="utf-8")
-    assert "Shown: rule = linear (1 of 3 levels); placement = random (1 of 2 levels)." in whole
+    assert (
+        "Shown: update rule = Linear (1 of 3 levels); placement of traitors = Random (1 of 2 levels)."
+        in whole
+    )
     assert "accord plot FOLDER --set" in whole
     part = write_report(result, asked, tmp_path / "part", {"rule": ["median"], "placement": ["random"]})
     text = part.read_text(encoding="utf-8")

@@ -19,26 +19,26 @@ def test_a_missing_level_is_a_level() -> None:
     runs = pd.DataFrame({"model": "legislature", "deadline": [np.nan, 5.0, np.nan]})
     chosen, _ = select_unmixed_runs(runs, runs[[]])
     assert chosen.index.tolist() == [0, 2]
-    assert describe_shown_levels(runs, chosen) == "Shown: deadline = none (1 of 2 levels)."
+    assert describe_shown_levels(runs, chosen) == "Shown: deadline = None (1 of 2 levels)."
 
 
 def test_the_conduct_counts_only_with_traitors() -> None:
     runs = pd.DataFrame(
         {"model": "averaging", "traitors": [0, 1, 1], "conduct": ["silent", "stubborn", "breach"]}
     )
-    assert describe_shown_levels(runs, runs[:2]) == "Shown: conduct = stubborn (1 of 2 levels)."
+    assert describe_shown_levels(runs, runs[:2]) == "Shown: conduct of traitors = Stubborn (1 of 2 levels)."
 
 
 def test_levels_that_are_left_out_only_in_some_places_are_told() -> None:
     runs = pd.DataFrame({"model": "averaging", "traitors": [0, 0, 1], "rule": ["linear", "median", "median"]})
     chosen, thinned = select_unmixed_runs(runs, runs[["traitors"]])
-    assert describe_shown_levels(runs, chosen, thinned=thinned) == "Shown: only one rule in each mark."
+    assert describe_shown_levels(runs, chosen, thinned=thinned) == "Shown: only one update rule in each mark."
 
 
 def test_a_few_omitted_levels_are_named_instead_of_many_shown_ones() -> None:
     runs = pd.DataFrame({"model": "averaging", "traitors": range(7)})
-    assert describe_shown_levels(runs, runs[:6]) == "Not shown: traitors = 6 (1 of 7 levels)."
-    assert describe_shown_levels(runs, runs[:4]) == "Shown: traitors = 0, 1, 2, 3 (4 of 7 levels)."
+    assert describe_shown_levels(runs, runs[:6]) == "Not shown: number of traitors = 6 (1 of 7 levels)."
+    assert describe_shown_levels(runs, runs[:4]) == "Shown: number of traitors = 0, 1, 2, 3 (4 of 7 levels)."
 
 
 def test_factors_of_an_unknown_model_are_settings_too() -> None:
@@ -51,7 +51,9 @@ def test_factors_of_an_unknown_model_are_settings_too() -> None:
 def test_a_frame_with_several_rules_is_not_mixed(result: Result) -> None:
     ax = figures["tolerance-map"](result.runs)
     text = " ".join(ax.get_title(loc="left").split())
-    assert text == "Shown: rule = linear (1 of 3 levels); placement = random (1 of 2 levels)."
+    assert (
+        text == "Shown: update rule = Linear (1 of 3 levels); placement of traitors = Random (1 of 2 levels)."
+    )
     alone = figures["tolerance-map"](result.select(rule="linear", placement="random").runs)
     assert not alone.get_title(loc="left")
     assert np.array_equal(ax.collections[0].get_array(), alone.collections[0].get_array())
@@ -60,6 +62,6 @@ def test_a_frame_with_several_rules_is_not_mixed(result: Result) -> None:
 def test_the_page_of_selected_levels_shows_them() -> None:
     result = sweep("averaging", {"network": "petersen", "weights": ["metropolis", "uniform"]})
     assert (
-        figures["disagreement"].page(result).get_suptitle() == "Shown: weights = metropolis (1 of 2 levels)."
+        figures["disagreement"].page(result).get_suptitle() == "Shown: weights = Metropolis (1 of 2 levels)."
     )
     assert not figures["disagreement"].page(result.select(weights="uniform")).get_suptitle()

@@ -8,7 +8,6 @@ import pandas as pd
 import pytest
 from accord.analysis.reports.short_summary import build_short_summary
 from accord.analysis.subjects.incentives import pairs_of
-from matplotlib.text import Text
 
 WEIGHTS = "gives each run equal weight"
 OMITTED = "omit those without a node"
@@ -55,10 +54,6 @@ class Inns(accord.Society):
 
 def flatten(shown):
     return " ".join(str(shown).split())
-
-
-def read_figure(grid):
-    return flatten(" ".join(text.get_text() for text in grid.figure.findobj(Text)))
 
 
 @pytest.mark.heavy
@@ -116,10 +111,10 @@ def test_tables_name_the_agents_without_a_node_after_all_have_left(tmp_path):
 
 
 @pytest.mark.heavy
-def test_figures_name_the_agents_without_a_node_once():
+def test_captions_name_the_agents_without_a_node_once():
     result = accord.sweep(Inns, traitors=[0, 1], conduct="honest", max_steps=2)
-    assert read_figure(result.plot(["honest_change", "traitor_gain", "wealth"])).count(OMITTED) == 1
-    assert INCLUDED in read_figure(result.plot("honest_wealth", x="step"))
+    assert result.plot(["honest_change", "traitor_gain", "wealth"]).caption.count(OMITTED) == 1
+    assert INCLUDED in result.plot("honest_wealth", x="step").caption
 
 
 @pytest.mark.parametrize(

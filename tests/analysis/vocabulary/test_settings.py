@@ -32,9 +32,9 @@ def test_named_levels_are_defined_if_they_are_shown():
     )
     result = accord.sweep("negotiation", rivals=rivals, deadline=accord.named({"short": 3, "long": 9}))
     sentence = describe_named_levels(result.select(rivals="hard"), ["rivals", "deadline"])
-    assert sentence.startswith("“hard” stands for Time-dependent (β = 0.1")
-    assert sentence.endswith("; “short” stands for 3; “long” stands for 9.")
-    assert "soft" not in sentence
+    assert (
+        sentence == "“hard” stands for Time-dependent (β = 0.1); “short” stands for 3; “long” stands for 9."
+    )
 
 
 def test_gains_name_the_buyer_only_if_all_runs_are_trades():
