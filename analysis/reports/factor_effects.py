@@ -67,8 +67,8 @@ def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path)
     # use the user's names for the levels with the smallest and the largest mean
     level_names = find_level_names(result)
     for column in ("least_at", "most_at"):
-        levels = zip(effects["factor"], effects[column], strict=True)
-        effects[column] = [level_names.get(factor, {}).get(level) or level for factor, level in levels]
+        pairs = zip(effects["factor"], effects[column], strict=True)
+        effects[column] = [level_names.get(factor, {}).get(level) or level for factor, level in pairs]
     names, levels = _name_factors_and_levels(
         result, {factor: factor for factor in list_varied_factors(result)}
     )

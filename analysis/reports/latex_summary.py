@@ -199,9 +199,8 @@ def _write_caption(
         factor: summary[summary.attrs["factor_titles"][factor]].nunique(dropna=False)
         for factor in list_varied_factors(result)
     }
-    varied = [
-        name_factor(result.runs, name) for name, count in level_counts.items() if count > 1 or name == across
-    ]
+    factors = [name for name, count in level_counts.items() if count > 1 or name == across]
+    varied = [name_factor(result.runs, name) for name in factors]
     if varied:
         caption += f" by {_join_titles(varied, 'setting')}"
     if "versus" in summary.attrs:

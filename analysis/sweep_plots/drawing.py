@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from logging import getLogger
 from math import ceil
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import matplotlib.pyplot as plt
 import numpy as np
@@ -53,12 +53,12 @@ def draw_picture(
     """Draw a picture on the user's Axes, or else on a new grid of panels. Either gets the attribute `caption`."""
     with style():
         look = choose_look(picture, options, ax)
-        drawn: FacetGrid | Axes = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
+        drawn = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
     if ax is not None:
         fit_axes(ax)
         marks.drop_crowded_annotations([ax])
     drawn.caption = write_caption(picture, look)
-    return drawn
+    return cast("FacetGrid | Axes", drawn)
 
 
 def _draw_panels(

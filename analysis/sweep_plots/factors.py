@@ -134,7 +134,9 @@ def _read_numbers(result: Result, name: str) -> dict[Any, float]:
     # if None is among some numbers, the frame has them all as texts
     levels = result.factors.get(name, ())
     are_numbers = all(level is None or type(level) in (int, float) for level in levels)
-    return {str(level): np.inf if level is None else level for level in levels} if are_numbers else {}
+    if not are_numbers:
+        return {}
+    return {str(level): np.inf if level is None else level for level in levels}
 
 
 def colours(hue: Factor | None, options: Mapping[str, Any]) -> list[Any]:
@@ -145,10 +147,10 @@ def colours(hue: Factor | None, options: Mapping[str, Any]) -> list[Any]:
         return [options.get("color") or usual[0]]
     count = len(hue.levels)
     if isinstance(user_palette, Mapping):
-        all_names = zip(hue.levels, hue.keys, hue.labels, strict=True)
-        shades = [
-            next((user_palette[name] for name in names if name in user_palette), None) for names in all_names
-        ]
+        shades = []
+        for names in zip(hue.levels, hue.keys, hue.labels, strict=True):
+            known = [user_palette[name] for name in names if name in user_palette]
+            shades.append(known[0] if known else None)
         if any(shade is None for shade in shades):
             raise InputError(
                 f"palette={quote_value(user_palette)} needs a colour for each of {', '.join(hue.keys)}"

@@ -35,7 +35,8 @@ def refer_to_changes(result: Result, drawn: Sequence[str]) -> str:
 
 def refer_to_selection(roles: Roles, *, shows_worst: bool) -> str:
     """Return a sentence on the factors whose levels are averaged, which only the caption would reveal."""
-    averaged = [factor for factor in roles.combined if not (shows_worst and factor in roles.attacks)]
+    worst = roles.attacks if shows_worst else ()
+    averaged = [factor for factor in roles.combined if factor not in worst]
     if not averaged or roles.is_sample:
         return ""
     return f"The means cover all levels of {join_names(averaged)}. To draw one level, use result.select(...).plot()."

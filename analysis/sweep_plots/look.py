@@ -58,7 +58,8 @@ def choose_look(picture: Picture, options: Mapping[str, Any], ax: Axes | None) -
         y_scales[name] = choose_result_scale(estimates.numbers["mean"]) if can_be_steep else LINEAR
 
     x_scale = LINEAR
-    if is_x_free and along is not None and (not seaborn_options or (along.is_numeric and has_lines)):
+    if is_x_free and along is not None:
+        has_numbers = not seaborn_options or (along.is_numeric and has_lines)
         is_steep = any(scale is not LINEAR for scale in y_scales.values())
-        x_scale = choose_level_scale(along.values, is_steep=is_steep)
+        x_scale = choose_level_scale(along.values, is_steep=is_steep) if has_numbers else LINEAR
     return Look(along, hue, shades, seaborn_options, "errorbar" not in of_marks, x_scale, y_scales)

@@ -56,7 +56,7 @@ def draw_tolerance(
             f"ax is one panel, but each level of {panels[0].name} needs its own; leave out ax, or select rows first"
         )
 
-    most = int(numbers[["tolerated", "fails_at", "proven"]].fillna(1).max(axis=None))
+    most = int(numbers[["tolerated", "fails_at", "proven"]].fillna(1).to_numpy().max())
     y_label = "" if bars is None else str(bars.heading)
     key: dict[str, Any] = {}
     with style():

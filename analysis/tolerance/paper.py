@@ -10,11 +10,12 @@ from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.society.run import SocietyRun
 from ..labels import heading
+from ..reports.latex.characters import BREAK
 from ..reports.latex.content import Column, Table
 from ..reports.latex.floats import typeset_floats
 from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
 from ..reports.latex.proper_names import spell_classes, spell_levels
-from ..reports.latex.widths import BREAK, MAX_LEVEL_LENGTH, allow_breaks
+from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
 from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
 from ..runs.cautions import select_placed_runs
 from ..runs.fault_thresholds import write_threshold_note
@@ -174,7 +175,7 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
     factor = _FACTOR_OF_COLUMN.get(name, name)
     if factor not in words:
         return Column(title, spell_levels(cells, title))
-    words_by_cell = {
+    words_by_cell: dict[str, str] = {
         "none" if pd.isna(level) else str(level): str(text) for level, text in words[factor][1].items()
     }
     return Column(title, spell_classes([words_by_cell.get(cell, cell) for cell in cells]))

@@ -100,7 +100,8 @@ def find_final_event(runs: pd.DataFrame) -> Property | None:
     model = find_declaring_model(runs)
     if model is None or not is_property(runs, "termination") or runs["termination"].isin(["violated"]).any():
         return None
-    return next((known for known in model.properties if known.name == "termination" and known.title), None)
+    titled = {known.name: known for known in model.properties if known.title}
+    return titled.get("termination")
 
 
 def _name_time_unit(runs: pd.DataFrame) -> str:

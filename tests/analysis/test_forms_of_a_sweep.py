@@ -68,7 +68,7 @@ def read_texts(page):
             ("disagreement", "opinions", "Measured, 2 traitors"),
             ("optimisers", "optimisers", "network = Complete (n = 8)"),
             ("efficiency-liars", "matchings", "network = Complete (n = 8)"),
-            ("lie-effects", "thefts", "Combined: values and costs (2 levels); share of traitors"),
+            ("lie-effects", "thefts", "Combined: values and costs (2 levels); number of traitors"),
             ("deterrence", "thefts", "values and costs = Uniform (buyers = 4, sellers = 4)"),
             ("shards", "shards", "nodes = 8"),
             ("ledger-entries", "ledgers", "Number of traitors (of 16)"),
@@ -78,7 +78,7 @@ def read_texts(page):
 def test_both_forms_give_the_same_figure_and_name_its_parties(figure, name, text):
     by_number, by_share = (figures[figure](result) for result in sweep_both_forms(name))
     assert read_marks(by_share) == read_marks(by_number)
-    assert text in read_texts(by_share)
+    assert text.replace("; number of", "; share of") in read_texts(by_share)
     assert text in read_texts(by_number)
 
 
