@@ -12,6 +12,7 @@ from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...experiments.result import Result
 from ...models.records import has_traitors
+from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
 from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_headlines, find_stable_headlines
@@ -40,6 +41,8 @@ from .roles import (
 from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means
 
 __all__ = ["Picture", "list_step_columns", "plan_picture"]
+
+_HIDDEN_CHANGES = "The traitors leave this mean unchanged, but they do change the gains of honest parties."
 
 
 class Picture(NamedTuple):
@@ -102,6 +105,9 @@ def plan_picture(
             estimates[name] = _estimate_means(result, name, separated, pairs, is_over_time=roles.x == STEP)
     for name, end in worst_ends.items():
         estimates[name] = keep_worst_means(estimates[name], shown.runs, roles.attacks, end)
+    if not given_names and pairs is None and _hides_changes(result, estimates[names[0]]):
+        note = f"{estimates[names[0]].note} {_HIDDEN_CHANGES}".lstrip()
+        estimates[names[0]] = estimates[names[0]]._replace(note=note)
 
     hints += [
         describe_composition_effect(result.runs, names).replace("`", ""),
@@ -137,6 +143,15 @@ def _choose_default_results(
     if names[0] in of_classes:
         return [name for name in names if name in of_classes], note
     return [names[0]], note
+
+
+def _hides_changes(result: Result, estimates: Estimates) -> bool:
+    """Return whether all means are equal although the traitors move money, so that the picture would show no harm."""
+    shows_zero_traitors = estimates.levels.filter(["traitors", SHARE]).eq(0).any(axis=None)
+    is_flat = estimates.numbers["mean"].round(9).nunique(dropna=False) == 1
+    if not (shows_zero_traitors and is_flat) or "honest_change" not in list_changes(result.runs):
+        return False
+    return bool(result.runs["honest_change"].fillna(0).any())
 
 
 def _choose_default_curve(result: Result) -> str:

@@ -171,6 +171,11 @@ def test_the_default_plot_keeps_its_result_and_refers_to_the_changes(star, caplo
     assert grid.ax.get_ylabel() == "Share of possible gains realised"
     assert grid.ax.lines[0].get_ydata().tolist() == [1, 1]
     assert PLOT_OF_CHANGES in caplog.text
+    assert (
+        read_note(grid)
+        == "The traitors leave this mean unchanged, but they do change the gains of honest parties."
+    )
+    assert read_note(star.plot("realised_efficiency")) == ""
 
 
 @pytest.mark.heavy
