@@ -60,6 +60,7 @@ def list_catalogue_names(runs: pd.DataFrame, factor: str) -> list[str]:
     fields = [kind.model_fields[name] for kind, name in _find_declarations(runs, factor)]
     names = [name for field in fields for name in list_entry_names(field)]
     for field in find_built_in_fields(runs, factor):
+        names.append("file")  # a table of parties has no catalogue
         for member in (field.annotation, *get_args(field.annotation)):  # the members of a union
             if get_origin(member) is Literal:
                 names += map(str, get_args(member))

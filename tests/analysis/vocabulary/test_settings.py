@@ -52,3 +52,10 @@ def test_the_duration_is_a_time_to_convergence_only_if_no_run_diverged():
     )
     diverged = result.runs.assign(termination="violated")
     assert str(name_result(diverged, "steps")) == "Duration of a run (steps)"
+
+
+def test_a_table_of_parties_is_known_by_its_file(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "people.csv").write_text("name,opinion\n0,0.1\n1,0.3\n2,0.8\n")
+    settings = {"network": "ring(n=3)", "parties": "people.csv", "initial": "attribute(name=opinion)"}
+    assert "; table of parties = people.csv;" in describe_fixed_settings(accord.sweep("averaging", settings))
