@@ -25,13 +25,16 @@ TRILLIONS = "uniform(low=1e12, high=1.000001e12)"
     ],
 )
 def test_large_amounts_are_inconclusive_until_the_advised_tolerance_is_used(model, settings):
-    verdict = model(**settings, rng=1).run().verdict
-    assert not verdict.violated
-    name = next(name for name in verdict if "rounding" in verdict[name].reason)
+    for seed in range(1, 6):  # on some processors, the rounding errors of a run happen to cancel
+        verdict = model(**settings, rng=seed).run().verdict
+        assert not verdict.violated
+        if names := [name for name in verdict if "rounding" in verdict[name].reason]:
+            break
+    name = names[0]
     assert verdict[name].status == "inconclusive"
 
     tolerance = float(verdict[name].reason.rpartition("tolerance=")[2])
-    assert model(**settings, tolerance=tolerance, rng=1).run().verdict[name].status == "held"
+    assert model(**settings, tolerance=tolerance, rng=seed).run().verdict[name].status == "held"
 
 
 def test_batches_are_judged_in_the_same_way():
