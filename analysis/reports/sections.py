@@ -27,7 +27,7 @@ from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
 from ..sweep_plots import main_effects
 from ..vocabulary.cautions import list_paper_cautions
-from ..vocabulary.levels import show_level_words
+from ..vocabulary.text_forms import show_names
 from .column_words import attach_words
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
@@ -165,7 +165,7 @@ def _write_measure(
             if len(answer) >= _MAX_ANSWER_LENGTH:  # it probably lists every setting
                 answer = ""
         else:
-            with show_level_words(result):  # for labels that the digest writes itself
+            with show_names(level_names):  # for labels that the digest writes itself
                 digest = measure.digest(labelled_table)
             digest = name_levels_in_table(digest, level_names)  # for the cells of its factors
             digest = attach_words(result, digest, {factor: factor for factor in result.factors}, results={})

@@ -51,7 +51,7 @@ def test_a_visitor_types_while_a_scene_plays_and_the_new_run_plays_too(visitor: 
     assert visitor.page.locator(".accord-more[open]").count()  # it stays open for the new run
     assert "number of traitors" not in visitor.text
     visitor.button("Show descriptions").click()
-    visitor.page.get_by_text("number of traitors").wait_for()
+    visitor.page.get_by_text("number of traitors: parties that lie").wait_for()
 
 
 @pytest.mark.heavy

@@ -30,7 +30,7 @@ def test_equal_inputs_show_that_phase_king_fails_on_a_path():
     result = sweep("generals", settings)
     assert list_kinds(result) == ["mild-conduct", "untested-validity"]
     caution = result.cautions[1]
-    assert "in 3 successful" in list_paper_cautions(result, ["succeeded"])[1]
+    assert "3 successful consensus runs" in list_paper_cautions(result, ["succeeded"])[1]
     assert "Outside the proven bounds: 3 of 6 runs" in repr(result.summary())
 
     advised = sweep("generals", settings | read_advice(caution))

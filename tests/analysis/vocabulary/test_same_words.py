@@ -111,5 +111,6 @@ def test_the_table_of_a_measure_has_the_words_for_its_factors(result: Result, tm
     study = Study(name="rules", question="", model="averaging", factors={}, measures=("agreement-time",))
     (section,) = compute_sections(result, study, tmp_path, workers=1).measures
     assert f"| {FACTOR} |" in "\n".join(section.to_markdown())
-    assert LEVEL in (tmp_path / "tables" / "agreement-time.tex").read_text(encoding="utf-8")
+    # the short table of a measure has parameters only where they tell levels apart
+    assert "& W-MSR &" in (tmp_path / "tables" / "agreement-time.tex").read_text(encoding="utf-8")
     assert "w-msr(f=2)" in (tmp_path / "tables" / "agreement-time.csv").read_text(encoding="utf-8")

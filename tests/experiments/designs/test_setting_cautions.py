@@ -261,7 +261,7 @@ def test_the_levels_reach_the_summary_latex_and_the_report_of_a_folder(tmp_path:
     for shown in (result, result.select(institution="first-price")):
         assert finding in " ".join(str(shown.summary("revenue")).split())
         assert list_paper_cautions(shown, ["revenue"]) == [
-            "Caution: the conduct “Ring” has no effect in some settings (institution: First price)."
+            "Caution: the conduct “Ring” has no effect in some settings (institution: First-price auction)."
         ]
     assert not result.select(traitors=0).cautions
 

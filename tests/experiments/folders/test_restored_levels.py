@@ -185,7 +185,9 @@ def test_all_readers_of_a_folder_get_the_typed_network():
 @pytest.mark.heavy
 def test_the_figures_of_an_unfinished_sweep_say_what_is_missing(blank_figures, no_suggestions):
     sweep_half("market", MARKET, replicates=4).report()
-    assert "The sweep is unfinished, and lacks 4 of its runs." in Path("half/report.md").read_text()
+    lines = Path("half/report.md").read_text().splitlines()
+    caption = next(line for line in lines if line.startswith("**Allocative efficiency.**"))
+    assert "The sweep is unfinished: it lacks 4 of its 8 runs." in caption
 
 
 @pytest.mark.heavy
