@@ -236,11 +236,12 @@ class Figure:
         """Draw a plain frame as one panel, on the given Axes or on those of a new figure."""
         from ..runs.frames import require_rows_and_columns
         from ..runs.object_texts import merge_object_texts
-        from ..runs.separation import describe_shown_levels, select_unmixed_runs
+        from ..runs.separation import select_unmixed_runs
         from ..runs.setting_columns import explain_missing_columns
         from ..runs.spelling import spell_out_objects
         from ..styles.fitting import fit
         from ..styles.style import COLUMN, PAGE, axes, style
+        from ..vocabulary.shown_levels import describe_shown_levels
 
         require_rows_and_columns(frame, self.needs, f"figure {self._name}")
         if ax is None:
@@ -377,10 +378,10 @@ class Figure:
 
         from ...experiments.frames.populations import describe_observers
         from ..runs.fault_thresholds import write_threshold_note
-        from ..runs.separation import describe_shown_levels
         from ..statistics.ending_notes import describe_endings
         from ..statistics.endings import is_cut
         from ..vocabulary.levels import show_level_words
+        from ..vocabulary.shown_levels import describe_shown_levels
 
         run_numbers = [*runs["run"]]
         if self._compares and "control" in runs.columns:

@@ -2,7 +2,7 @@
 
 A drawing separates some settings, for example by its axes, colours and panels. If another setting varies, its levels
 would be mixed in one mark. `select_unmixed_runs` keeps only the first level of such a setting, and
-`describe_shown_levels` names the levels that are left.
+`vocabulary.shown_levels` names the levels that are left.
 
 For example, a sweep varies `traitors` and `rule`, but a curve shows only `traitors`. Each *mark* (a dot or a bar) would
 then average two rules. The curve keeps the first rule, and the setting `rule` is called *thinned*.
@@ -23,16 +23,12 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...models.shares import SHARE
-from ..vocabulary.factors import name_factor
-from ..vocabulary.text_forms import find_name, level_labels
 from .frames import number_groups
-from .setting_columns import add_traitor_share, find_model_class, get_field_name, list_settings
+from .setting_columns import add_traitor_share, find_model_class, list_settings
 from .sizes import number_networks, read_network_kinds
-from .verdicts import ATTACK_FACTORS
 
-__all__ = ["UnmixedRuns", "describe_shown_levels", "select_unmixed_runs"]
+__all__ = ["UnmixedRuns", "list_setting_columns", "select_unmixed_runs"]
 
-_MAX_LISTED_LEVELS = 4  # largest number of levels that a sentence lists
 # the settings that define the parties, and thus their number
 _POPULATION_FIELDS = ("network", "parties", "valuation", "domain", "case", "nodes", "voters", "robots")
 
@@ -139,89 +135,15 @@ def _number_levels(column: "pd.Series[Any]", rows: NDArray[Any]) -> NDArray[Any]
     return np.asarray(numbers)
 
 
-def describe_shown_levels(
-    runs: pd.DataFrame, shown: pd.DataFrame, mixed: Collection[str] = (), thinned: Collection[str] = ()
-) -> str:
-    """Return sentences that name the levels that a drawing shows, and the settings whose levels it combines.
-
-    The text is empty if the drawing shows all levels and combines none.
-
-    Parameters
-    ----------
-    runs
-        All runs.
-    shown
-        Those rows of `runs` that the drawing shows.
-    mixed, thinned
-        The settings whose levels the drawing combines, and those of which it leaves out levels.
-
-    Examples
-    --------
-    >>> runs = pd.DataFrame({"model": "averaging", "traitors": [0, 1, 2], "rule": ["linear", "median", "median"]})
-    >>> describe_shown_levels(runs, runs[:1])
-    'Shown: number of traitors = 0 (1 of 3 levels); update rule = Linear (1 of 2 levels).'
-    >>> describe_shown_levels(runs, runs, mixed=["rule"])
-    'Combined: update rule (2 levels).'
-    """
-    mixed = add_traitor_share(mixed)
-    clauses: dict[str, list[str]] = {"Shown": [], "Not shown": [], "Combined": []}
-    fields_with_listed_levels = set()
-    fields_with_nothing_to_list = set()
-    for column in _list_setting_columns(runs):
-        field, words = get_field_name(column), name_factor(runs, column).phrase
-        all_levels = _list_effective_levels(runs, column)
-        shown_levels = _list_effective_levels(shown, column)
-        if len(all_levels) < 2 or not shown_levels:
-            fields_with_nothing_to_list.add(field)
-        elif len(shown_levels) < len(all_levels):
-            fields_with_listed_levels.add(field)
-            label, listed_levels = _choose_levels_to_list(all_levels, shown_levels)
-            clauses[label].append(f"{words} = {_describe_levels(column, listed_levels, all_levels)}")
-        if field in mixed and len(shown_levels) > 1:
-            clauses["Combined"].append(f"{words} ({len(shown_levels)} levels)")
-
-    # A thinned setting can still show all its levels, such as "linear" in one mark and "median" in the next.
-    # No level is then missing from the drawing, but readers must learn that each mark has only one.
-    for field in thinned:
-        if field not in fields_with_listed_levels and field not in fields_with_nothing_to_list:
-            clauses["Shown"].append(f"only one {name_factor(runs, field).phrase} in each mark")
-    return " ".join(f"{label}: {'; '.join(parts)}." for label, parts in clauses.items() if parts)
-
-
-def _choose_levels_to_list(all_levels: list[Any], shown_levels: list[Any]) -> tuple[str, list[Any]]:
-    """Return a label and its levels: usually the shown ones, but for 9 of 10 levels the one that is "Not shown"."""
-    omitted = [level for level in all_levels if level not in shown_levels]
-    are_too_many_shown = len(shown_levels) > _MAX_LISTED_LEVELS
-    if are_too_many_shown and len(omitted) < len(shown_levels):
-        return "Not shown", omitted
-    return "Shown", shown_levels
-
-
-def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
-    """Return the levels of a setting. The traitors' conduct and placement count only in runs with traitors."""
-    levels = runs[column]
-    if get_field_name(column) in ATTACK_FACTORS and "traitors" in runs.columns:
-        levels = levels[runs["traitors"] > 0]
-    return list(levels.unique().tolist())
-
-
-def _describe_levels(column: str, levels: list[Any], all_levels: list[Any]) -> str:
-    labels = level_labels(level for level in all_levels if not pd.isna(level))
-    names = [find_name(level, column) or labels.get(level, "None") for level in levels[:_MAX_LISTED_LEVELS]]
-    if len(levels) > _MAX_LISTED_LEVELS:
-        names.append("…")
-    return f"{', '.join(names)} ({len(levels)} of {len(all_levels)} levels)"
-
-
 def _list_whole_settings(runs: pd.DataFrame) -> list[str]:
     """Return the columns with settings. For a known model, leave out parameters of settings, such as "network.n"."""
     model_class = find_model_class(runs)
     if model_class is None:
-        return _list_setting_columns(runs)
+        return list_setting_columns(runs)
     return [name for name in list_settings(model_class, runs.columns) if "." not in name]
 
 
-def _list_setting_columns(runs: pd.DataFrame) -> list[str]:
+def list_setting_columns(runs: pd.DataFrame) -> list[str]:
     """Return all columns with settings.
 
     If the model is unknown, the result has all columns between `model` and `replicate`, where sweeps write the factors.

@@ -352,7 +352,8 @@ NAMES: dict[str, dict[str, Entry]] = {
         "without_traitors": Alias("select_honest_runs"),
     },
     "analysis.runs.separation": {
-        "described_choice": Alias("describe_shown_levels"),
+        "describe_shown_levels": Alias("analysis.vocabulary.shown_levels:describe_shown_levels"),
+        "described_choice": Alias("analysis.vocabulary.shown_levels:describe_shown_levels"),
         "unmixed": Alias("select_unmixed_runs"),
     },
     "analysis.runs.setting_columns": {

@@ -8,8 +8,9 @@ import pytest
 from accord import named, sweep
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
-from accord.analysis.runs.separation import describe_shown_levels, select_unmixed_runs
+from accord.analysis.runs.separation import select_unmixed_runs
 from accord.analysis.statistics.summary_tables import spread_levels
+from accord.analysis.vocabulary.shown_levels import describe_shown_levels
 from matplotlib.text import Text
 
 SMALL, LARGE = "complete(n=8)", "complete(n=16)"

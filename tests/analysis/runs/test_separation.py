@@ -2,7 +2,8 @@ import numpy as np
 import pandas as pd
 from accord import Result, sweep
 from accord.analysis.figures import figures
-from accord.analysis.runs.separation import describe_shown_levels, select_unmixed_runs
+from accord.analysis.runs.separation import select_unmixed_runs
+from accord.analysis.vocabulary.shown_levels import describe_shown_levels
 
 
 def test_each_place_keeps_the_first_level_that_it_has() -> None:
