@@ -47,7 +47,7 @@ def meaning(column: Column) -> str:
     """Return the axis name for a column: its title, or else its description up to the first semicolon, with the unit.
 
     >>> meaning(Column("float64", "money", "mean price of the deals; missing without deals"))
-    'Mean price of the deals (money)'
+    'Mean price of the deals (monetary units)'
     """
     name = column.meaning.partition(";")[0]
     return column.title or axis_label(name[:1].upper() + name[1:], column.unit)

@@ -38,7 +38,7 @@ def topology_names(runs: DataFrame) -> "Series[str]":
 
     >>> runs = DataFrame({"network": ["karate", "barabasi-albert"], "placement": ["random", "highest-degree"]})
     >>> topology_names(runs).tolist()
-    ['Karate', 'Scale-free, hubs lie']
+    ['Karate club', 'Scale-free, hubs lie']
     """
     networks = _names(runs["network"], _name_network)
     placements = runs["placement"].astype(str)

@@ -105,7 +105,7 @@ def test_levels_of_different_types_are_distinct() -> None:
 def test_outcomes_include_shares_and_means(result: Result) -> None:
     names = outcomes(result)
     assert names["validity violated"] == "Validity violated (share of runs)"
-    assert names["steps"] == "Duration of a run (steps)"
+    assert names["steps"] == "Time to convergence (steps)"
     assert not {"run", "seed", "replicate", "traitors", "error", "status"} & set(names)
     assert list_properties(result)[0] == "agreement"
 

@@ -50,7 +50,7 @@ def test_the_page_compares_random_with_chosen_places() -> None:
     assert [ax.get_title() for ax in page.axes] == ["Liars have random places", "Liars choose their places"]
     (line,) = page.axes[1].lines
     assert (line.get_label(), line.get_ydata().tolist()) == ("No averaging", pytest.approx([1, 1 / 6]))
-    assert "faulty_servers = 0" in page.get_suptitle()
+    assert "faulty servers = 0" in page.get_suptitle()
 
 
 @pytest.mark.heavy

@@ -11,4 +11,4 @@ def test_each_strategy_has_a_line() -> None:
     )
     ax = smith_alpha(steps, ax=Figure().add_subplot())
     shown = {each.get_label(): each.get_ydata().tolist() for each in ax.lines}
-    assert (shown, ax.get_ylim()[0]) == ({"trader = zip": [20, 4], "trader = shaded": [30, 31]}, 0)
+    assert (shown, ax.get_ylim()[0]) == ({"Trader: ZIP": [20, 4], "Trader: Shaded": [30, 31]}, 0)

@@ -65,7 +65,7 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
     }
     result = accord.sweep("averaging", factors, replicates=10, record=())
     header, *rows = [line for line in result.latex("steps").splitlines() if "&" in line]
-    assert header == r"Network & Runs & Stopped at limit & Duration of a run (steps) \\"
+    assert header == r"Network & Runs & Stopped at limit & Time to convergence (steps) \\"
     assert re.fullmatch(r"Complete \(n = 10\) & 10 & 0 & \d\.\d \(\d\.\d to \d+\.\d\) \\\\", rows[0])
     assert re.fullmatch(r"Ring \(n = 10\) & 10 & (\d) & \$\\geq\$ \d+\.\d \(\1 unfinished\) \\\\", rows[1])
     changes = result.latex("steps", against={"network": "complete(n=10)"})

@@ -37,4 +37,4 @@ def test_tables_print_labels_and_keep_levels() -> None:
     assert table["reputation"].tolist() == ["accusers", "accusers(q=1)"]
     for text in (str(table.round(2)), table._repr_html_(), result._repr_html_()):
         assert "accusers(q=3)" in text
-    assert "Accusers (q = 3)" in result.latex(["price"])
+    assert "Bans after accusations (q = 3)" in result.latex(["price"])

@@ -19,7 +19,7 @@ def test_a_figure_names_equal_numbers_by_their_factors() -> None:
     page = Figure(lambda runs, ax: None, needs=["traitors"], columns="traitors").page(result)
     texts = [text.get_text() for text in page.findobj(Text)]
     assert {"One", "Two"} <= set(texts)
-    assert "max_steps = Short" in " ".join(texts)
+    assert "step limit = Short" in " ".join(texts)
 
 
 def test_a_measure_has_names_in_its_sentences(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

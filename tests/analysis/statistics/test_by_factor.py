@@ -72,7 +72,7 @@ def test_a_page_has_a_limited_number_of_panels() -> None:
     result = sweep("averaging", {"network": "ring", "network.n": "4..33", "max_steps": 1})
     shown, text = figures["disagreement"]._chosen(result)
     assert shown["network"].nunique() == 24
-    assert "network.n = 28, 29, 30, 31, … (6 of 30 levels)" in text
+    assert "number of nodes = 28, 29, 30, 31, … (6 of 30 levels)" in text
 
 
 def test_control_points_count_only_for_the_treatment() -> None:

@@ -174,7 +174,7 @@ FORMATS = ["first-price", "second-price", "dutch"]
         (
             {"institution": FORMATS, "traitors": [0, 3]},
             " with institution=first-price or dutch",
-            "some settings (institution: First price or Dutch)",
+            "some settings (institution: First-price auction or Dutch auction)",
         ),
         (
             {"institution": "second-price", "traitors": [0, 1, 2]},

@@ -23,7 +23,7 @@ def test_the_figure_separates_safety_from_liveness(small) -> None:
     assert safe[0] == 1 > safe[1]  # only the worse scheduler splits the parties
     assert decided == [1, 1]
     assert with_crash.lines[1].get_xdata().tolist() == [0, 1]
-    assert [text.get_text() for text in with_crash.texts] == ["safe: 10 untested"]
+    assert [text.get_text() for text in with_crash.texts] == ["Safe: 10 untested"]
 
 
 def test_the_answer_names_a_call_that_finds_the_endless_run() -> None:

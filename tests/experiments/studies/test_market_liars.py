@@ -4,6 +4,7 @@ import pytest
 from accord.analysis.figures import figures
 from accord.analysis.measures.liars import liars
 from accord.analysis.reports.study_answer import fill_in_answer
+from accord.analysis.vocabulary.levels import name_levels_in_words
 from accord.experiments.studies import studies
 
 STUDY = studies["market-liars"]
@@ -48,17 +49,18 @@ def test_its_figure_shows_the_mean_changes_of_the_table(small) -> None:
     result = small("market-liars")
     table = liars.of(result).query("conduct != 'honest'")
     panels = figures[STUDY.figures[0]].page(result).axes
-    assert [ax.get_title() for ax in panels] == ["Liars", "Honest traders"]
+    assert [ax.get_title() for ax in panels] == ["Traitors", "Honest traders"]
     assert [text.get_text() for text in panels[0].get_yticklabels()] == [
-        "Misreporting",
-        "Equivocation",
-        "Defaulting",
+        "Misreport (factor = 1.2)",
+        "Equivocating",
+        "Breach",
     ]
     conducts = ["misreport(factor=1.2)", "equivocating", "breach"]
+    institutions = {words: level for level, words in name_levels_in_words(result, "institution").items()}
 
     for ax, column in zip(panels, ("traitor_change", "honest_change"), strict=True):
         drawn = {
-            (label.lower().replace(" ", "-"), conducts[round(height)]): change
+            (institutions[label], conducts[round(height)]): change
             for marks, label in zip(*ax.get_legend_handles_labels(), strict=True)
             for change, height in marks.get_xydata()
         }

@@ -4,7 +4,7 @@ import pytest
 from accord.agents.opinions.rules import rules
 from accord.analysis.figures import figures
 from accord.analysis.measures.tolerance import tolerance
-from accord.analysis.vocabulary.text_forms import level_labels
+from accord.analysis.vocabulary.levels import name_levels_in_words
 from accord.experiments.studies import studies
 from accord.models import Averaging
 
@@ -25,7 +25,7 @@ def test_its_figure_shows_the_worst_conduct_of_the_table(small) -> None:
     result = small("opinion-rules")
     table = tolerance.of(result)
     worst = table.groupby(["rule", "traitors"], observed=True)["tolerated"].min().unstack()
-    worst = worst.rename(index=level_labels(worst.index))
+    worst = worst.rename(index=name_levels_in_words(result, "rule"))
 
     ax = figures[studies["opinion-rules"].figures[0]].page(result).axes[0]
     names = [text.get_text() for text in ax.get_yticklabels()]

@@ -31,7 +31,8 @@ def test_its_figure_shows_the_worst_cases_of_the_table_with_their_intervals(smal
     }
 
     for ax in figures[studies["settlement-networks"].figures[0]].page(result).axes:
-        networks = [text.get_text().lower().replace(" ", "-") for text in ax.get_xticklabels()]
+        names_of_networks = [text.get_text().partition("\n")[0] for text in ax.get_xticklabels()]
+        networks = [name.lower().replace(" ", "-") for name in names_of_networks]
         for bars, intervals in zip(ax.containers, ax.collections, strict=True):
             rows = table[table["defences"] == names.pop((ax.get_title(), bars.get_label()))]
             assert len(bars) == 3

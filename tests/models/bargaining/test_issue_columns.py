@@ -105,7 +105,7 @@ def test_summaries_and_plots_show_the_price_and_the_split():
     assert result.summary("price")["price"].tolist() == [59, 49]
     shown = build_short_summary(result)[0][["Price", "First party gain", "Other parties gain"]]
     assert shown.astype(float).to_numpy().tolist() == [[59, 21, 29], [49, 31, 19]]
-    for name, label in (("price", "Price"), ("round", "Rounds before the deal")):
+    for name, label in (("price", "Agreed price"), ("round", "Number of rounds before the deal")):
         assert result.plot(name, ax=Figure().add_subplot()).get_ylabel().startswith(label)
 
 
