@@ -85,10 +85,13 @@ def read_journal(path: Path) -> Iterator[bytes]:
 
 def examined(path: Path) -> Iterator[tuple[bytes, bool]]:
     """Yield the payload of each intact entry with True, and each damaged piece of the file with False."""
-    if not path.exists():
+    # a running sweep can delete its journal at any moment, so only the open file is asked for its size
+    try:
+        file = path.open("rb")
+    except FileNotFoundError:
         return
-    with path.open("rb") as file:
-        size = path.stat().st_size
+    with file:
+        size = os.fstat(file.fileno()).st_size
         start = 0
         while start < size:
             payload = _read_payload(file, start)

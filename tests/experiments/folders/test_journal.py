@@ -87,3 +87,21 @@ def test_a_disk_that_fills_up_leaves_the_journal_as_it_was(tmp_path: Path, monke
     journal.close()
     journal.close()
     assert list(read_journal(tmp_path / "j")) == [b"kept", b"after"]
+
+
+@pytest.mark.skipif(os.name == "nt", reason="Windows cannot delete an open file")
+@pytest.mark.parametrize(("is_open", "payloads"), [(False, []), (True, [b"run"])])
+def test_a_sweep_can_delete_its_journal_while_it_is_read(tmp_path, monkeypatch, is_open, payloads):
+    path = tmp_path / "journal"
+    path.write_bytes(entry(b"run"))
+    open_file = Path.open
+
+    def open_and_delete(self, mode):
+        if not is_open:
+            self.unlink()
+        file = open_file(self, mode)
+        self.unlink()
+        return file
+
+    monkeypatch.setattr(Path, "open", open_and_delete)
+    assert list(read_journal(path)) == payloads
