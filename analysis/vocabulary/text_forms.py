@@ -58,7 +58,8 @@ def find_name(level: Any, factor: str | None = None) -> str:
     by_factor = _level_names.get({})
     if factor is not None:
         return by_factor.get(factor, {}).get(level, "")
-    found = {names[level] for owner, names in by_factor.items() if owner and level in names}
+    names_of_factors = [names for owner, names in by_factor.items() if owner]
+    found = {names[level] for names in names_of_factors if level in names}
     return found.pop() if isinstance(level, str) and len(found) == 1 else ""
 
 
@@ -85,10 +86,10 @@ def level_labels(levels: Iterable[Any]) -> dict[Any, str]:
     }
     counts = Counter(label.strip() for label in full.values())
     # free texts can differ only in their capitals or blanks
-    return {
-        level: repr(level) if isinstance(level, str) and counts[label.strip()] > 1 else label
-        for level, label in full.items()
-    }
+    for level, label in full.items():
+        if isinstance(level, str) and counts[label.strip()] > 1:
+            full[level] = repr(level)
+    return full
 
 
 def write_text_form(text: str, built_in: Collection[str]) -> str:
