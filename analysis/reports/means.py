@@ -21,7 +21,8 @@ from ..statistics.of_result import summarise_result
 from ..statistics.result_cautions import list_result_captions
 from .column_words import write_headings
 from .escaping import escape_markdown, format_code
-from .latex_summary import format_latex_table
+from .latex.arrangement import Arrangement
+from .latex_summary import build_paper_table
 from .line_kinds import Heading
 from .summary_labels import apply_level_names, find_factor_columns, word_summary
 from .tables import format_markdown_table, write_csv
@@ -92,7 +93,7 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     """Compute the means of the outcomes, and save them as ``tables/means.tex``."""
     means = summarise_result(result, outcomes)
     across = _choose_grid_factor(result, means, outcomes)
-    latex = format_latex_table(result, means, outcomes, across=across) + "\n"
+    latex = build_paper_table(result, means, Arrangement(outcomes, across), are_named=False).typeset() + "\n"
     (folder / "tables").mkdir(parents=True, exist_ok=True)
     write_text_file(folder / "tables" / "means.tex", latex)
 

@@ -8,21 +8,34 @@ means little without an interval, and the changes of the roles beside a gain of 
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 import pandas as pd
 
 from ...core.errors import escape_control_characters
+from ...experiments.frames.interval_choice import PADDED
 from ...experiments.frames.summary_names import ENDS
 from ..labels import number, plural
 from ..statistics.cells import align_columns, format_cells
+from ..statistics.worst_attacks import WorstEnd
 from .first_screen import describe_symbols
+from .worst_grid import build_worst_grid
 
-__all__ = ["SummaryLayout"]
+__all__ = ["Printout", "SummaryLayout"]
 
 _NO_VALUE = "no value"
 
 Block = dict[str, list[str]]
 """The texts of some columns, by title."""
+
+
+class Printout(NamedTuple):
+    """The blocks of a printed table, the sentences that explain them, and the results that they show."""
+
+    blocks: Sequence[Block]
+    legend: Sequence[str]
+    shown: Sequence[str]
+    with_intervals: Sequence[str]
 
 
 @dataclass(frozen=True)
@@ -32,6 +45,8 @@ class SummaryLayout:
     Like the first result, the `essential` ones never give way. Nor do the `details`, but they take no room from the
     others, and can continue in a further block. The `unprinted` results are only in the DataFrame. `definition` is
     a sentence that explains some of the results. `remarks` has the sentences that each result needs if it is printed.
+    `warnings` has those that are part of the summary's note. Of the factors `attacks`, a long table can show only the
+    worst level, if its results have `worst_ends`.
     """
 
     factors: Sequence[str]
@@ -43,6 +58,52 @@ class SummaryLayout:
     unprinted: Sequence[str] = ()
     definition: str = ""
     remarks: Mapping[str, Sequence[str]] | None = None
+    warnings: Mapping[str, Sequence[str]] | None = None
+    padded: Sequence[str] | None = None  # the results with padded intervals
+    attacks: Sequence[str] = ()
+    worst_ends: Mapping[str, WorstEnd] | None = None
+
+    def build_grid(self, rows: pd.DataFrame, width: float) -> Printout | None:
+        """Return the worst attacks for the requested results or the first one; None if there is no such grid."""
+        names = self.results if self.is_requested else self.results[:1]
+        ends = {name: end for name, end in (self.worst_ends or {}).items() if name in names}
+        if not self.attacks or len(ends) < len(names):
+            return None
+        texts = pd.DataFrame(
+            {factor: map(_format_level, rows[factor]) for factor in self.factors}, rows.index
+        )
+        grid = build_worst_grid(rows, texts, self.attacks, ends, width)
+        if grid is None:
+            return None
+
+        has_intervals = any(" to " in cell for cells in grid.block.values() for cell in cells)
+        legend = [
+            *grid.legend,
+            _describe_means(rows, names if has_intervals else ()),
+            self.definition if not set(names).isdisjoint(self.essential) else "",
+            *self.list_remarks(names),
+            _name_hidden_results(rows, [name for name in self.results if name not in names]),
+            f"For all {len(rows):,} rows, print to_string() of this summary, or select one conduct.",
+        ]
+        return Printout([grid.block], legend, shown=names, with_intervals=names if has_intervals else ())
+
+    def build_rows(self, rows: pd.DataFrame, width: float) -> Printout:
+        """Return the printout of `build_blocks`."""
+        blocks, legend = self.build_blocks(rows, width)
+        cells = {name: block[name] for block in blocks for name in self.results if name in block}
+        with_intervals = [name for name, texts in cells.items() if any(" to " in text for text in texts)]
+        return Printout(blocks, legend, shown=list(cells), with_intervals=with_intervals)
+
+    def shorten_note(self, note: str, printout: Printout) -> str:
+        """Return the summary's note without the sentences on results and intervals that are not printed."""
+        warnings = self.warnings or {}
+        idle = {sentence for sentences in warnings.values() for sentence in sentences}
+        idle -= {sentence for name in printout.shown for sentence in warnings.get(name, ())}
+        if self.padded is not None and set(self.padded).isdisjoint(printout.with_intervals):
+            idle.add(PADDED)
+        for sentence in idle:
+            note = note.replace(f"{sentence} ", "").replace(sentence, "")
+        return note.strip()
 
     def build_blocks(self, rows: pd.DataFrame, width: float) -> tuple[list[Block], list[str]]:
         """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""

@@ -19,9 +19,10 @@ from ..statistics.excerpts import select_excerpt
 from .column_words import format_cells_in_words, write_headings
 from .escaping import escape_markdown, format_csv
 from .latex.characters import escape_latex
+from .latex.content import contain_intervals
 from .latex.floats import typeset_floats
 from .latex.listing import build_listing
-from .latex.notes import explain_intervals, explain_missing_intervals, select_explanations, split_sentences
+from .latex.notes import describe_padding, explain_missing_intervals, select_explanations, split_sentences
 from .line_kinds import TableLine
 
 __all__ = [
@@ -132,7 +133,8 @@ def typeset_table(
     r"""Return the excerpt of a table in LaTeX. The document needs the package booktabs.
 
     The first sentence of `caption` stands above the table. The note below it has the other sentences, unless they
-    concern only the `complete` table that this one condenses. It ends with the `assumptions` and the `cautions`.
+    concern only the `complete` table that this one condenses. It ends with the `cautions`, and the
+    `assumptions` stand in comments.
 
     With `equal_decimals`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
 
@@ -146,7 +148,7 @@ def typeset_table(
     \toprule
     Rule & Share \\
     \midrule
-    linear & 0.5 (0.2 to 0.8) \\
+    linear & 0.5 [0.2, 0.8] \\
     \bottomrule
     \end{tabular}
     \par\smallskip\footnotesize\raggedright\emph{Note.}
@@ -161,8 +163,11 @@ def typeset_table(
     headings = write_headings(table, format_cells(drop_empty_columns(table)))
     shown = {str(column): heading for column, heading in headings.items()}
     notes = list(select_explanations(explanations, shown, known=[*table.columns, *complete.columns]))
+    comments = list(assumptions)
     if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
-        notes += explain_intervals(content, is_padded=PADDED in caption)
+        if contain_intervals([*content.keys, *content.values]):
+            notes.append("Brackets contain 95 % confidence intervals.")
+            comments += describe_padding() if PADDED in caption else []
         notes += explain_missing_intervals(select_excerpt(table))
 
     # a row with columns such as "traitors=1" or "latency: Raft" holds several rows of the complete table
@@ -171,7 +176,7 @@ def typeset_table(
     if len(table) * level_count < len(complete):
         notes.append(f"Of the {len(complete):,} rows of the full results, some are left out or combined.")
 
-    content = content._replace(notes=[*notes, *content.notes, *assumptions], cautions=list(cautions))
+    content = content._replace(notes=[*notes, *content.notes], cautions=list(cautions), comments=comments)
     return typeset_floats(content, label or f"tab:{name}")
 
 

@@ -23,7 +23,14 @@ from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import headings, number, span
 from .excerpts import describe_excerpt, select_excerpt
 
-__all__ = ["align_columns", "drop_empty_columns", "find_symbols", "format_cells", "format_plain_table"]
+__all__ = [
+    "align_columns",
+    "count_decimals",
+    "drop_empty_columns",
+    "find_symbols",
+    "format_cells",
+    "format_plain_table",
+]
 
 _NUMERICAL_ERROR = 1e-6  # what rounding or a tolerance can leave of a mean that is really 0
 _MIN_PLAIN_NUMBER = 1e-4  # smaller numbers get an exponent
@@ -176,7 +183,7 @@ def _choose_row_format(mean: float, margin_of_error: float, decimals: int, noise
         return _build_format(f"z.{decimals}f")
 
     size = max(abs(mean), margin_of_error)
-    needed = _count_decimals(size, digits=2)
+    needed = count_decimals(size, digits=2)
     if needed > decimals and size < _MIN_PLAIN_NUMBER:
         return _build_format(".1e")
     return _build_format(f"z.{max(needed, decimals)}f")
@@ -195,14 +202,14 @@ def _choose_decimals(mean: float, margin_of_error: float) -> int:
     (1, 2)
     """
     if math.isinf(margin_of_error):  # no row has an interval
-        return _count_decimals(mean, digits=3)
-    wanted = _count_decimals(margin_of_error, digits=2)
-    fewest = _count_decimals(mean, digits=2)
-    most = _count_decimals(mean, digits=3 if mean < 1 else 4)
+        return count_decimals(mean, digits=3)
+    wanted = count_decimals(margin_of_error, digits=2)
+    fewest = count_decimals(mean, digits=2)
+    most = count_decimals(mean, digits=3 if mean < 1 else 4)
     return max(fewest, min(wanted, most))
 
 
-def _count_decimals(value: float, digits: int) -> int:
+def count_decimals(value: float, digits: int) -> int:
     """Return how many decimals show this many significant digits of a positive value."""
     return max(digits - 1 - math.floor(math.log10(value)), 0)
 

@@ -17,7 +17,12 @@ from ..runs.stored_scenarios import sample_scenarios
 from ..runs.traitor_effects import advise_on_missing_change
 from .ending_notes import describe_misleading_times
 
-__all__ = ["describe_composition_effect", "describe_misleading_means"]
+__all__ = ["CHANGING_PARTIES", "describe_composition_effect", "describe_misleading_means"]
+
+CHANGING_PARTIES = (
+    "The honest mean covers different parties at each number of traitors, so it can change without lies."
+)
+"""The composition effect, in the words for a paper."""
 
 
 def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:

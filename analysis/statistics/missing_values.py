@@ -20,7 +20,13 @@ from ..runs.frames import number_groups
 from ..vocabulary.results import name_result
 from .endings import Outcome, read_outcome
 
-__all__ = ["describe_missing_values", "join_results", "list_selection_cautions", "read_incomplete_outcomes"]
+__all__ = [
+    "describe_missing_values",
+    "find_missing_event",
+    "join_results",
+    "list_selection_cautions",
+    "read_incomplete_outcomes",
+]
 
 # Two settings are not comparable if their shares of runs with a value differ by at least this much, and this many runs.
 _MIN_GAP = 0.2
@@ -75,10 +81,21 @@ def describe_missing_values(
             continue
         if event := _find_lacking_event(runs, name, outcome):
             names_by_event.setdefault(event, []).append(name)
-    return [
-        f"The means of {join_results(runs, affected) if for_paper else join_names(affected)} omit runs without {event}."
-        for event, affected in names_by_event.items()
-    ]
+
+    sentences = []
+    for event, affected in names_by_event.items():
+        if for_paper:
+            verb = "exclude" if len(affected) > 1 else "excludes"
+            sentences.append(f"T{join_results(runs, affected)[1:]} {verb} runs without {event}.")
+        else:
+            sentences.append(f"The means of {join_names(affected)} omit runs without {event}.")
+    return sentences
+
+
+def find_missing_event(runs: pd.DataFrame, name: str) -> str:
+    """Return what the runs without a result lack, such as "a deal"; if the runs do not show it, "a value"."""
+    outcome = read_incomplete_outcomes(runs, [name]).get(name)
+    return (outcome is not None and _find_lacking_event(runs, name, outcome)) or "a value"
 
 
 def join_results(runs: pd.DataFrame, names: Iterable[str]) -> str:

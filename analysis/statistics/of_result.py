@@ -131,6 +131,7 @@ def _build_summary(
     notes += [describe_single_replicate(result), padding.note]
     if padding.note:
         table.attrs["padding"] = padding.note
+        table.attrs["padded"] = list(padding.results)
     if any(notes):
         table.attrs["note"] = " ".join(filter(None, notes))
     return table

@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
 from ...experiments.frames.bounds import has_declared_share
+from ...experiments.frames.interval_choice import record_padding, watch_padding
 from ...experiments.frames.outcomes import is_count, is_unfinished
 from ...experiments.frames.summary_names import summary_names
 from ..runs.frames import as_floats, number_groups, require_rows_and_columns, select_finished_runs
@@ -131,7 +132,10 @@ def summarise(
 
     for name, outcome in all_outcomes.items():
         column = column_names.results[name]
-        table |= _estimate_columns(observations, column, outcome, (ranges or {}).get(name))
+        with watch_padding() as padding:
+            table |= _estimate_columns(observations, column, outcome, (ranges or {}).get(name))
+        if padding.note:
+            record_padding(name)
         table |= _count_gap_columns(observations, column, outcome)
     return pd.DataFrame(table)
 

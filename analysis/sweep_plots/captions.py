@@ -11,7 +11,7 @@ from ..runs.fault_thresholds import write_threshold_note
 from ..runs.missing_runs import describe_missing_runs
 from ..runs.replicates import describe_replicates, describe_single_replicate
 from ..runs.traitor_effects import explain_changes
-from ..statistics.misleading_means import describe_composition_effect
+from ..statistics.misleading_means import CHANGING_PARTIES, describe_composition_effect
 from ..statistics.population_notes import describe_populations
 from ..vocabulary.definitions import define_in_words
 from ..vocabulary.factors import name_factor
@@ -25,9 +25,6 @@ __all__ = ["write_caption"]
 
 _SPREADS = {"sd": "standard deviation", "se": "standard error"}
 _PERCENTILES = {"ci": "bootstrap confidence", "pi": "percentile"}
-_CHANGING_PARTIES = (
-    "The honest parties differ between the numbers of traitors, so their mean can change even if nobody lies."
-)
 
 
 def write_caption(picture: Picture, look: Look) -> str:
@@ -47,7 +44,7 @@ def write_caption(picture: Picture, look: Look) -> str:
         sentences += [*estimates.remarks, *_explain_marks(estimates, look.seaborn_options)]
     sentences += describe_populations(result, names)
     if describe_composition_effect(result.runs, names):
-        sentences.append(_CHANGING_PARTIES)
+        sentences.append(CHANGING_PARTIES)
     sentences.append(write_threshold_note(result, result.runs))
     return " ".join(dict.fromkeys(filter(None, sentences)))
 

@@ -24,6 +24,7 @@ from ..runs.traitor_effects import order_reporter_means
 from ..statistics.endings import read_outcome
 from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.pairs import Pairs, pair_with_baseline
+from ..statistics.worst_attacks import WorstEnd, find_worst_end
 from ..vocabulary.settings import describe_fixed_settings, name_setting
 from ..vocabulary.title import Title
 from .estimates import STEP, Estimates, by_setting, over_time
@@ -38,7 +39,7 @@ from .roles import (
     rename_step_factor,
     require_one_panel,
 )
-from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means
+from .worst_attacks import keep_worst_means
 
 __all__ = ["Picture", "list_step_columns", "plan_picture"]
 

@@ -10,8 +10,8 @@ from ...models.deals.party_gains import CHANGES
 from ...models.shares import SHARE
 from ..labels import join_names
 from ..statistics.pairs import list_varied_factors
+from ..statistics.worst_attacks import list_attack_factors
 from .roles import Roles
-from .worst_attacks import list_attack_factors
 
 __all__ = ["refer_to_changes", "refer_to_selection", "refer_to_tolerance"]
 

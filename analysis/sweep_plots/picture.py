@@ -20,6 +20,7 @@ from ..statistics.by_factor import has_sampled_design
 from ..statistics.of_result import list_column_names
 from ..statistics.pairs import list_varied_factors
 from ..statistics.result_cautions import list_result_captions
+from ..statistics.worst_attacks import find_worst_end
 from ..styles.fitting import add_cautions, check_place, wrap_titles
 from ..styles.style import style
 from ..vocabulary.cautions import list_paper_cautions
@@ -27,7 +28,6 @@ from ..vocabulary.settings import name_setting
 from .content import list_step_columns, plan_picture
 from .drawing import draw_picture
 from .roles import Choice, assign_roles, choose_factors
-from .worst_attacks import find_worst_end
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

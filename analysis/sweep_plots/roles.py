@@ -12,8 +12,8 @@ from ...experiments.result import Result
 from ...models.records import choose_unused_column_names
 from ..statistics.by_factor import has_sampled_design
 from ..statistics.pairs import Pairs, list_varied_factors
+from ..statistics.worst_attacks import list_attack_factors
 from .estimates import STEP
-from .worst_attacks import list_attack_factors
 
 __all__ = [
     "FACTOR_OPTIONS",

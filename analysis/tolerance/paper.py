@@ -1,54 +1,44 @@
-"""The table of `Result.tolerance` for a paper, in LaTeX."""
+"""What a paper says about `Result.tolerance`: the note and the comments of its table, and the caption of its figure."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 import pandas as pd
 
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
+from ...models.shares import SHARE
 from ...models.society.run import SocietyRun
-from ..labels import heading
+from ..questions.conditions import is_condition, list_names
+from ..questions.response_names import describe_covered_agents
 from ..reports.latex.characters import BREAK
-from ..reports.latex.content import Column, Table
-from ..reports.latex.floats import typeset_floats
-from ..reports.latex.notes import check_caption_and_label, remove_advice, select_explanations
-from ..reports.latex.proper_names import spell_classes, spell_levels
+from ..reports.latex.notes import Rank, rank_settings, remove_advice
+from ..reports.latex.settings import list_factors
 from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
 from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
-from ..runs.cautions import select_placed_runs
+from ..runs.cautions import format_caution, select_placed_runs
 from ..runs.fault_thresholds import write_threshold_note
 from ..runs.frames import select_finished_runs
 from ..runs.withstanding import list_success_columns
 from ..statistics.by_factor import MAX_LISTED_LEVELS
 from ..vocabulary.cautions import list_paper_cautions
+from ..vocabulary.results import name_result
+from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.settings import describe_fixed_settings
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
 from .glossary import define_attacks_and_placements
-from .notes import Trials, describe_scope, write_notes
+from .notes import Trials, describe_scope, list_warnings, summarise_trials, write_notes
 from .rows import Row
 from .words import Words, name_factors_and_levels
 
-__all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
+__all__ = ["FACTOR_OF_COLUMN", "PaperNote", "write_paper_note"]
 
-_CAPTION = "Numbers of traitors that each setting tolerated."
-_DEFINITIONS = (
-    "`tolerated`: largest number of traitors up to which all runs succeeded.",
-    "`safe`: largest number up to which no run gave a wrong result, although some may have stalled.",
-    "`proven`: largest number within the proven bounds.",
-    "`fails_at`: smallest number with which a run did not succeed.",
-    "`failure`: what such a run violated, or why it did not finish.",
-)
-_BRACKETS = ("tolerated", "safe", "proven")
-_FACTOR_OF_COLUMN = {"attack": "conduct", "weak_spot": "placement"}
-_MEANINGS_OF_MARKS = {
-    "≥": "≥ marks the largest number that was tried.",
-    " to ": "In a range, only the first number was tried.",
-    "below": '"Below" precedes the smallest number that was tried.',
-    "none": '"None" means a failure even without traitors.',
-}
+FACTOR_OF_COLUMN = {"attack": "conduct", "weak_spot": "placement"}
+"""The columns that name the level of a factor with which a run failed."""
+
+_SIGNS = {"<=": " ≤ ", ">=": " ≥ ", "==": " = ", "!=": " ≠ ", "<": " < ", ">": " > ", "*": "×", "`": ""}
 
 
 class PaperNote(NamedTuple):
@@ -56,10 +46,13 @@ class PaperNote(NamedTuple):
 
     factors: list[str]
     row_count: int
-    sentences: list[str]
+    sentences: list[str]  # all details, for the comments
     cautions: list[str]
     words: Words | None = None  # the pickles of earlier versions lack them
     method: str = ""  # the end of the figure's caption
+    ranked: Sequence[tuple[Rank, str]] = ()  # for the note
+    warnings: Sequence[str] = ()  # on why the numbers can be too high
+    identity: str = ""  # tells the labels of different tables apart
 
 
 def write_paper_note(
@@ -74,13 +67,14 @@ def write_paper_note(
     # the glossary names the attacks, but only the folder knows the default conduct of a class that is not loaded
     if model is not SocietyRun:
         assumptions = [sentence for sentence in assumptions if not sentence.startswith("Traitors: ")]
-    levels: dict[str, list[Any]] = {name: [] for name in _FACTOR_OF_COLUMN.values() if name in result.factors}
+    levels: dict[str, list[Any]] = {name: [] for name in FACTOR_OF_COLUMN.values() if name in result.factors}
     levels |= {factor: [row.levels[factor] for row in rows] for factor in rows[0].levels}
     words = name_factors_and_levels(result, levels)
     return PaperNote(
         factors=list(rows[0].levels),
         row_count=len(rows),
         sentences=[
+            *list_factors(result.without_absolute_paths()),
             *([_define_success(model)] if criterion is None else []),
             *write_notes(model, result, rows, criterion, for_paper=True),
             *define_attacks_and_placements(trials, words),
@@ -93,7 +87,48 @@ def write_paper_note(
         ],
         words=words,
         method=_describe_method(trials, criterion, words),
+        ranked=_rank_sentences(trials, criterion),
+        warnings=[format_caution(_write_in_words(warning)) for warning in list_warnings(trials, words)],
+        identity=repr((result.model, result.without_absolute_paths().factors, criterion)),
     )
+
+
+def _rank_sentences(trials: Trials, criterion: str | None) -> list[tuple[Rank, str]]:
+    """Return when a run succeeds, what was tried, and the fixed settings."""
+    result = trials.result.without_absolute_paths()
+    success = _define_success(trials.model) if criterion is None else _state_criterion(result, criterion)
+    varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
+    settings = state_settings(result, result.runs, shown=[*varied, "traitors", SHARE])
+    ranked = [(Rank.NEEDED, success), (Rank.NEEDED, summarise_trials(trials))]
+    ranked += [(Rank.NEEDED, sentence) for sentence in describe_covered_agents(result, criterion or "")]
+    if any(row.failure == LIMIT for row in trials.rows):
+        ranked.append((Rank.SETTING, "A run that reached the step or event limit counts as a failure."))
+    ranked += [(max(rank, Rank.SETTING), text) for rank, text in rank_settings(settings)]
+    return [*ranked, (Rank.DEFINITION, write_threshold_note(result, result.runs))]
+
+
+def _state_criterion(result: Result, criterion: str) -> str:
+    """Return a user's criterion with words for its results and operators."""
+    known = {criterion, *list_names(criterion)}
+    condition = criterion if criterion in result.runs else re.sub(r"\babs\(([^()]*)\)", r"|\1|", criterion)
+    condition = re.sub(
+        r"[A-Za-z_]\w*",
+        lambda word: name_result(result.runs, word[0]).phrase if word[0] in known else word[0],
+        condition,
+    )
+    for code, sign in _SIGNS.items():
+        condition = condition.replace(code, sign)
+    condition = " ".join(condition.split())
+    return (
+        f"A run succeeds if {condition}."
+        if is_condition(criterion)
+        else f"The criterion of success is “{condition}”."
+    )
+
+
+def _write_in_words(sentence: str) -> str:
+    plain = re.sub("`([^`]+)`", lambda code: f"“{code[1].replace('_', ' ')}”", sentence)
+    return plain[0].lower() + plain[1:]
 
 
 def _describe_method(trials: Trials, criterion: str | None, words: Words) -> str:
@@ -105,7 +140,7 @@ def _describe_method(trials: Trials, criterion: str | None, words: Words) -> str
         "A run that hit the step or event limit counts as a failure." if hits_limit else "",
         *describe_scope(trials, criterion, for_paper=True),
         *define_attacks_and_placements(trials, words),
-        describe_fixed_settings(result, shown=["traitors", *_FACTOR_OF_COLUMN.values()]),
+        describe_fixed_settings(result, shown=["traitors", *FACTOR_OF_COLUMN.values()]),
         write_threshold_note(result, result.runs),
     ]
     return " ".join(filter(None, sentences)).replace("`", "").replace(BREAK, "")
@@ -145,43 +180,3 @@ def _state_network_sizes(trials: Trials, words: Words) -> list[str]:
         return [f"{'The' if len(sizes) == 1 else 'Each'} network has {distinct_sizes.pop()}{when}."]
     clauses = [f"{name} has {size}{when}" for name, size in sizes.items() if size]
     return [f"Networks: {'; '.join(clauses)}."]
-
-
-def typeset_tolerance(
-    cells: pd.DataFrame, note: PaperNote, caption: str | None, label: str | None, *, wide: bool = False
-) -> str:
-    """Return the printed cells in LaTeX. The numbers of runs mean nothing without the folder, and are left out."""
-    check_caption_and_label(caption, label)
-    words = note.words or {}
-    columns = {
-        name: _build_column(name, cells[name].tolist(), words) for name in cells.columns if name != "run"
-    }
-    brackets = [column for name, column in columns.items() if name in _BRACKETS]
-    headings = {name: column.heading for name, column in columns.items()}
-    notes = [*select_explanations(_DEFINITIONS, headings), *_explain_marks(brackets), *note.sentences]
-    if len(cells) < note.row_count:
-        notes.append(f"The table shows {len(cells):,} of {note.row_count:,} settings.")
-
-    keys = [column for name, column in columns.items() if name in note.factors]
-    values = [column for name, column in columns.items() if name not in note.factors]
-    table = Table(keys, values, caption or _CAPTION, notes, note.cautions)
-    return typeset_floats(table, label or "tab:tolerance", wide=wide)
-
-
-def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
-    title = str(words[name][0]) if name in words else heading(name)
-    if name in _BRACKETS:
-        return Column(title, [re.sub(r"all (\d+) tried", r"≥ \1", cell) for cell in cells])
-    factor = _FACTOR_OF_COLUMN.get(name, name)
-    if factor not in words:
-        return Column(title, spell_levels(cells, title))
-    words_by_cell: dict[str, str] = {
-        "none" if pd.isna(level) else str(level): str(text) for level, text in words[factor][1].items()
-    }
-    return Column(title, spell_classes([words_by_cell.get(cell, cell) for cell in cells]))
-
-
-def _explain_marks(brackets: Sequence[Column]) -> Iterator[str]:
-    for mark, meaning in _MEANINGS_OF_MARKS.items():
-        if any(mark in cell for column in brackets for cell in column.cells):
-            yield meaning

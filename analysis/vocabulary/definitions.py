@@ -4,15 +4,18 @@ import re
 
 import pandas as pd
 
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
 from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES, find_trade_side
 from ...experiments.result import Result
+from ...models.records import has_traitors
 from ...models.society.class_gains import list_class_gains
 from ..runs.quantities import quantities
 from .results import find_final_event, is_built_in_quantity, name_result, name_step_result
+from .title import write_own_name
 
-__all__ = ["define_in_words", "define_result"]
+__all__ = ["define_in_words", "define_result", "explain_heading"]
 
 # The descriptions exist only as prose. `test_paper_wording.py` fails if one is reworded so that these patterns miss it.
 _YES_OR_NO = re.compile(r"^(whether|held, violated or inconclusive:) (the run is )?")
@@ -26,6 +29,51 @@ _SUCCEEDED = (
     "whether agreement, validity, integrity and termination held, and, outside the proven bounds, at least one "
     "party decided"
 )
+
+_GAIN = "Gains are computed from true values, not from claims."
+_CHANGE = "A change is a party's gain minus its gain in the same run without traitors."
+_ENTRIES = "Shares refer to the prices recorded by honest servers other than the witnesses."
+_SOLVED = "agreement, validity, integrity and termination hold"
+# the built-in titles that do not define their results
+_SENTENCES_BY_TITLE = {
+    "Allocative efficiency": "Efficiency is the realised share of the greatest possible surplus.",
+    "Correct ledger and answers": "A correct run violates no safety property, including linearizability.",
+    "Distance from the initial honest mean": "The distance is the root mean square over the final honest opinions.",
+    "Efficiency of deals": "Efficiency is the sum of the utilities, as a share of the greatest possible sum.",
+    "Problem solved": f"The problem is solved if {_SOLVED}.",
+    "Profit dispersion": "Profit dispersion is the root mean square deviation of gains from equilibrium.",
+    "Share of commands served": "No command counts as served in a run that violates safety.",
+    "Share of successful runs": f"A run succeeds if {_SOLVED} and, outside the proven bounds, somebody decides.",
+    "Smith's α": "Smith's α is the root mean square deviation of prices from equilibrium.",
+    "Social welfare": "Welfare is the sum of the parties' discounted utilities.",
+    **dict.fromkeys(("Share of true prices", "Share of false prices", "Share of missing prices"), _ENTRIES),
+    **dict.fromkeys(
+        ("Normalised gain of the first party", "Normalised gain of the other parties"),
+        "A normalised gain is a share of the party's greatest possible gain, and is 0 without a deal.",
+    ),
+}
+
+
+def explain_heading(result: Result, name: str) -> str:
+    """Return a sentence for the note of a table; empty if the title of the result defines it.
+
+    >>> from accord import sweep
+    >>> market = sweep("market", periods=1)
+    >>> explain_heading(market, "efficiency"), explain_heading(market, "price")
+    ('Efficiency is the realised share of the greatest possible surplus.', '')
+    """
+    title = name_result(result.runs, name)
+    if name in list_changes(result.runs):
+        return _CHANGE
+    meaning, _ = _find_meaning_and_unit(result, name)
+    if not meaning:  # the user's own result
+        return ""
+    if title.words in ("Gain per honest party", "Gain per traitor", "Total gain"):
+        return _GAIN if has_traitors(result.runs) else ""
+    if title.words in _SENTENCES_BY_TITLE or title.words != write_own_name(name).words:
+        return _SENTENCES_BY_TITLE.get(title.words, "")
+    _, _, clause = define_in_words(result, name).partition(": ")
+    return f"“{title.words}” is the {clause.removeprefix('the ')}" if clause else ""
 
 
 def define_result(result: Result, name: str, title: str) -> str:

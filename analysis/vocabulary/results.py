@@ -24,6 +24,7 @@ __all__ = [
     "SHARE_OF_RUNS",
     "find_final_event",
     "is_built_in_quantity",
+    "name_mean",
     "name_result",
     "name_share_of_runs",
     "name_step_result",
@@ -39,6 +40,15 @@ _DEAL_TOTALS = {
     "contracts": "Number of deals kept",
     "price": "Mean transaction price",
     "lies": "Number of lies in deals",
+}
+
+_KINDS_OF_RUNS = {
+    "All commands answered": "in which all commands were answered",
+    "Correct ledger and answers": "with a correct ledger and answers",
+    "Deal kept in every session": "with a deal in every session",
+    "Problem solved": "that solved the problem",
+    "Quorum lost": "that lost their quorum",
+    "Within the proven bounds": "within the proven bounds",
 }
 
 
@@ -62,6 +72,19 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
         title = known or write_own_name(name)
     is_true_or_false = name in runs and runs[name].dtype.kind == "b"
     return name_share_of_runs(title) if is_true_or_false else title
+
+
+def name_mean(title: Title) -> str:
+    """Return the words for the mean of a result within a sentence.
+
+    >>> name_mean(Title("Validity held", SHARE_OF_RUNS)), name_mean(Title("Median latency", "rounds"))
+    ('share of runs in which validity held', 'median latency')
+    """
+    if title.unit != SHARE_OF_RUNS:
+        return title.phrase
+    if title.words.endswith(" held"):
+        return f"{SHARE_OF_RUNS} in which {title.phrase}"
+    return f"{SHARE_OF_RUNS} {_KINDS_OF_RUNS.get(title.words, f'with “{title.words}”')}"
 
 
 def name_share_of_runs(title: Title) -> Title:

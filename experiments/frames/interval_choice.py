@@ -20,6 +20,7 @@ class PaddingWatch:
     """The `note` about the intervals that a block of code has computed. It is empty if none was padded."""
 
     note: str = ""
+    results: tuple[str, ...] = ()  # those of a summary whose intervals were padded
 
     def extend_caption(self, caption: str) -> str:
         """Return a caption followed by the note."""
@@ -60,7 +61,8 @@ def watch_padding() -> Iterator[PaddingWatch]:
         _watches.reset(token)
 
 
-def record_padding() -> None:
-    """Tell all surrounding watches that an interval was padded."""
+def record_padding(*results: str) -> None:
+    """Tell all surrounding watches that an interval was padded, and of which results if this is known."""
     for watch in _watches.get():
         watch.note = PADDED
+        watch.results += results

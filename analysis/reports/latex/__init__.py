@@ -1,7 +1,8 @@
 """Tables for papers, in LaTeX. They need only the package booktabs, and fit a page of the class `article`.
 
-1. `listing` or `grid` turns a DataFrame into the plain texts of a `content.Table`, with the `proper_names` of levels.
-   The note below it comes from the vocabulary's `definitions`, `notes` on the numbers, and `settings` of the runs.
-2. `layout` divides this table into parts that fit the page. It relies on `widths`, so LaTeX need not be installed.
-3. `floats` writes each part as an environment `table`, and `characters` keeps texts from becoming markup.
+1. `arrangement` turns a summary into the plain texts of a `content.Table`, whose numbers come from `entries`. `listing`
+   does this for any other DataFrame, with the `proper_names` of levels.
+2. `summary_note` writes the note, which `notes` keeps short, and the comments with the exact `settings`.
+3. `layout` divides this table into parts that fit the page. It relies on `widths`, so LaTeX need not be installed.
+4. `floats` writes each part as an environment `table`, and `characters` keeps texts from becoming markup.
 """

@@ -57,7 +57,7 @@ def typeset_numbers(numbers: str) -> str:
     >>> print(typeset_numbers("-0.5 (-1.5e-07 to 2)"))
     $-$0.5 ($-$1.5$\cdot 10^{-7}$ to 2)
     """
-    text = numbers.replace("≥", r"$\geq$").replace("†", r"$^\dagger$")
+    text = numbers.replace("≥", r"$\geq$").replace("†", r"\rlap{$^\dagger$}")
     text = re.sub(r"(?<![\w.])-(?=\d)", "$-$", text)  # the sign of a number, but not that of an exponent
     text = text.replace("–", "--")
     return re.sub(r"e([+-]\d+)", lambda power: rf"$\cdot 10^{{{int(power[1])}}}$", text)

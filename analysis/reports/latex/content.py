@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-__all__ = ["Column", "Table", "contain_intervals", "split_cell"]
+__all__ = ["Column", "Table", "contain_intervals", "join_cell", "split_cell"]
 
 
 class Column(NamedTuple):
@@ -24,6 +24,23 @@ class Table(NamedTuple):
     notes: Sequence[str] = ()
     cautions: Sequence[str] = ()
     panels: Sequence[str] = ()  # for each row, the title of its panel
+    comments: Sequence[str] = ()  # exact settings and methods, which only the author sees
+
+    def list_keys(self, row: int, *, follows_row: bool = True) -> list[str]:
+        """Return the headings of a row. If it follows another row of its panel, those that it repeats are blank.
+
+        >>> keys = [Column("Rule", ["a", "a", "b"]), Column("f", ["1", "2", "2"])]
+        >>> [Table(keys, [], "").list_keys(row) for row in range(3)]
+        [['a', '1'], ['', '2'], ['b', '2']]
+        """
+        texts = [column.cells[row] for column in self.keys]
+        if not (row and follows_row) or (self.panels and self.panels[row] != self.panels[row - 1]):
+            return texts
+        for position, column in enumerate(self.keys[:-1]):
+            if column.cells[row] != column.cells[row - 1]:
+                break
+            texts[position] = ""
+        return texts
 
 
 def split_cell(cell: str) -> list[str]:
@@ -38,6 +55,18 @@ def split_cell(cell: str) -> list[str]:
         low, _, high = detail.partition(" to ")
         lines.append(f"[{low}, {high}]" if high else detail)
     return lines
+
+
+def join_cell(cell: str) -> str:
+    """Return a numeric cell in one line.
+
+    >>> join_cell("0.5 (0.2 to 0.8; no deal in 2)")
+    '0.5 [0.2, 0.8] (no deal in 2)'
+    """
+    value, *details = split_cell(cell)
+    intervals = [detail for detail in details if detail.startswith("[")]
+    counts = "; ".join(detail for detail in details if detail not in intervals)
+    return " ".join(filter(None, [value, *intervals, counts and f"({counts})"]))
 
 
 def contain_intervals(columns: Iterable[Column]) -> bool:

@@ -1,32 +1,54 @@
 """Write a table as one or more environments `table`. Only the first has the caption, the label and the note."""
 
+import re
+import textwrap
+import zlib
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import zip_longest
 
-from .characters import escape_latex, typeset_numbers
-from .content import Column, Table, split_cell
-from .layout import COLUMN_GAP, ROW_GAP, TITLE_WIDTH, Part, divide_table
+from ....core.errors import escape_control_characters
+from .characters import BREAK, escape_latex, typeset_numbers
+from .content import Column, Table, join_cell, split_cell
+from .layout import ROW_GAP, TITLE_WIDTH, Part, divide_table
 from .proper_names import name_classes
 from .widths import EM, allow_breaks, measure_text
 
-__all__ = ["typeset_floats"]
+__all__ = ["make_label", "typeset_floats"]
 
-_STYLE = rf"\centering\small\frenchspacing\setlength{{\tabcolsep}}{{{COLUMN_GAP // 2}pt}}"
 _JUSTIFICATIONS = {"l": r"\raggedright", "c": r"\centering", "r": r"\raggedleft"}
 _MAX_WAITING_FLOATS = 16  # LaTeX stops if too many floats wait for a page
 _MAX_WORD_LENGTH = 45  # in the caption and the note
+_COMMENT_WIDTH = 118
+_LABEL_OF_KIND = r"\ifdefined\accordKIND\else\gdef\accordKIND{}\label{tab:KIND}\fi"
 
 
-def typeset_floats(table: Table, label: str, *, wide: bool = False) -> str:
-    """Return a table in LaTeX. A `wide` one spans both columns of a page."""
+def make_label(subjects: Sequence[str], factors: Sequence[str], settings: object) -> str:
+    """Return a label that says what a table shows. It ends with a checksum of these and its other `settings`.
+
+    >>> make_label(["true_share"], ["network.n", "traitors"], settings="price-ledger")
+    'tab:true-share-by-network-n-traitors-7bd3'
+    """
+    checksum = zlib.crc32(repr((subjects, factors, settings)).encode()) % 16**4
+    words = " ".join([*subjects[:1], "by" if factors else "", *factors[:3], f"{checksum:04x}"])
+    return f"tab:{'-'.join(re.findall('[A-Za-z0-9]+', words))}"
+
+
+def typeset_floats(table: Table, label: str, *, wide: bool = False, kind: str = "") -> str:
+    """Return a table in LaTeX. A `wide` one spans both columns of a page.
+
+    The first table of a `kind` in a document also gets the label of this kind, such as "tab:means".
+    """
     environment = "table*" if wide else "table"
     first, *others = divide_table(table, wide=wide)
+    style = rf"\centering\small\frenchspacing\setlength{{\tabcolsep}}{{{first.style.gap / 2:g}pt}}"
     lines = [
+        *_typeset_comments(table.comments),
         rf"\begin{{{environment}}}",
-        _STYLE,
+        style,
         rf"\caption{{{_typeset_prose(table.caption)}}}",
         rf"\label{{{label}}}\smallskip",
-        *_typeset_tabular(first, table.panels),
+        *([_LABEL_OF_KIND.replace("KIND", kind)] if kind else []),
+        *_typeset_tabular(first),
         *_typeset_note(table),
         rf"\end{{{environment}}}",
     ]
@@ -34,12 +56,19 @@ def typeset_floats(table: Table, label: str, *, wide: bool = False) -> str:
         lines += [
             r"\clearpage" if count % _MAX_WAITING_FLOATS == 0 else "",
             rf"\begin{{{environment}}}",
-            _STYLE,
+            style,
             r"{\normalsize\tablename\ \thetable\ (continued)\par}\smallskip",
-            *_typeset_tabular(part, table.panels),
+            *_typeset_tabular(part),
             rf"\end{{{environment}}}",
         ]
     return "\n".join(lines)
+
+
+def _typeset_comments(comments: Iterable[str]) -> Iterator[str]:
+    for comment in dict.fromkeys(filter(None, comments)):
+        text = " ".join(name_classes(comment).replace("`", "").replace(BREAK, "").split())
+        for line in textwrap.wrap(escape_control_characters(text), _COMMENT_WIDTH, break_on_hyphens=False):
+            yield f"% {line}"
 
 
 def _typeset_prose(text: str) -> str:
@@ -54,8 +83,8 @@ def _typeset_note(table: Table) -> list[str]:
     return [r"\par\smallskip\footnotesize\raggedright\emph{Note.}", *sentences]
 
 
-def _typeset_tabular(part: Part, panels: Sequence[str]) -> list[str]:
-    alignments = [_choose_alignment(column, part.is_stacked) for column in part.columns]
+def _typeset_tabular(part: Part) -> list[str]:
+    alignments = [_choose_alignment(column, part.style.is_stacked) for column in part.columns]
     headings = [
         _typeset_text(column.heading, width, alignment, anchor="b")
         for column, width, alignment in zip(part.columns, part.widths, alignments, strict=True)
@@ -66,7 +95,7 @@ def _typeset_tabular(part: Part, panels: Sequence[str]) -> list[str]:
         *_typeset_spanner(part),
         _join_cells(headings),
         r"\midrule",
-        *_typeset_body(part, panels),
+        *_typeset_body(part),
         r"\bottomrule",
         r"\end{tabular}",
     ]
@@ -92,7 +121,8 @@ def _typeset_spanner(part: Part) -> list[str]:
     return [_join_cells([""] * key_count + [cell]), rf"\cmidrule{{{key_count + 1}-{len(part.columns)}}}"]
 
 
-def _typeset_body(part: Part, panels: Sequence[str]) -> Iterator[str]:
+def _typeset_body(part: Part) -> Iterator[str]:
+    panels = part.content.panels
     has_tall_rows = any(part.count_lines(row) > 1 for row in part.rows)
     for row in part.rows:
         is_first = row == part.rows[0]
@@ -109,16 +139,18 @@ def _typeset_body(part: Part, panels: Sequence[str]) -> Iterator[str]:
 def _typeset_row(part: Part, row: int) -> list[str]:
     cells = []  # the lines of each cell
     has_wrapped_text = False
-    for column, width in zip(part.columns, part.widths, strict=True):
-        text = column.cells[row]
-        if not column.is_numeric:
-            cells.append([_typeset_text(text, width)])
-            has_wrapped_text |= _needs_wrapping(text, width)
-        elif part.is_stacked:
+    for position, text in enumerate(part.list_texts(row)):
+        width = part.widths[position]
+        if not part.columns[position].is_numeric:
+            latex = _typeset_text(text, width)
+            overhangs = _needs_wrapping(text, width) and part.can_overhang(position, row)
+            cells.append([rf"\smash{{{latex}}}" if overhangs else latex])
+            has_wrapped_text |= _needs_wrapping(text, width) and not overhangs
+        elif part.style.is_stacked:
             value, *details = map(typeset_numbers, split_cell(text))
             cells.append([value, *(rf"{{\scriptsize {detail}}}" for detail in details)])
         else:
-            cells.append([typeset_numbers(text)])
+            cells.append([typeset_numbers(join_cell(text))])
 
     if has_wrapped_text:  # a row of intervals would begin below the whole text, far from its means
         return [_join_cells(map(_stack_lines, cells))]

@@ -1,19 +1,20 @@
 """Fit a table to the page of the class `article`, whose text is narrower than that of most journals.
 
 A wide table first wraps its longest texts, then moves its intervals below their means, and then wraps shorter texts
-too. Columns and rows that still do not fit continue in a further *part*. All lengths are in points.
+too. After that, its columns move closer, and each interval takes two lines. Columns and rows that still do not fit
+continue in a further *part*. All lengths are in points.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from .content import Column, Table, split_cell
+from .content import Column, Table, join_cell, split_cell
 from .widths import allow_breaks, measure_numbers, wrap_text
 
-__all__ = ["COLUMN_GAP", "ROW_GAP", "TITLE_WIDTH", "Part", "divide_table"]
+__all__ = ["ROW_GAP", "TITLE_WIDTH", "Part", "divide_table", "fits_one_float"]
 
-COLUMN_GAP = 8
 ROW_GAP = 2
 TITLE_WIDTH = 300  # for the titles of panels, whose italics can be wider than the estimate
 
@@ -24,6 +25,7 @@ _MAX_KEYS_WIDTH = 260
 _LINE_HEIGHT = 11
 _FRAME_HEIGHT = 40  # the rules, and the space around the caption and the note
 _PANEL_GAP = 6
+_NARROW_GAP = 5
 _DETAIL_SCALE = 0.88  # the width of the font of intervals, relative to that of the table
 
 # widths at which cells may wrap, in the order of preference; headings wrap at half of them
@@ -32,76 +34,172 @@ _GENEROUS_LIMIT = 120
 _DIVIDED_LIMIT = 60  # narrower cells are worthwhile only if they keep a table in one piece
 
 
-class Part(NamedTuple):
-    """The columns and rows of one environment `table`."""
-
-    columns: Sequence[Column]
-    widths: Sequence[float]
+class _Style(NamedTuple):
     is_stacked: bool  # whether intervals stand below their means
+    gap: float = 8  # between columns
+    breaks_intervals: bool = False  # whether each end of an interval has its own line
+
+
+class Part(NamedTuple):
+    """The columns and rows of one environment `table`. Its `content` has only these columns, but all rows."""
+
+    content: Table
+    widths: Sequence[float]
+    style: _Style
     page_width: float
     rows: Sequence[int] = ()
 
+    @property
+    def columns(self) -> list[Column]:
+        """The keys, followed by the values."""
+        return [*self.content.keys, *self.content.values]
+
+    def list_texts(self, row: int) -> list[str]:
+        """Return the cells of a row, without repeated headings."""
+        keys = self.content.list_keys(row, follows_row=row not in self.rows[:1])
+        return [*keys, *(column.cells[row] for column in self.content.values)]
+
     def count_lines(self, row: int) -> int:
-        """Return the number of lines in the tallest cell of a row."""
+        """Return the number of lines in the tallest cell of a row. An overhanging heading takes only one."""
+        counts = [self._count_lines_of_values(row)]
+        for position, text in enumerate(self.list_texts(row)[: len(self.content.keys)]):
+            if not self.can_overhang(position, row):
+                counts.append(_count_lines(text, self.widths[position]))
+        return max(counts)
+
+    def can_overhang(self, position: int, row: int) -> bool:
+        """Return whether the lines of a row's heading can continue into the blank cells below it."""
+        if position >= len(self.content.keys):
+            return False
+        needed = _count_lines(self.columns[position].cells[row], self.widths[position])
+        free = self._count_lines_of_values(row)
+        below = row + 1
+        while free < needed and below in self.rows and not self.list_texts(below)[position]:
+            free += self._count_lines_of_values(below)
+            below += 1
+        return free >= needed
+
+    def _count_lines_of_values(self, row: int) -> int:
         counts = [1]
-        for column, width in zip(self.columns, self.widths, strict=True):
+        for column, width in zip(self.content.values, self.widths[len(self.content.keys) :], strict=True):
             if not column.is_numeric:
                 counts.append(_count_lines(column.cells[row], width))
-            elif self.is_stacked:
+            elif self.style.is_stacked:
                 counts.append(len(split_cell(column.cells[row])))
         return max(counts)
 
     def measure_spanner_room(self) -> float:
         """Return the width that is left for the heading above the values of a grid."""
         keys = [width for column, width in zip(self.columns, self.widths, strict=True) if not column.spanner]
-        return self.page_width - sum(keys) - COLUMN_GAP * len(keys)
+        return self.page_width - sum(keys) - self.style.gap * len(keys)
+
+
+def fits_one_float(table: Table, *, wide: bool = False) -> bool:
+    """Return whether a table fits one environment with unbroken intervals."""
+    row_count = max((len(column.cells) for column in table.values), default=0)
+    if _LINE_HEIGHT * row_count > _PAGE_HEIGHT or 20 * len(table.values) > _WIDE_PAGE_WIDTH:  # saves time
+        return False
+    first, *others = divide_table(table, wide=wide)
+    return not others and not first.style.breaks_intervals
 
 
 def divide_table(table: Table, *, wide: bool = False) -> list[Part]:
-    """Return the parts of a table. The first has room for the caption and the note."""
+    """Return the parts of a table, in the first style that needs the fewest. The first has room for the note."""
     page_width = _WIDE_PAGE_WIDTH if wide else _PAGE_WIDTH
-    groups = _divide_columns(table, page_width)
+    inline, stacked = _Style(is_stacked=False), _Style(is_stacked=True)
+    columns = [*table.keys, *table.values]
     is_grid = any(column.spanner for column in table.values)
-    is_stacked = is_grid or any(
-        _measure_width(group, _GENEROUS_LIMIT, is_stacked=False) > page_width for group in groups
-    )
+    if is_grid or _measure_width(columns, _GENEROUS_LIMIT, inline) > page_width:
+        styles = [
+            stacked,
+            stacked._replace(gap=_NARROW_GAP),
+            _Style(True, _NARROW_GAP, breaks_intervals=True),
+        ]
+    else:
+        styles = [stacked, inline] if any(map(_is_ragged, table.values)) else [inline]
 
+    divisions = []
+    for style in styles:
+        divisions.append(_divide_in_style(table, style, page_width))
+        if len(divisions[-1]) == 1:
+            break
+    return min(divisions, key=len)
+
+
+def _is_ragged(column: Column) -> bool:
+    """Return whether the means of a column would not stand below each other if their details followed them."""
+    return column.is_numeric and len({len(cell.partition("(")[2]) for cell in column.cells if cell}) > 1
+
+
+def _divide_in_style(table: Table, style: _Style, page_width: float) -> list[Part]:
+    if style.breaks_intervals:
+        table = table._replace(values=[_break_intervals(column) for column in table.values])
     parts: list[Part] = []
-    for columns in groups:
-        fitting_limits = (
-            limit for limit in _LIMITS if _measure_width(columns, limit, is_stacked) <= page_width
-        )
+    for content in _divide_columns(table, style, page_width):
+        columns = [*content.keys, *content.values]
+        fitting_limits = (limit for limit in _LIMITS if _measure_width(columns, limit, style) <= page_width)
         limit = next(fitting_limits, _LIMITS[-1])
-        widths = [_measure_column(column, limit, is_stacked) for column in columns]
-        part = Part(columns, widths, is_stacked, page_width)
+        widths = [_measure_column(column, limit, style) for column in columns]
+        _widen_tall_headings(columns, widths, spare=page_width - _measure_width(columns, limit, style))
+        all_rows = range(max((len(column.cells) for column in columns), default=0))
+        part = Part(content, widths, style, page_width, all_rows)
         reserved = 0 if parts else _measure_caption_and_note(table, page_width)
-        parts += [part._replace(rows=rows) for rows in _divide_rows(part, table.panels, reserved)]
+        parts += [part._replace(rows=rows) for rows in _divide_rows(part, reserved)]
     return parts
 
 
-def _divide_columns(table: Table, page_width: float) -> list[list[Column]]:
-    """Return the columns of each part, beginning with the keys."""
+def _widen_tall_headings(columns: Sequence[Column], widths: list[float], spare: float) -> None:
+    """Give some spare width to the columns whose headings have the most lines, as long as this lowers the head."""
+    headings = [allow_breaks(column.heading) for column in columns]
+    height = max(map(_count_lines, headings, widths), default=0)
+    while height > 2:
+        height -= 1
+        needed = []
+        for heading, width in zip(headings, widths, strict=True):
+            limits = (width + extra for extra in range(0, _PAGE_WIDTH, 2))
+            needed.append(
+                next((limit for limit in limits if _count_lines(heading, limit) <= height), _PAGE_WIDTH)
+            )
+        spare -= sum(needed) - sum(widths)
+        if spare < 0:
+            return
+        widths[:] = needed
+
+
+def _break_intervals(column: Column) -> Column:
+    if not column.is_numeric:
+        return column
+    return column._replace(
+        cells=[re.sub(r"\((\S+) to ([^;)]+)", r"([\1,; \2]", cell) for cell in column.cells]
+    )
+
+
+def _divide_columns(table: Table, style: _Style, page_width: float) -> list[Table]:
+    """Return a table with the columns of each part."""
     keys = list(table.keys)
     values = list(table.values)
-    if _measure_width([*keys, *values], _LIMITS[-1], is_stacked=True) <= page_width:
-        return [[*keys, *values]]
+    if _measure_width([*keys, *values], _LIMITS[-1], style) <= page_width:
+        return [table]
 
-    keys_width = sum(map(_measure_least_room, keys))
-    widest_value = max(map(_measure_least_room, values), default=0)
+    def measure_room(column: Column) -> float:
+        return _measure_column(column, _DIVIDED_LIMIT, style) + style.gap
+
+    keys_width = sum(map(measure_room, keys))
+    widest_value = max(map(measure_room, values), default=0)
     if keys_width > min(_MAX_KEYS_WIDTH, page_width - widest_value):
         # the keys are too wide to be repeated, so numbers connect the rows of the parts
         values = [*keys, *values]
         numbers = [str(row + 1) for row in range(len(values[0].cells))]
         keys = [Column("Row", numbers, is_numeric=True)]
 
-    room = page_width + COLUMN_GAP - sum(map(_measure_least_room, keys))
-    widths = [_measure_least_room(column) for column in values]
+    room = page_width + style.gap - sum(map(measure_room, keys))
+    widths = [measure_room(column) for column in values]
     groups = _pack_columns(widths, room)
     # use the least room that needs no further part, so that the parts are about equally wide
     while room > 0 and len(tighter := _pack_columns(widths, room)) == len(groups):
         groups = tighter
-        room -= COLUMN_GAP
-    return [[*keys, *(values[position] for position in group)] for group in groups]
+        room -= style.gap
+    return [table._replace(keys=keys, values=[values[position] for position in group]) for group in groups]
 
 
 def _pack_columns(widths: Sequence[float], room: float) -> list[list[int]]:
@@ -121,40 +219,36 @@ def _pack_columns(widths: Sequence[float], room: float) -> list[list[int]]:
     return groups
 
 
-def _measure_width(columns: Sequence[Column], limit: float, is_stacked: bool) -> float:
-    widths = [_measure_column(column, limit, is_stacked) for column in columns]
-    return sum(widths) + COLUMN_GAP * (len(columns) - 1)
+def _measure_width(columns: Sequence[Column], limit: float, style: _Style) -> float:
+    widths = [_measure_column(column, limit, style) for column in columns]
+    return sum(widths) + style.gap * (len(columns) - 1)
 
 
-def _measure_least_room(column: Column) -> float:
-    return _measure_column(column, _DIVIDED_LIMIT, is_stacked=True) + COLUMN_GAP
-
-
-def _measure_column(column: Column, limit: float, is_stacked: bool) -> float:
+def _measure_column(column: Column, limit: float, style: _Style) -> float:
     widths = [0.0]
     for cell in set(column.cells):
         if not column.is_numeric:
             widths.append(wrap_text(allow_breaks(cell), limit).width)
-        elif is_stacked:
+        elif style.is_stacked:
             value, *details = map(measure_numbers, split_cell(cell))
             widths += [value, _DETAIL_SCALE * max(details, default=0)]
         else:
-            widths.append(measure_numbers(cell))
+            widths.append(measure_numbers(join_cell(cell)))
     heading = wrap_text(allow_breaks(column.heading), max(limit / 2, *widths))
     return max(heading.width, *widths)
 
 
-def _divide_rows(part: Part, panels: Sequence[str], reserved: float) -> Iterator[list[int]]:
+def _divide_rows(part: Part, reserved: float) -> Iterator[list[int]]:
     """Yield the rows of each page. A panel is divided only if it fills a page by itself."""
-    row_count = max((len(column.cells) for column in part.columns), default=0)
-    line_counts = [part.count_lines(row) for row in range(row_count)]
+    panels = part.content.panels
+    line_counts = [part.count_lines(row) for row in part.rows]
     gap = ROW_GAP if max(line_counts, default=1) > 1 else 0
     heights = [_LINE_HEIGHT * count + gap for count in line_counts]
 
     room = _PAGE_HEIGHT - _FRAME_HEIGHT - _measure_head(part)
     free = room - reserved
     page: list[int] = []
-    for title, members in groupby(range(row_count), key=lambda row: panels[row] if panels else ""):
+    for title, members in groupby(part.rows, key=lambda row: panels[row] if panels else ""):
         rows = list(members)
         title_height = _LINE_HEIGHT * _count_lines(title, TITLE_WIDTH) + _PANEL_GAP if title else 0
         panel_height = sum(heights[row] for row in rows)
@@ -165,10 +259,19 @@ def _divide_rows(part: Part, panels: Sequence[str], reserved: float) -> Iterator
             if page and needed > free:
                 yield page
                 page = []
-                free = room - title_height
+                free = room - title_height - _measure_repeated_keys(part, row)
             page.append(row)
             free -= heights[row]
     yield page
+
+
+def _measure_repeated_keys(part: Part, row: int) -> float:
+    """Return the height that a row and those near the end of its page can add, because their headings lose room."""
+    counts = [
+        _count_lines(key.cells[row], width)
+        for key, width in zip(part.content.keys, part.widths, strict=False)
+    ]
+    return 2 * _LINE_HEIGHT * (max(counts, default=1) - 1)
 
 
 def _measure_head(part: Part) -> float:

@@ -1,23 +1,30 @@
 """The caption and the note of a table. They speak to the reader of a paper, who has neither accord nor its report."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from enum import IntEnum
+from itertools import groupby
 
 import pandas as pd
 
 from ....core.errors import InputError, quote_value
 from ....experiments.frames.interval_choice import PADDED
-from .content import Table, contain_intervals
+from ...vocabulary.setting_sentences import SettingSentences, write_sentence
 
 __all__ = [
+    "Rank",
     "check_caption_and_label",
-    "explain_intervals",
+    "describe_padding",
     "explain_missing_intervals",
+    "fit_note",
+    "rank_settings",
     "remove_advice",
     "select_explanations",
     "split_sentences",
 ]
 
+_MAX_WORDS = 80
+_MAX_CLAUSES = 3  # in one sentence
 _MARKUP_CHARACTERS = set("\\{}%#~\n")
 _END_OF_SENTENCE = re.compile(r"(?<=[.?])(?<!\.\w\.)(?<!\bvs\.)(?<!\bal\.) (?=[A-Z`\"])")
 _NAME = re.compile(r"`(\w+)`(?: \(headed \w+\))?")
@@ -34,6 +41,58 @@ _ADVICE = re.compile(
     r"| \(add '.*?' to columns to use it\)"
     r"| \(keep=rejected keeps them\)"
 )
+
+
+class Rank(IntEnum):
+    """How much a reader needs a sentence. If a note is too long, the last ranks give way."""
+
+    NEEDED = 0
+    SETTING = 1
+    DEFINITION = 2
+    DEFAULT = 3
+    DETAIL = 4
+
+
+def rank_settings(settings: SettingSentences) -> list[tuple[Rank, str]]:
+    """Return the sentences and clauses on the fixed settings, each with its rank."""
+    is_short = settings.size.startswith("There are") and settings.size.count(" ") <= 3
+    size = f"t{settings.size[1:-1]}" if is_short else settings.size  # as a clause, it joins the next ones
+    return [
+        (Rank.NEEDED, size),
+        *((Rank.SETTING, clause) for clause in settings.chosen),
+        *((Rank.DEFAULT, clause) for clause in settings.defaults),
+        (Rank.NEEDED, settings.traitors),
+    ]
+
+
+def fit_note(ranked: Sequence[tuple[Rank, str]]) -> tuple[list[str], list[str]]:
+    """Return the sentences of a note in their given order, and those without room. The needed ones always stay.
+
+    Texts without a full stop are clauses, of which a few in a row form a sentence.
+
+    >>> fit_note([(Rank.DETAIL, "we try"), (Rank.DETAIL, "we see"), (Rank.DEFAULT, "So long. " * 50)])[0]
+    ['We try, and we see.']
+    """
+    texts = [text for text in dict.fromkeys(text for _, text in ranked) if text]
+    kept: set[str] = set()
+    for rank, text in sorted(ranked, key=lambda pair: pair[0]):
+        trial = _form_sentences([other for other in texts if other in kept or other == text])
+        if rank == Rank.NEEDED or len(" ".join(trial).split()) <= _MAX_WORDS:
+            kept.add(text)
+    note = _form_sentences([text for text in texts if text in kept])
+    return note, _form_sentences([text for text in texts if text not in kept])
+
+
+def _form_sentences(texts: Sequence[str]) -> list[str]:
+    sentences: list[str] = []
+    for is_sentence, group in groupby(texts, key=lambda text: text.rstrip().endswith(".")):
+        members = list(group)
+        size = 2 if len(members) == _MAX_CLAUSES + 1 else _MAX_CLAUSES  # no clause is left alone
+        starts = range(0, len(members), size)
+        sentences += (
+            members if is_sentence else [write_sentence(members[start : start + size]) for start in starts]
+        )
+    return sentences
 
 
 def check_caption_and_label(caption: object, label: object) -> None:
@@ -55,24 +114,17 @@ def remove_advice(lines: Iterable[str]) -> list[str]:
     return [_ADVICE.sub("", line) for line in lines]
 
 
-def explain_intervals(
-    table: Table, *, is_padded: bool, is_change: bool | None = None, has_versus: bool = False
-) -> list[str]:
-    """Return the sentences about the intervals of a table; none if no cell has one.
+def describe_padding(*, is_change: bool | None = None, has_versus: bool = False) -> list[str]:
+    """Return the method of padded intervals.
 
     `is_change` says whether the cells have differences, and is None if they may have means as well as differences.
     `has_versus` says that they are differences in differences.
     """
-    if not contain_intervals([*table.keys, *table.values]):
-        return []
-    sentences = ["Brackets contain 95 % confidence intervals."]
-    if not is_padded:
-        return sentences
     values = {True: "−1 and 1", False: "0 and 1", None: "0 and 1 (−1 and 1 for differences)"}[is_change]
     whole_values = {True: "−1, 0 or 1", False: "0 or 1", None: "0 or 1 (or −1 for differences)"}[is_change]
     if has_versus:
         whole_values = "−2, −1, 0, 1 or 2"
-    return [*sentences, PADDED, _PADDING_METHOD.format(values, whole_values)]
+    return [PADDED, _PADDING_METHOD.format(values, whole_values)]
 
 
 def explain_missing_intervals(summary: pd.DataFrame) -> list[str]:

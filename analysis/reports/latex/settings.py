@@ -1,24 +1,38 @@
-"""The settings that a note states: the networks, the traitors and the assumptions."""
+"""The exact settings in the comments above a table: the factors, the networks, the traitors and the assumptions."""
 
 from ....experiments.result import Result
 from ...labels import number
+from ...runs.replicates import describe_replicates
+from ...vocabulary.factor_labels import define_named_levels, factor_labels
 from ..choices import find_paper_choices
 from ..circumstances import describe_runs_outside_bounds
-from ..column_words import find_level_words
 from ..network_sizes import describe_networks
 from .notes import remove_advice, split_sentences
-from .widths import MAX_LEVEL_LENGTH, allow_breaks
 
-__all__ = ["state_choices", "state_circumstances"]
+__all__ = ["list_exact_settings", "list_factors", "state_choices"]
 
 
-def state_circumstances(result: Result) -> list[str]:
-    """Return sentences on the sizes of compared networks, on runs outside proven bounds, and on the choices."""
-    words = find_level_words(result, "network") if "network" in result.factors else {}
-    networks = describe_networks(
-        result, format_name=lambda label: allow_breaks(words.get(label, label), MAX_LEVEL_LENGTH)
-    )
-    return [*networks, *remove_advice(describe_runs_outside_bounds(result)), *state_choices(result)]
+_MAX_LISTED_LEVELS = 20
+
+
+def list_exact_settings(result: Result) -> list[str]:
+    """Return the lines of `list_factors`, and those on the circumstances of the runs."""
+    outside = remove_advice(describe_runs_outside_bounds(result))
+    return [*list_factors(result), *describe_networks(result), *outside, " ".join(state_choices(result))]
+
+
+def list_factors(result: Result) -> list[str]:
+    """Return a line with the model, and one with the levels of each factor, as they are typed."""
+    lines = [f"Model {result.model}, with {describe_replicates(result)}."]
+    for factor in result.factors:
+        labels = factor_labels(result, factor, keeps_typed=True)
+        definitions = define_named_levels(result, factor)
+        texts = [
+            f"{label} = {definitions[label]}" if label in definitions else label for label in labels.values()
+        ]
+        count = f" ({len(texts):,} levels)" if len(texts) > _MAX_LISTED_LEVELS else ""
+        lines.append(f"{factor}{count}: {'; '.join(texts[:_MAX_LISTED_LEVELS])}")
+    return lines
 
 
 def state_choices(result: Result) -> list[str]:

@@ -3,11 +3,12 @@
 import accord
 import pandas as pd
 import pytest
+from accord.analysis.statistics.worst_attacks import find_worst_end
 from accord.analysis.sweep_plots.content import plan_picture
 from accord.analysis.sweep_plots.estimates import Estimates
 from accord.analysis.sweep_plots.picture import without_pooling
 from accord.analysis.sweep_plots.roles import Choice
-from accord.analysis.sweep_plots.worst_attacks import find_worst_end, keep_worst_means
+from accord.analysis.sweep_plots.worst_attacks import keep_worst_means
 from accord.analysis.vocabulary.title import Title
 
 SHOWN = ["traitors", "network", "mechanism"]

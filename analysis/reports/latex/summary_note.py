@@ -1,0 +1,192 @@
+"""The note below a table of means, and the comments above it."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import pandas as pd
+
+from ....experiments.frames.proven_zeros import mark_proven_zeros
+from ....experiments.result import Result
+from ....models.shares import SHARE
+from ...labels import join_names, plural
+from ...runs.fault_thresholds import write_threshold_note
+from ...runs.missing_runs import describe_missing_runs
+from ...runs.replicates import describe_single_replicate
+from ...statistics.ending_notes import RANGE_NOTE, describe_misleading_times
+from ...statistics.misleading_means import (
+    CHANGING_PARTIES,
+    describe_composition_effect,
+    describe_misleading_means,
+)
+from ...statistics.missing_values import describe_missing_values
+from ...statistics.population_notes import describe_populations
+from ...statistics.worst_attacks import find_worst_end
+from ...vocabulary.definitions import define_result, explain_heading
+from ...vocabulary.factor_labels import find_level_label
+from ...vocabulary.factors import name_factor
+from ...vocabulary.levels import name_levels_in_words
+from ...vocabulary.results import name_result
+from ...vocabulary.setting_sentences import state_settings
+from ...vocabulary.settings import describe_named_levels
+from .arrangement import Arrangement, Means
+from .content import Table, contain_intervals, split_cell
+from .entries import NO_VALUE, UNPROVEN
+from .notes import Rank, describe_padding, explain_missing_intervals, fit_note, rank_settings
+from .settings import list_exact_settings
+
+__all__ = ["add_note"]
+
+
+def add_note(table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame) -> Table:
+    """Return a table with its note and its comments. `runs` are those behind its rows."""
+    result, names = means.result, arrangement.names
+    cells = [cell for column in table.values for cell in column.cells]
+    ranked = [(Rank.NEEDED, _describe_numbers(means, contain_intervals(table.values)))]
+    ranked += [(Rank.NEEDED, sentence) for sentence in _describe_worst_attacks(means, arrangement)]
+    ranked += _explain_marks(means, cells)
+    ranked += [(Rank.NEEDED, sentence) for sentence in _list_warnings(means, names)]
+    ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
+    ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
+    ranked += rank_settings(state_settings(result, runs, shown=list(means.levels.columns)))
+    ranked.append((Rank.SETTING, write_threshold_note(result, result.runs)))
+    ranked.append((Rank.DEFAULT, describe_named_levels(result, list(means.levels.columns))))
+    ranked += _explain_intervals(means, names, cells)
+    notes, surplus = fit_note(ranked)
+
+    comments = list_exact_settings(result)
+    comments += [define_result(result, name, name) for name in names]
+    if _is_padded(means, names) and contain_intervals(table.values):
+        is_change, has_versus = "against" in means.rows.attrs, "versus" in means.rows.attrs
+        comments += describe_padding(is_change=is_change, has_versus=has_versus)
+    comments += describe_misleading_means(result.runs, names)
+    return table._replace(notes=notes, comments=[*comments, *surplus])
+
+
+def _describe_numbers(means: Means, has_intervals: bool) -> str:
+    """Return whether the numbers are means or differences, and of how many runs."""
+    result, attrs = means.result, means.rows.attrs
+    totals = means.rows.filter(["runs", "failed"]).sum(axis=1)
+    count = " to ".join(dict.fromkeys(f"{total:,}" for total in (totals.min(), totals.max())))
+    intervals = ", with 95 % confidence intervals in brackets" if has_intervals else ""
+    if "against" not in attrs:
+        return "Each setting has one run." if count == "1" else f"Means of {count} runs{intervals}."
+
+    subject = "Differences" if count == "1" else f"Means of {count} paired differences"
+    baseline = _name_baseline(result, attrs["against"])
+    if "versus" in attrs:
+        baseline += f", minus the same differences in {_name_baseline(result, attrs['versus'])}"
+    single = " Each setting has one run." if count == "1" else ""
+    return f"{subject} from {baseline}{intervals}.{single}"
+
+
+def _name_baseline(result: Result, levels: Mapping[str, Any]) -> str:
+    if levels.get("traitors", levels.get(SHARE)) == 0 and levels.keys() <= {
+        "traitors",
+        SHARE,
+        "conduct",
+        "placement",
+    }:
+        return "runs without traitors"
+    clauses = []
+    for factor in levels:
+        level = result.select(**{factor: levels[factor]}).runs[factor].iloc[0]
+        words = find_level_label(level, name_levels_in_words(result, factor))
+        phrase = name_factor(result.runs, factor).phrase
+        if words == "None":
+            clauses.append(f"there is no {phrase}")
+        else:
+            clauses.append(f"the {phrase} is {words if words[-1].isdigit() else f'“{words}”'}")
+    return f"runs in which {join_names(clauses)}"
+
+
+def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[str]:
+    if not arrangement.attacks:
+        return
+    nouns = {"conduct": "attack", "placement": "placement"}
+    choices = [plural(means.levels[factor].nunique(), nouns[factor]) for factor in arrangement.attacks]
+    ends = {find_worst_end(means.result.runs, name) for name in arrangement.names}
+    extreme = f"the {ends.pop()} mean" if len(ends) == 1 else "the least favourable mean"
+    yield f"Each entry is the worst case: {extreme} over {join_names(choices)}."
+
+
+def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, str]]:
+    """Yield the meaning of each mark that occurs, and say if all entries would have one."""
+    rows, text = means.rows, " ".join(cells)
+    totals = rows.filter(["runs", "failed"]).sum(axis=1)
+    counts = rows.loc[:, "runs":].drop(columns=list(means.columns.values()))
+    if UNPROVEN in text:
+        yield Rank.NEEDED, f"{UNPROVEN} marks settings outside the protocol's proven bounds."
+    elif "covered" in counts and (counts["covered"] < 1).all():
+        yield Rank.NEEDED, "All settings have runs outside the protocol's proven bounds."
+    if "≥" in text:
+        yield Rank.NEEDED, "≥ marks a lower bound, because some runs were unfinished."
+    elif "unfinished" in text and "against" in rows.attrs:
+        yield Rank.NEEDED, "Differences of unfinished durations are uncertain in both directions."
+    if any(NO_VALUE in split_cell(cell)[0][1:] for cell in cells):
+        is_change = "against" in rows.attrs
+        yield (
+            Rank.NEEDED,
+            "A range allows for either outcome of the inconclusive runs." if is_change else RANGE_NOTE,
+        )
+    if "error in" in text:
+        yield Rank.NEEDED, "Runs with an error are left out."
+    if "stopped in" in text:
+        yield Rank.SETTING, "Stopped runs reached the step or event limit."
+    elif any(counts[cut].eq(totals).all() for cut in counts.filter(["cut", "cut_runs"])):
+        yield Rank.SETTING, "All runs ended at the step or event limit."
+    if NO_VALUE in cells:
+        yield Rank.DETAIL, "A dash means that no run has a value."
+    if "" in cells:
+        yield Rank.DEFINITION, "Empty cells were not run."
+
+
+def _list_warnings(means: Means, names: Sequence[str]) -> list[str]:
+    """Return what makes some means misleading."""
+    result, runs = means.result, means.result.runs
+    gaps = {name: count for name in names if (count := means.count_uniform_gap(name))}
+    return [
+        *(describe_misleading_times(runs, name, f"the {name_result(runs, name).phrase}") for name in names),
+        CHANGING_PARTIES if describe_composition_effect(runs, names) else "",
+        *describe_missing_values(runs, [name for name in names if name not in gaps], for_paper=True),
+        *(_describe_uniform_gap(means, name, count) for name, count in gaps.items()),
+        *describe_populations(result, names),
+        describe_missing_runs(result),
+    ]
+
+
+def _describe_uniform_gap(means: Means, name: str, count: int) -> str:
+    phrase = name_result(means.result.runs, name).phrase
+    return f"The {phrase} excludes the {plural(count, 'run')} without {means.missing_events[name]}."
+
+
+def _explain_intervals(
+    means: Means, names: Sequence[str], cells: Sequence[str]
+) -> Iterator[tuple[Rank, str]]:
+    """Yield why some means have no interval, and why equal values can have one."""
+    result, rows = means.result, means.rows
+    if describe_single_replicate(result):
+        return
+    explained = []
+    for name in names:
+        is_proven = mark_proven_zeros(result.runs, name)
+        lacks_interval = "padding" in rows.attrs and rows[f"{means.columns[name]}_low"].hasnans
+        if is_proven is not None and is_proven.any() and lacks_interval:
+            explained.append(name)
+            phrase = name_result(result.runs, name).phrase
+            yield Rank.DEFAULT, f"The {phrase} has no interval where the settings rule out a false price."
+
+    hidden = [column for name, column in means.columns.items() if name in explained or name not in names]
+    for sentence in explain_missing_intervals(rows.drop(columns=hidden)):
+        yield Rank.DEFAULT, sentence
+    if _is_padded(means, names) and any(map(_ends_at_mean, cells)):
+        yield Rank.DETAIL, "Intervals of shares allow for rare outcomes that no run showed."
+
+
+def _is_padded(means: Means, names: Sequence[str]) -> bool:
+    return not set(names).isdisjoint(means.rows.attrs.get("padded", ()))
+
+
+def _ends_at_mean(cell: str) -> bool:
+    value, *details = split_cell(cell)
+    ends = details[0].strip("[]").split(", ") if details else []
+    return len(set(ends)) > 1 and value.removesuffix(UNPROVEN) in ends

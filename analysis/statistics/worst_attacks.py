@@ -1,0 +1,100 @@
+"""Worst attacks: how a figure or table combines the standard attacks and placements if it has no room for them.
+
+An adversary chooses its attack and its places, so a mean over these choices would understate the harm. Each entry
+therefore shows the choice with the worst mean. This needs a result whose bad direction is known.
+"""
+
+from collections.abc import Sequence
+from typing import Literal
+
+import numpy as np
+import pandas as pd
+
+from ...core.standard_attacks import SHORTHANDS
+from ...experiments.frames.column_owners import is_column_of_accord
+from ...experiments.frames.outcomes import find_model_of_runs, find_quantity, is_property
+from ...models.shares import SHARE
+from ...models.society.class_gains import list_class_gains
+from ..runs.traitor_effects import find_pooled_gain
+
+__all__ = ["WorstEnd", "find_worst_end", "find_worst_rows", "list_attack_factors", "list_mergeable_attacks"]
+
+WorstEnd = Literal["lowest", "highest"]
+
+_WORST_IF_LOW = frozenset(
+    {
+        "true_share",
+        "tolerated",
+        "solved",
+        "succeeded",
+        "consistent",
+        "served_share",
+        "all_answered",
+        "one_deal",
+        "efficiency",
+        "realised_efficiency",
+        "deal_share",
+        "total_gain",
+        "honest_gain",
+    }
+)
+_WORST_IF_HIGH = frozenset(
+    {
+        "false_share",
+        "missing_share",
+        "price_error",
+        "final_error",
+        "final_disagreement",
+        "mean_error",
+        "undecided",
+        "any_wrong",
+        "deceived",
+        "stolen",
+        "traitor_gain",
+    }
+)
+
+
+def list_attack_factors(runs: pd.DataFrame, factors: Sequence[str]) -> list[str]:
+    """Return those of the factors whose levels include several standard attacks or standard placements."""
+    model = find_model_of_runs(runs)
+    if model is None:
+        return []
+    attack_factors = []
+    for factor in factors:
+        standard = model.Scenario._get_standard_levels(factor) if factor in SHORTHANDS else ()
+        if len(set(standard).intersection(runs[factor].unique())) > 1:
+            attack_factors.append(factor)
+    return attack_factors
+
+
+def find_worst_end(runs: pd.DataFrame, name: str) -> WorstEnd | None:
+    """Return which mean of a result is the worst for the honest parties; None if this is not known."""
+    if is_property(runs, name.removesuffix("_held")) or name in list_class_gains(runs):
+        return "lowest"
+    name = find_pooled_gain(runs, name)
+    is_built_in = name not in runs or is_column_of_accord(runs, name) or find_quantity(runs, name) is not None
+    if not is_built_in:  # a user's column can have one of these names and another meaning
+        return None
+    if name in _WORST_IF_LOW:
+        return "lowest"
+    return "highest" if name in _WORST_IF_HIGH else None
+
+
+def find_worst_rows(summary: pd.DataFrame, column: str, groups: "pd.Series[int]", end: WorstEnd) -> list[int]:
+    """Return the label of the row with the worst mean in each group. Of a range, the worse end counts.
+
+    >>> find_worst_rows(pd.DataFrame({"x": [0.4, 0.2, None, 0.9]}), "x", pd.Series([0, 0, 1, 1]), "lowest")
+    [1, 3]
+    """
+    harm = -summary[column] if end == "lowest" else summary.get(f"{column}_upper", summary[column])
+    return harm.astype(float).fillna(-np.inf).groupby(groups).idxmax().tolist()
+
+
+def list_mergeable_attacks(runs: pd.DataFrame, factors: Sequence[str], summary: pd.DataFrame) -> list[str]:
+    """Return the factors of which a summary can show only the worst level.
+
+    There are none if it compares defences, whose lowest difference need not come from either one's worst attack.
+    """
+    baseline = {*summary.attrs.get("against", ()), *summary.attrs.get("versus", ())}
+    return [] if baseline - {"traitors", SHARE} else list_attack_factors(runs, factors)

@@ -1,0 +1,122 @@
+"""The table of `Result.tolerance` in LaTeX."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from logging import getLogger
+
+import pandas as pd
+
+from ...agents.conducts import conducts
+from ..labels import heading, join_names
+from ..reports.latex.content import Column, Table
+from ..reports.latex.entries import NO_VALUE
+from ..reports.latex.floats import make_label, typeset_floats
+from ..reports.latex.layout import fits_one_float
+from ..reports.latex.notes import Rank, check_caption_and_label, fit_note
+from ..reports.latex.proper_names import spell_classes, spell_levels
+from ..vocabulary.text_forms import write_text_form
+from .failures import CRITERION, ERROR, LIMIT, UNFINISHED
+from .paper import FACTOR_OF_COLUMN, PaperNote
+from .words import Words
+
+__all__ = ["typeset_tolerance"]
+
+_CONDITIONS = {
+    "tolerated": "all runs succeeded (tolerated)",
+    "safe": "no result was wrong (safe)",
+    "proven": "a proof applies (proven)",
+}
+_DETAILS = ("fails_at", "weak_spot", "placement", "attack")  # the first follows from the tolerated number
+_HEADINGS = {"fails_at": "First failure at", "attack": "Successful attack"}
+_FAILURES = {
+    CRITERION: "Criterion not met",
+    ERROR: "Error in a run",
+    LIMIT: "Limit reached",
+    UNFINISHED: "Not finished",
+}
+_MEANINGS_OF_MARKS = {
+    "≥": "≥ marks the largest number tried.",
+    " to ": "In a range, only the first number was tried.",
+    "Below": "“Below” precedes the smallest number tried.",
+    "None": "“None” means a failure even without traitors.",
+}
+
+
+def typeset_tolerance(
+    cells: pd.DataFrame, note: PaperNote, caption: str | None, label: str | None, *, wide: bool = False
+) -> str:
+    """Return the printed cells in LaTeX. The numbers of runs mean nothing without the folder, and are left out."""
+    check_caption_and_label(caption, label)
+    words = note.words or {}
+    columns = {
+        name: _build_column(name, cells[name].tolist(), words) for name in cells.columns if name != "run"
+    }
+    if "placement" in columns and "placement" not in note.factors:
+        columns["placement"] = columns["placement"]._replace(heading="Successful placement")
+    ranked = [(Rank.NEEDED, sentence) for sentence in _explain_numbers(columns)]
+    if len(cells) < note.row_count:
+        ranked.append((Rank.NEEDED, f"The table shows {len(cells):,} of {note.row_count:,} settings."))
+    # the pickles of earlier versions have only the long sentences
+    ranked += note.ranked or [(Rank.NEEDED, sentence) for sentence in note.sentences]
+    notes, surplus = fit_note(ranked)
+
+    factors = [name for name in columns if name in note.factors]
+    keys = [columns[name] for name in factors]
+    values = [column for name, column in columns.items() if name not in factors]
+    phrases = [words[name][0].phrase for name in factors if name in words]
+    subject = (
+        f"Numbers of tolerated traitors by {join_names(phrases)}."
+        if phrases
+        else "Number of tolerated traitors."
+    )
+    cautions = [*note.warnings, *note.cautions]
+    table = Table(keys, values, caption or subject, notes, cautions, comments=[*note.sentences, *surplus])
+    table = _drop_surplus_columns(table, columns, factors, wide)
+    own_label = make_label(["tolerance"], factors, (note.identity, list(cells.columns), list(cells.index)))
+    return typeset_floats(table, label or own_label, wide=wide, kind="" if label else "tolerance")
+
+
+def _drop_surplus_columns(
+    table: Table, columns: Mapping[str, Column], factors: Sequence[str], wide: bool
+) -> Table:
+    """Leave out details of the failures if this lets a table fit one float, and name them in the console."""
+    details = [name for name in _DETAILS if name in columns and name not in factors]
+    for count in range(len(details) + 1):
+        kept = [column for name, column in columns.items() if name not in (*factors, *details[:count])]
+        if kept and fits_one_float(table._replace(values=kept), wide=wide):
+            if count:
+                getLogger(__name__).warning(f"The table has no room for {join_names(details[:count])}.")
+            return table._replace(values=kept)
+    return table
+
+
+def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
+    title = str(words[name][0]) if name in words else _HEADINGS.get(name, heading(name))
+    factor = FACTOR_OF_COLUMN.get(name, name)
+    if factor in words:
+        levels = words[factor][1]
+        words_by_cell = {
+            "none" if pd.isna(level) else str(level): str(text) for level, text in levels.items()
+        }
+        texts = spell_classes([words_by_cell.get(cell, cell) for cell in cells])
+    elif name in _CONDITIONS:
+        texts = [re.sub(r"(?:all|only) (\d+) tried", r"≥ \1", cell).capitalize() for cell in cells]
+    elif name == "failure":
+        texts = [cell and _FAILURES.get(cell, f"{heading(cell)} violated") for cell in cells]
+    elif name == "attack":
+        texts = [write_text_form(cell, list(conducts)) for cell in cells]
+    else:
+        texts = spell_levels(cells, title)
+    return Column(title, [text or NO_VALUE for text in texts])
+
+
+def _explain_numbers(columns: Mapping[str, Column]) -> Iterator[str]:
+    shown = [name for name in _CONDITIONS if name in columns]
+    if shown:
+        conditions = [_CONDITIONS[name] for name in shown]
+        *others, last = conditions if len(shown) > 1 else [conditions[0].partition(" (")[0]]
+        listed = f"{', '.join(others)} or {last}" if others else last
+        yield f"Entries give the largest number of traitors up to which {listed}."
+    for mark, meaning in _MEANINGS_OF_MARKS.items():
+        if any(mark in cell for name in shown for cell in columns[name].cells):
+            yield meaning

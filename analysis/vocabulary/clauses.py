@@ -1,0 +1,239 @@
+"""One fixed setting as a clause of a sentence, such as "messages are lost with probability 0.05".
+
+A template has the parameters of a part in braces. A passage in square brackets is left out if its parameter is unknown,
+as it is if a sweep varies it. "{name}" stands for the words of the part. Other parameters follow in parentheses.
+"""
+
+import re
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ...core.parameters import Parameters
+from ..labels import number
+from .text_forms import write_text_form
+from .title import Title, lower_first_word
+
+__all__ = ["write_decisive_clause", "write_part_clause", "write_value_clause"]
+
+_MAX_VALUE_LENGTH = 30
+_OPTIONAL_PASSAGE = re.compile(r"\[([^][]*)\]")
+_FIELD = re.compile(r"\{(\w+)\}")
+# the proper names that would otherwise lose their capital within a sentence
+_PROPER_NAME = re.compile(
+    r"Boyd|Bracha|Cliff|Deffuant|Dutch|English|Galam|Harary|Metropolis|Paxos|Raft|Sznajd|Zeuthen|\w+-?[A-Z]"
+)
+
+# The entry "" is for all other parts. Networks are nouns, and conducts and placements are what "traitors" do.
+_TEMPLATES_OF_PARTS = {
+    "network": {
+        "": "a {name} network",
+        **dict.fromkeys(("balanced-tree", "gnm", "hypercube", "path", "ring", "star", "wheel"), "a {name}"),
+        **dict.fromkeys(("grid", "torus"), "a[ {rows} × {columns}] {name}"),
+        "davis-southern-women": "the network of Davis's Southern Women",
+        "florentine-families": "the network of Florentine families",
+        "karate": "Zachary's karate club network",
+        "les-miserables": "the network of Les Misérables",
+        "petersen": "the Petersen graph",
+        "random-regular": "a random regular network[ of degree {d}]",
+        "watts-strogatz": "a Watts-Strogatz network[ with degree {k} and rewiring probability {p}]",
+        "barabasi-albert": "a Barabási-Albert network[ with m = {m}]",
+        "erdos-renyi": "an Erdős-Rényi network[ with link probability {p}]",
+        **dict.fromkeys(("file", "given"), "a given network"),
+    },
+    "conduct": {
+        "": "use the {name} attack",
+        "bluff": "bluff[ by a share of {share}]",
+        "breach": "break the deals that they sign",
+        "colluding": "collude",
+        "corrupting": "corrupt their messages",
+        "crash": "crash[ at time {at}][ and recover at time {recover}]",
+        "delaying": "delay their messages[ by {by}]",
+        "drift": "let their quotes drift",
+        "equivocating": "tell each neighbour something different",
+        "extreme": "quote extreme values",
+        "forging": "forge messages",
+        "honest": "act honestly",
+        "hunting": "crash when they become leader",
+        "inventing": "invent rival offers",
+        "misreport": "misreport[ by a factor of {factor}]",
+        "plausible": "quote the most extreme plausible value",
+        "random": "send random values",
+        "replaying": "replay messages",
+        "ring": "form a bidding ring",
+        "selective": "send messages to only some parties",
+        "shill": "make shill offers",
+        "silent": "stay silent",
+        "slander": "make false accusations",
+        "stale": "answer from an old state",
+        "stubborn": "insist on one value[ of {value}]",
+    },
+    "placement": {
+        "": "have the {name} placement",
+        "around": "surround one victim",
+        "buyer": "are random buyers",
+        "cut": "occupy a smallest cut",
+        "first": "occupy the first nodes",
+        "given": "occupy given nodes",
+        "highest-degree": "occupy the best-connected nodes",
+        "last": "occupy the last nodes",
+        "local": "are placed at random[, with at most {most} next to any honest node]",
+        "random": "are placed at random",
+        "seller": "are random sellers",
+        "spare-witnesses": "are never witnesses or the sender",
+        "witnesses": "are witnesses",
+        "worst": "have the worst of[ {draws}] random placements, which can miss the hubs",
+    },
+    "channel": {
+        "constant": "every message has the same delay[ of {delay}]",
+        "duplication": "messages are duplicated[ with probability {p}]",
+        "exponential": "delays are exponential[ with mean {mean}]",
+        "heavy-tailed": "delays are heavy-tailed",
+        "loss": "messages are lost[ with probability {p}]",
+        "partition": "the network is partitioned[ from time {at} to {until}]",
+        "reordering": "some reordering of messages occurs",
+        "stabilisation": "the network stabilises[ at time {at}]",
+        "uniform": "delays are uniform[ between {low} and {high}]",
+    },
+    "initial": {
+        "bits": "initial values are random bits",
+        "categories": "initial values are[ {k}] random categories",
+        "given": "initial values are given",
+        "halves": "the parties start in two equal camps[, at {low} and {high}]",
+        "normal": "initial values are normally distributed",
+        "ramp": "initial values are evenly spaced",
+        "uniform": "initial values are uniform[ between {low} and {high}]",
+    },
+    "mechanism": {
+        "": "servers use {name}",
+        "quorum": "servers use a quorum[ of {size}]",
+        **dict.fromkeys(("signed-median", "signed-quorum"), "servers use a {name}"),
+    },
+    "domain": {
+        "": "the parties negotiate a {name}",
+        "file": "preferences are given",
+        "flat": "the parties negotiate the lease of a flat",
+        "given": "preferences are given",
+        "items": "the parties divide several kinds of goods",
+        "job-points": "the parties negotiate a job offer",
+        "pie": "the parties divide a pie",
+        "random": "preferences[ over {issues} issues] are random",
+        "trade": "the parties bargain over the price of one good",
+    },
+    "valuation": {
+        "": "values and costs follow the {name} design",
+        "common-values": "buyers have a common value",
+        "file": "values and costs are given",
+        "given": "values and costs are given",
+        "private-values": "buyers have independent private values",
+        "uniform": "values and costs are uniform[ between {low} and {high}]",
+    },
+    "reputation": {
+        "accusers": "traders are banned after[ {q}] accusations",
+        "none": "there is no reputation system",
+        "own": "traders avoid those who cheated them",
+    },
+    "institution": {"": "trade takes place in a {name}", "posted-prices": "prices are posted"},
+    "procedure": {"": "bargaining is by {name}", "single-text": "the parties revise a single text"},
+    "protocol": {"": "the protocol is {name}"},
+    "rivals": {"": "opponents use the {name} tactic"},
+    "rule": {"": "parties follow the {name} rule"},
+    "sellers": {"": "sellers use the {name} strategy"},
+    "tactic": {"": "the first party uses the {name} tactic"},
+    "trader": {"": "traders use the {name} strategy"},
+    "weights": {"": "links have {name} weights"},
+}
+# by title, because other models can give the same name another meaning
+_TEMPLATES_OF_VALUES = {
+    "Escrow": {"True": "payments are held in escrow", "False": "there is no escrow"},
+    "Head start for traitors": {"True": "traitors speak first", "False": "traitors have no head start"},
+    "Configured fault threshold f": {"": "the fault threshold is f = {value}"},
+    "Fixed step limit": {"": "runs have at most {value} steps"},
+    "Step limit": {"": "runs have at most {value} steps"},
+    "Fixed time limit": {"": "runs have at most {value} rounds"},
+    "Time limit": {"": "runs have at most {value} rounds"},
+    "Number of trading periods": {"1": "trading lasts one period", "": "trading lasts {value} periods"},
+    "Number of commands per client": {
+        "1": "each client sends one command",
+        "": "each client sends {value} commands",
+    },
+    "Table of parties": {"": "the parties come from a table"},
+}
+
+# for the compared parts whose names do not show their decisive parameter
+_DECISIVE_PARAMETERS = {
+    "accusers": ("q", "a ban needs {} accusations"),
+    "bluff": ("share", "bluffs have a share of {}"),
+    "crash": ("at", "crashes occur at time {}"),
+    "misreport": ("factor", "misreports have a factor of {}"),
+    "quorum": ("size", "a quorum needs {} votes"),
+    "trimmed-averaging": ("f", "trimmed averaging has f = {}"),
+}
+
+
+def write_decisive_clause(name: str, values: Mapping[str, Any], shown: Collection[str]) -> str:
+    """Return a clause with the decisive parameter of a compared part; empty if it is unknown or `shown` anyway."""
+    parameter, template = _DECISIVE_PARAMETERS.get(name, ("", ""))
+    return (
+        template.format(number(values[parameter])) if parameter in values and parameter not in shown else ""
+    )
+
+
+def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, Any], shown: set[str]) -> str:
+    """Return the clause for a built-in part, given the known `values` of its parameters and those to be `shown`.
+
+    >>> write_part_clause("conduct", Title("Conduct"), "crash", {"at": 3.0, "reach": 0.5}, {"at", "reach"})
+    'crash at time 3 (reach = 0.5)'
+    >>> write_part_clause("institution", Title("Institution"), "english", {}, set())
+    'trade takes place in an English auction'
+    """
+    templates = _TEMPLATES_OF_PARTS.get(field, {})
+    template = templates.get(name) or templates.get("") or f"the {title.phrase} is “{{name}}”"
+    known = {parameter: number(value) for parameter, value in values.items() if value is not None}
+    template = _OPTIONAL_PASSAGE.sub(
+        lambda passage: passage[1] if known.keys() >= {*_FIELD.findall(passage[1])} else "", template
+    )
+    clause = template.format_map(known | {"name": _name_part(name)})
+    clause = re.sub(r"\ba (?=[AEIOaeio])", "an ", clause)
+
+    others = [parameter for parameter in values if parameter in shown and f"{{{parameter}}}" not in template]
+    settings = [f"{parameter}={_write_value(values[parameter])}" for parameter in others]
+    short_settings = [setting for setting in settings if len(setting) <= _MAX_VALUE_LENGTH]
+    words = write_text_form(f"part({', '.join(short_settings)})", ["part"])
+    return clause + words.removeprefix("Part")
+
+
+def write_value_clause(title: Title, value: object, words: str) -> str:
+    """Return the clause for any other setting. `words` are those for its value.
+
+    >>> write_value_clause(Title("Number of trading periods"), 5, "5")
+    'there are 5 trading periods'
+    >>> write_value_clause(Title("Deadline", "rounds"), 20, "20")
+    'the deadline is 20 rounds'
+    """
+    templates = _TEMPLATES_OF_VALUES.get(title.words, {})
+    if value is not None and (template := templates.get(str(value)) or templates.get("")):
+        return template.format(value=words)
+    if title.is_own or len(title.words) == 1:
+        return f"{title.words} = {words}"
+    if words == "None":
+        return f"there is no {title.phrase}"
+    if isinstance(value, bool) or not isinstance(value, int | float):
+        return f"the setting for {title.phrase} is “{words}”"
+    counted = title.words.removeprefix("Number of ")
+    if counted != title.words and value != 1:
+        return f"there are {words} {counted}"
+    if counted != title.words and re.fullmatch(r"[a-z ]+[^es]s", counted):
+        return f"there is one {counted[:-1]}"
+    unit = title.unit.removesuffix("s") if value == 1 else title.unit
+    return f"the {title.phrase} is {words} {unit if unit.isalpha() else ''}".rstrip()
+
+
+def _name_part(name: str) -> str:
+    words = write_text_form(name, [name])
+    return words if _PROPER_NAME.match(words) else lower_first_word(words)
+
+
+def _write_value(value: object) -> str:
+    if isinstance(value, Parameters):
+        return lower_first_word(write_text_form(str(value), [str(value).partition("(")[0]]))
+    return str(list(value) if isinstance(value, tuple) else value)

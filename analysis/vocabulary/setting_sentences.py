@@ -1,0 +1,245 @@
+"""What is the same in all runs of a sweep, in the sentences that an author would write below a table."""
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ...core.parameters import Parameters, get_public_name, is_of_accord, list_changed_parameters
+from ...experiments.frames.outcomes import find_model_of_runs
+from ...experiments.result import Result
+from ...models.declarations import TRAITOR_COUNTS
+from ...models.shares import SHARE
+from ...models.society.run import SocietyRun
+from ..labels import join_names, plural, share
+from ..runs.points import rebuild_points
+from ..runs.stored_fields import read_field_values
+from .clauses import write_decisive_clause, write_part_clause, write_value_clause
+from .factor_labels import factor_labels, find_level_label
+from .factors import find_declaring_model, name_factor
+from .levels import name_levels_in_words, write_value
+
+__all__ = ["SettingSentences", "state_settings", "write_sentence"]
+
+_MINOR_DEFAULTS = ("channel", "head_start", "relative_tolerance", "shouts", "weights")
+_IN_OWN_SENTENCES = ("network", "traitors", SHARE, "conduct", "placement")
+_MAX_LISTED_SIZES = 4
+
+
+class SettingSentences(NamedTuple):
+    """The fixed settings, in the order of their importance. Each text can be empty."""
+
+    size: str
+    traitors: str
+    chosen: list[str]  # clauses on what the user has set
+    defaults: list[str]  # clauses on the main defaults
+
+
+def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = ()) -> SettingSentences:
+    """Return the size of the model, the traitors and the other settings that some runs share, unless they are `shown`.
+
+    >>> from accord import sweep
+    >>> result = sweep("generals", traitors=1, conduct="crash(at=2)", channel="loss(p=0.2)")
+    >>> sentences = state_settings(result, result.runs)
+    >>> sentences.size
+    'There are 4 parties on a complete network, including 1 traitor.'
+    >>> sentences.traitors
+    'Traitors crash at time 2 and are placed at random.'
+    >>> sentences.chosen, sentences.defaults
+    (['messages are lost with probability 0.2'], ['the protocol is Bracha', 'initial values are random bits'])
+    """
+    values_by_field = _read_fixed_values(result, runs, shown)
+    clauses = {
+        field: _write_clauses(result, runs, field, values) for field, values in values_by_field.items()
+    }
+    set_fields = {factor.partition(".")[0] for factor in result.factors}
+    others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
+
+    defaults = [clause for field in others if field not in set_fields for clause in clauses[field]]
+
+    noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
+    deeds = [*clauses.get("conduct", ()), *clauses.get("placement", ())]
+    return SettingSentences(
+        size=_state_size(result, runs, clauses.get("network", []), _count_traitors(values_by_field, noun)),
+        traitors=f"{noun.capitalize()} {join_names(deeds)}." if deeds else "",
+        chosen=[clause for field in others if field in set_fields for clause in clauses[field]],
+        defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
+    )
+
+
+def write_sentence(clauses: Sequence[str]) -> str:
+    """Return some clauses as a sentence; empty if there are none.
+
+    >>> write_sentence(["there is no escrow", "prices are posted"]), write_sentence(["k = 4"])
+    ('There is no escrow, and prices are posted.', 'k = 4.')
+    """
+    if not clauses:
+        return ""
+    *others, last = clauses
+    text = f"{', '.join(others)}, and {last}." if others else f"{last}."
+    return text if re.match(r"\S+ = ", text) else text[0].upper() + text[1:]
+
+
+def _read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> dict[str, list[Any]]:
+    """Return the values that each unvaried field has at the points where it matters.
+
+    If the scenarios do not have the field, the list has the one level of its factor.
+    """
+    fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
+    values = {factor: runs[factor].head(1).tolist() for factor in fixed if factor not in shown}
+    model = find_model_of_runs(runs)
+    if model is None or runs.empty:
+        return values
+
+    declared = model.reported_assumptions
+    points = rebuild_points(model, runs)
+    unknown = {field for fields in points.unknown.values() for field in fields}
+    set_fields = [factor.partition(".")[0] for factor in result.factors]
+    main_defaults = [field for field in declared.list_choices() if field not in _MINOR_DEFAULTS]
+    for field in dict.fromkeys([*set_fields, "traitors", "conduct", *main_defaults]):
+        is_varied = field in shown or (field in result.factors and field not in fixed)
+        if is_varied or field in unknown or field not in model.Scenario.model_fields or not points.scenarios:
+            continue
+        affected = [
+            scenario
+            for point, scenario in points.scenarios.items()
+            if declared.can_affect_runs(field, scenario, points.unknown[point])
+        ]
+        found = [getattr(scenario, field) for scenario in affected]
+        if field in set_fields:
+            is_stated = bool(found) or field not in TRAITOR_COUNTS
+        else:
+            is_stated = _is_notable(found, declared.neutral_values.get(field))
+            is_stated = is_stated and declared.is_worth_stating(field, affected)
+        has_only_own_parts = any(
+            isinstance(value, Parameters) and not is_of_accord(type(value)) for value in found
+        )
+        if not is_stated:
+            values.pop(field, None)
+        elif found and not has_only_own_parts:
+            # the clause of a part also has its parameters, such as "channel.p"
+            values = {name: kept for name, kept in values.items() if not name.startswith(f"{field}.")}
+            values[field] = found
+    if issubclass(model, SocietyRun) and str(values.get("conduct", [""])[0]) == "honest":
+        del values["conduct"]  # the society's own code says what traitors do
+    return values
+
+
+def _is_notable(defaults: Sequence[Any], neutral_value: object) -> bool:
+    if not defaults or str(defaults[0]) in ("0", "0.0", "none", str(neutral_value)):
+        return False
+    return isinstance(defaults[0], Parameters) or type(defaults[0]) in (int, float)
+
+
+def _write_clauses(result: Result, runs: pd.DataFrame, field: str, values: Sequence[Any]) -> list[str]:
+    """Return a clause for a plain value, or one for each component of a part; none if the values differ in kind."""
+    title = name_factor(runs, field)
+    first = values[0]
+    if not isinstance(first, Parameters):
+        words = _write_words(result, runs, field, first)
+        if len(set(map(str, values))) > 1 or re.search(
+            r"[{\[#]|^\(", words
+        ):  # a list or a mapping has no words
+            return []
+        if field == "network":
+            return [f"the network “{words}”"]
+        if field in ("conduct", "placement"):
+            return [f"have the {field} “{words}”"]
+        return [write_value_clause(title, first, words)]
+
+    if len({tuple(map(type, part.joined)) for part in values if isinstance(part, Parameters)}) > 1:
+        return []
+    typed = {factor.partition(".")[2] for factor in result.factors if factor.startswith(f"{field}.")}
+    if field in result.factors:
+        label = find_level_label(runs[field].iloc[0], factor_labels(result, field, keeps_typed=True))
+        typed.update(re.findall(r"(\w+)=", label))
+
+    clauses = []
+    for components in zip(*(part.joined for part in values), strict=True):
+        shared = _read_shared_parameters(components)
+        changed = list_changed_parameters(components[0])
+        shown = {*typed, *(name for name in changed if not isinstance(shared.get(name), tuple))}
+        if field == "network" and _count_nodes(runs):
+            shown.discard("n")
+        name = get_public_name(type(components[0]))
+        if name in ("file", "given"):  # their parameters are data
+            shown.clear()
+        clauses.append(write_part_clause(field, title, name, shared, shown))
+    return clauses
+
+
+def _list_decisive_defaults(result: Result, runs: pd.DataFrame, factors: Collection[str]) -> Iterator[str]:
+    """Yield a clause for each compared part whose label lacks its decisive parameter, such as the size of a quorum."""
+    for factor in factors:
+        if factor not in ("conduct", "mechanism", "reputation") or find_model_of_runs(runs) is None:
+            continue
+        labels = factor_labels(result, factor, keeps_typed=True).values()
+        parts = read_field_values(runs.drop_duplicates([factor]), factor)
+        for kind in dict.fromkeys(map(type, parts)):
+            if issubclass(kind, Parameters) and is_of_accord(kind):
+                name = get_public_name(kind)
+                typed = re.findall(
+                    r"(\w+)=", " ".join(label for label in labels if label.startswith(f"{name}("))
+                )
+                swept = [other.removeprefix(f"{factor}.") for other in result.factors]
+                shared = _read_shared_parameters([part for part in parts if type(part) is kind])
+                yield write_decisive_clause(name, shared, [*typed, *swept])
+
+
+def _write_words(result: Result, runs: pd.DataFrame, field: str, value: object) -> str:
+    if field not in result.factors:
+        return write_value(runs, field, value)
+    return find_level_label(runs[field].iloc[0], name_levels_in_words(result, field))
+
+
+def _read_shared_parameters(parts: Sequence[Parameters]) -> dict[str, Any]:
+    first = vars(parts[0])
+    names = [name for name in type(parts[0]).model_fields if name in first]
+    return {name: first[name] for name in names if len({str(vars(part)[name]) for part in parts}) == 1}
+
+
+def _count_traitors(values_by_field: dict[str, list[Any]], noun: str) -> str:
+    """Return words such as ", including 2 traitors"; empty if there are none, or if their number varies."""
+    counts = set(values_by_field.get("traitors", ()))
+    if len(counts) == 1 and isinstance(count := counts.pop(), int) and count:
+        return f", including {count:,} {noun if count > 1 else noun.removesuffix('s')}"
+    (fraction, *_) = values_by_field.get(SHARE, [None])
+    return f", of which {share(fraction)} are {noun}" if isinstance(fraction, float) and fraction > 0 else ""
+
+
+def _count_nodes(runs: pd.DataFrame) -> str:
+    """Return words such as "12" or "4 to 7"; empty if the runs do not record the number."""
+    if "nodes" not in runs or not pd.api.types.is_numeric_dtype(runs["nodes"]) or runs["nodes"].isna().all():
+        return ""
+    ends = dict.fromkeys(f"{int(end):,}" for end in (runs["nodes"].min(), runs["nodes"].max()))
+    return " to ".join(ends)
+
+
+def _state_size(result: Result, runs: pd.DataFrame, networks: Sequence[str], traitors: str) -> str:
+    """Return the number of parties, unless the levels in a table show it, with any fixed network and traitors."""
+    model = find_declaring_model(runs)
+    noun = "agents" if model is None or issubclass(model, SocietyRun) else model.party_nouns[1]
+    count = "" if model is None or "nodes" in result.factors else _count_nodes(runs)
+    if runs.filter(["network.n"]).nunique().max() > 1:
+        count = ""
+    elif count and runs.filter(["network"]).nunique().max() > 1:
+        labels = name_levels_in_words(result, "network")
+        unsized = {level: label for level, label in labels.items() if not re.search(r"\bn = ", label)}
+        groups = [group for level, group in runs.groupby("network", sort=False) if level in unsized]
+        if not groups:
+            count = ""
+        elif " to " in count and len(groups) <= _MAX_LISTED_SIZES and not traitors:
+            sizes = [
+                f"“{unsized[group['network'].iloc[0]]}” has {_count_nodes(group)} {noun}" for group in groups
+            ]
+            return f"{join_names(sizes)}."
+
+    place = f" on {networks[0]}" if networks else ""
+    if place == " on a given network" and runs.filter(["edges"]).nunique().max() == 1:
+        place += f" with {plural(int(runs['edges'].max()), 'link')}"
+    if count:
+        return f"There are {count} {noun}{place}{traitors}."
+    if traitors:
+        return f"The runs have {noun}{place}{traitors}."
+    return f"The {noun} are{place}." if place else ""
