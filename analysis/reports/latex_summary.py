@@ -129,8 +129,7 @@ def build_paper_table(
         cautions = _list_cautions(result, chosen.names, against, versus)
     caption = title.strip() or _write_caption(means, chosen)
     content = arrange_means(means, chosen, Table([], [], caption, notes, cautions))
-    lead_unit = name_result(result.runs, chosen.names[0]).unit
-    if len(chosen.names) == 1 and not title.strip() and lead_unit in ("", SHARE_OF_RUNS):
+    if len(chosen.names) == 1 and not title.strip():
         content = content._replace(panels=())  # the caption says the same
 
     content = add_note(content, means, chosen, _select_shown_runs(result, summary, means))
@@ -185,6 +184,9 @@ def _write_caption(means: Means, arrangement: Arrangement) -> str:
     lead, *others = [name_mean(name_result(runs, name)) for name in arrangement.names]
     is_clear_list = len(others) < _MAX_RESULTS_IN_CAPTION and not re.search(" and |of runs", " ".join(others))
     caption = join_names([lead, *others]) if is_clear_list else f"{lead} and other results"
+    unit = name_result(runs, arrangement.names[0]).unit
+    if arrangement.across and not others and unit not in ("", SHARE_OF_RUNS):  # no heading has it
+        caption += f" ({unit})"
     separator = "," if others or "of runs" in lead else ""
     if "versus" in attrs:
         caption = f"differences in differences of {caption}"

@@ -152,7 +152,7 @@ def typeset_table(
     \bottomrule
     \end{tabular}
     \par\smallskip\footnotesize\raggedright\emph{Note.}
-    Brackets contain 95 \% confidence intervals.
+    Brackets contain 95~\% confidence intervals.
     \end{table}
     """
     if complete is None:

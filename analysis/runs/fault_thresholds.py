@@ -18,7 +18,12 @@ from ...models.shares import SHARE
 from .setting_columns import find_model_class
 from .stored_scenarios import read_partial_scenario, sample_settings
 
-__all__ = ["describe_fault_threshold", "format_threshold_note", "write_threshold_note"]
+__all__ = [
+    "describe_fault_threshold",
+    "find_fixed_threshold",
+    "format_threshold_note",
+    "write_threshold_note",
+]
 
 _CLAUSE = "the fault threshold `f` follows the number of traitors"
 _QUALIFIED_CLAUSE = f"{_CLAUSE} unless it is set"
@@ -44,17 +49,27 @@ _PARAMETERS_IN_PLACE_OF_F = {
 
 def describe_fault_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> str:
     """Return a clause if the traitors give `f` several values in runs whose rule or protocol uses it."""
-    if not {"f", "rule"} & set(model.Scenario.model_fields):
+    thresholds = _list_adapted_thresholds(model, runs)
+    if len(thresholds - {None}) < 2:
         return ""
+    return _QUALIFIED_CLAUSE if None in thresholds else _CLAUSE
 
+
+def find_fixed_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> int | None:
+    """Return the value that the traitors give `f` in all runs that use it; None if there is no such value."""
+    thresholds = _list_adapted_thresholds(model, runs)
+    return thresholds.pop() if len(thresholds) == 1 else None
+
+
+def _list_adapted_thresholds(model: type[AgreementModel], runs: pd.DataFrame) -> set[int | None]:
+    if not {"f", "rule"} & set(model.Scenario.model_fields):
+        return set()
     thresholds = set()
     for row in sample_settings(model, runs):
         scenario, unknown = read_partial_scenario(model, row)
         if scenario is not None and _uses_threshold(scenario, unknown):
             thresholds.add(_read_adapted_threshold(model, scenario))
-    if len(thresholds - {None}) < 2:
-        return ""
-    return _QUALIFIED_CLAUSE if None in thresholds else _CLAUSE
+    return thresholds
 
 
 def write_threshold_note(result: Result, runs: pd.DataFrame) -> str:

@@ -87,22 +87,23 @@ def write_paper_note(
         ],
         words=words,
         method=_describe_method(trials, criterion, words),
-        ranked=_rank_sentences(trials, criterion),
+        ranked=_rank_sentences(trials, criterion, words),
         warnings=[format_caution(_write_in_words(warning)) for warning in list_warnings(trials, words)],
         identity=repr((result.model, result.without_absolute_paths().factors, criterion)),
     )
 
 
-def _rank_sentences(trials: Trials, criterion: str | None) -> list[tuple[Rank, str]]:
+def _rank_sentences(trials: Trials, criterion: str | None, words: Words) -> list[tuple[Rank, str]]:
     """Return when a run succeeds, what was tried, and the fixed settings."""
     result = trials.result.without_absolute_paths()
     success = _define_success(trials.model) if criterion is None else _state_criterion(result, criterion)
     varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
     settings = state_settings(result, result.runs, shown=[*varied, "traitors", SHARE])
-    ranked = [(Rank.NEEDED, success), (Rank.NEEDED, summarise_trials(trials))]
+    definition = f"Traitors are tolerated if all runs succeed. {success}"
+    ranked = [(Rank.NEEDED, definition), (Rank.NEEDED, summarise_trials(trials, words))]
     ranked += [(Rank.NEEDED, sentence) for sentence in describe_covered_agents(result, criterion or "")]
     if any(row.failure == LIMIT for row in trials.rows):
-        ranked.append((Rank.SETTING, "A run that reached the step or event limit counts as a failure."))
+        ranked.append((Rank.DEFINITION, "A run that reached the step or event limit counts as a failure."))
     ranked += [(max(rank, Rank.SETTING), text) for rank, text in rank_settings(settings)]
     return [*ranked, (Rank.DEFINITION, write_threshold_note(result, result.runs))]
 

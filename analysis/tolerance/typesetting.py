@@ -21,13 +21,14 @@ from .words import Words
 
 __all__ = ["typeset_tolerance"]
 
-_CONDITIONS = {
-    "tolerated": "all runs succeeded (tolerated)",
-    "safe": "no result was wrong (safe)",
-    "proven": "a proof applies (proven)",
-}
+_NUMBERS = ("tolerated", "safe", "proven")
 _DETAILS = ("fails_at", "weak_spot", "placement", "attack")  # the first follows from the tolerated number
-_HEADINGS = {"fails_at": "First failure at", "attack": "Successful attack"}
+_HEADINGS = {
+    "safe": "Safety held up to",
+    "proven": "Proven up to",
+    "fails_at": "First failure at",
+    "attack": "Successful attack",
+}
 _FAILURES = {
     CRITERION: "Criterion not met",
     ERROR: "Error in a run",
@@ -53,11 +54,11 @@ def typeset_tolerance(
     }
     if "placement" in columns and "placement" not in note.factors:
         columns["placement"] = columns["placement"]._replace(heading="Successful placement")
-    ranked = [(Rank.NEEDED, sentence) for sentence in _explain_numbers(columns)]
+    # the pickles of earlier versions have only the long sentences
+    ranked = list(note.ranked) or [(Rank.NEEDED, sentence) for sentence in note.sentences]
+    ranked[1:1] = [(Rank.NEEDED, sentence) for sentence in _explain_marks(columns)]
     if len(cells) < note.row_count:
         ranked.append((Rank.NEEDED, f"The table shows {len(cells):,} of {note.row_count:,} settings."))
-    # the pickles of earlier versions have only the long sentences
-    ranked += note.ranked or [(Rank.NEEDED, sentence) for sentence in note.sentences]
     notes, surplus = fit_note(ranked)
 
     factors = [name for name in columns if name in note.factors]
@@ -99,8 +100,9 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
             "none" if pd.isna(level) else str(level): str(text) for level, text in levels.items()
         }
         texts = spell_classes([words_by_cell.get(cell, cell) for cell in cells])
-    elif name in _CONDITIONS:
+    elif name in _NUMBERS:
         texts = [re.sub(r"(?:all|only) (\d+) tried", r"≥ \1", cell).capitalize() for cell in cells]
+        texts = ["No proof" if (name, text) == ("proven", "None") else text for text in texts]
     elif name == "failure":
         texts = [cell and _FAILURES.get(cell, f"{heading(cell)} violated") for cell in cells]
     elif name == "attack":
@@ -110,13 +112,7 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
     return Column(title, [text or NO_VALUE for text in texts])
 
 
-def _explain_numbers(columns: Mapping[str, Column]) -> Iterator[str]:
-    shown = [name for name in _CONDITIONS if name in columns]
-    if shown:
-        conditions = [_CONDITIONS[name] for name in shown]
-        *others, last = conditions if len(shown) > 1 else [conditions[0].partition(" (")[0]]
-        listed = f"{', '.join(others)} or {last}" if others else last
-        yield f"Entries give the largest number of traitors up to which {listed}."
+def _explain_marks(columns: Mapping[str, Column]) -> Iterator[str]:
     for mark, meaning in _MEANINGS_OF_MARKS.items():
-        if any(mark in cell for name in shown for cell in columns[name].cells):
+        if any(mark in cell for name in _NUMBERS if name in columns for cell in columns[name].cells):
             yield meaning

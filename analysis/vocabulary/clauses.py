@@ -42,7 +42,7 @@ _TEMPLATES_OF_PARTS = {
     },
     "conduct": {
         "": "use the {name} attack",
-        "bluff": "bluff[ by a share of {share}]",
+        "bluff": "bluff[, with {share} of the largest credible lie]",
         "breach": "break the deals that they sign",
         "colluding": "collude",
         "corrupting": "corrupt their messages",
@@ -70,7 +70,7 @@ _TEMPLATES_OF_PARTS = {
     "placement": {
         "": "have the {name} placement",
         "around": "surround one victim",
-        "buyer": "are random buyers",
+        "buyer": "are buyers",
         "cut": "occupy a smallest cut",
         "first": "occupy the first nodes",
         "given": "occupy given nodes",
@@ -78,7 +78,7 @@ _TEMPLATES_OF_PARTS = {
         "last": "occupy the last nodes",
         "local": "are placed at random[, with at most {most} next to any honest node]",
         "random": "are placed at random",
-        "seller": "are random sellers",
+        "seller": "are sellers",
         "spare-witnesses": "are never witnesses or the sender",
         "witnesses": "are witnesses",
         "worst": "have the worst of[ {draws}] random placements, which can miss the hubs",
@@ -104,27 +104,29 @@ _TEMPLATES_OF_PARTS = {
         "uniform": "initial values are uniform[ between {low} and {high}]",
     },
     "mechanism": {
-        "": "servers use {name}",
-        "quorum": "servers use a quorum[ of {size}]",
-        **dict.fromkeys(("signed-median", "signed-quorum"), "servers use a {name}"),
+        "": "the mechanism is {name}",
+        "merkle": "prices come with Merkle proofs",
+        "quorum": "a price needs a quorum[ of {size} votes]",
+        **dict.fromkeys(("signed-median", "signed-quorum"), "the mechanism is a {name}"),
     },
     "domain": {
-        "": "the parties negotiate a {name}",
+        "": "negotiations concern a {name}",
         "file": "preferences are given",
-        "flat": "the parties negotiate the lease of a flat",
+        "flat": "negotiations concern the lease of a flat",
         "given": "preferences are given",
-        "items": "the parties divide several kinds of goods",
-        "job-points": "the parties negotiate a job offer",
-        "pie": "the parties divide a pie",
+        "items": "several kinds of goods are divided",
+        "job-points": "negotiations concern a job offer",
+        "pie": "a pie[ of size {size}] is divided",
         "random": "preferences[ over {issues} issues] are random",
-        "trade": "the parties bargain over the price of one good",
+        "trade": "the first party buys one good[ worth {value}] from the second[, whose cost is {cost}]",
     },
     "valuation": {
         "": "values and costs follow the {name} design",
-        "common-values": "buyers have a common value",
+        "common-values": "buyers have a common value[ between {low} and {high}]",
         "file": "values and costs are given",
         "given": "values and costs are given",
-        "private-values": "buyers have independent private values",
+        "private-values": "buyers have private values[, uniform between {low} and {high}]",
+        "smith": "values and costs are those of Smith's first experiment",
         "uniform": "values and costs are uniform[ between {low} and {high}]",
     },
     "reputation": {
@@ -135,11 +137,11 @@ _TEMPLATES_OF_PARTS = {
     "institution": {"": "trade takes place in a {name}", "posted-prices": "prices are posted"},
     "procedure": {"": "bargaining is by {name}", "single-text": "the parties revise a single text"},
     "protocol": {"": "the protocol is {name}"},
-    "rivals": {"": "opponents use the {name} tactic"},
-    "rule": {"": "parties follow the {name} rule"},
+    "rivals": {"": "opponents use the {name} tactic[ with β = {beta}]"},
+    "rule": {"": "updates follow the {name} rule"},
     "sellers": {"": "sellers use the {name} strategy"},
-    "tactic": {"": "the first party uses the {name} tactic"},
-    "trader": {"": "traders use the {name} strategy"},
+    "tactic": {"": "the first party uses the {name} tactic[ with β = {beta}]"},
+    "trader": {"": "bids and asks follow the {name} strategy"},
     "weights": {"": "links have {name} weights"},
 }
 # by title, because other models can give the same name another meaning
@@ -156,16 +158,17 @@ _TEMPLATES_OF_VALUES = {
         "1": "each client sends one command",
         "": "each client sends {value} commands",
     },
+    "Number of bargaining pairs": {"1": "one pair negotiates a price", "": "{value} pairs negotiate prices"},
     "Table of parties": {"": "the parties come from a table"},
 }
 
 # for the compared parts whose names do not show their decisive parameter
 _DECISIVE_PARAMETERS = {
     "accusers": ("q", "a ban needs {} accusations"),
-    "bluff": ("share", "bluffs have a share of {}"),
+    "bluff": ("share", "bluffs are {} of the largest credible lie"),
     "crash": ("at", "crashes occur at time {}"),
     "misreport": ("factor", "misreports have a factor of {}"),
-    "quorum": ("size", "a quorum needs {} votes"),
+    "quorum": ("size", "the plain quorum needs {} votes"),
     "trimmed-averaging": ("f", "trimmed averaging has f = {}"),
 }
 

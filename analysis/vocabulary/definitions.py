@@ -12,6 +12,7 @@ from ...experiments.result import Result
 from ...models.records import has_traitors
 from ...models.society.class_gains import list_class_gains
 from ..runs.quantities import quantities
+from .factors import find_declaring_model
 from .results import find_final_event, is_built_in_quantity, name_result, name_step_result
 from .title import write_own_name
 
@@ -32,7 +33,16 @@ _SUCCEEDED = (
 
 _GAIN = "Gains are computed from true values, not from claims."
 _CHANGE = "A change is a party's gain minus its gain in the same run without traitors."
-_ENTRIES = "Shares refer to the prices recorded by honest servers other than the witnesses."
+_ENTRIES = "Shares refer to all prices that honest non-witness servers should record."
+_MARKET_TOTALS = (
+    "Number of units traded",
+    "Total surplus",
+    "Tax revenue",
+    "Buyers' surplus",
+    "Sellers' surplus",
+    "Revenue",
+    "Sellers' revenue after tax",
+)
 _SOLVED = "agreement, validity, integrity and termination hold"
 # the built-in titles that do not define their results
 _SENTENCES_BY_TITLE = {
@@ -40,12 +50,14 @@ _SENTENCES_BY_TITLE = {
     "Correct ledger and answers": "A correct run violates no safety property, including linearizability.",
     "Distance from the initial honest mean": "The distance is the root mean square over the final honest opinions.",
     "Efficiency of deals": "Efficiency is the sum of the utilities, as a share of the greatest possible sum.",
+    "Nash product": "The Nash product multiplies the parties' gains.",
     "Problem solved": f"The problem is solved if {_SOLVED}.",
     "Profit dispersion": "Profit dispersion is the root mean square deviation of gains from equilibrium.",
     "Share of commands served": "No command counts as served in a run that violates safety.",
     "Share of successful runs": f"A run succeeds if {_SOLVED} and, outside the proven bounds, somebody decides.",
     "Smith's α": "Smith's α is the root mean square deviation of prices from equilibrium.",
     "Social welfare": "Welfare is the sum of the parties' discounted utilities.",
+    **dict.fromkeys(_MARKET_TOTALS, "Totals cover all periods."),
     **dict.fromkeys(("Share of true prices", "Share of false prices", "Share of missing prices"), _ENTRIES),
     **dict.fromkeys(
         ("Normalised gain of the first party", "Normalised gain of the other parties"),
@@ -70,7 +82,9 @@ def explain_heading(result: Result, name: str) -> str:
         return ""
     if title.words in ("Gain per honest party", "Gain per traitor", "Total gain"):
         return _GAIN if has_traitors(result.runs) else ""
-    if title.words in _SENTENCES_BY_TITLE or title.words != write_own_name(name).words:
+    model = find_declaring_model(result.runs)
+    has_declared_title = model is not None and name in model.outcomes and bool(model.outcomes[name].title)
+    if has_declared_title or title.words in _SENTENCES_BY_TITLE or title.words != write_own_name(name).words:
         return _SENTENCES_BY_TITLE.get(title.words, "")
     _, _, clause = define_in_words(result, name).partition(": ")
     return f"“{title.words}” is the {clause.removeprefix('the ')}" if clause else ""

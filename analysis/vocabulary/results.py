@@ -65,6 +65,8 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
         title = Title(f"Gain per {side}" if name in ROLE_GAINS.values() else f"Gain of the {side}")
     elif model is not None and name in model.outcomes:
         title = _name_column(name, model.outcomes[name])
+        if title.words == "Sellers' revenue after tax" and "tax" not in runs:
+            title = title._replace(words="Revenue")
     else:
         known = (
             _name_verdict(runs, name) or _name_derived_result(runs, name) or _name_added_column(runs, name)

@@ -1,7 +1,7 @@
 """What is the same in all runs of a sweep, in the sentences that an author would write below a table."""
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 import pandas as pd
@@ -12,7 +12,8 @@ from ...experiments.result import Result
 from ...models.declarations import TRAITOR_COUNTS
 from ...models.shares import SHARE
 from ...models.society.run import SocietyRun
-from ..labels import join_names, plural, share
+from ..labels import join_names, number, plural, share
+from ..runs.fault_thresholds import find_fixed_threshold
 from ..runs.points import rebuild_points
 from ..runs.stored_fields import read_field_values
 from .clauses import write_decisive_clause, write_part_clause, write_value_clause
@@ -23,6 +24,7 @@ from .levels import name_levels_in_words, write_value
 __all__ = ["SettingSentences", "state_settings", "write_sentence"]
 
 _MINOR_DEFAULTS = ("channel", "head_start", "relative_tolerance", "shouts", "weights")
+_FURTHER_DEFAULTS = ("valuation", "initial", "clients", "commands")  # reports do not list them as assumptions
 _IN_OWN_SENTENCES = ("network", "traitors", SHARE, "conduct", "placement")
 _MAX_LISTED_SIZES = 4
 
@@ -53,16 +55,19 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     clauses = {
         field: _write_clauses(result, runs, field, values) for field, values in values_by_field.items()
     }
+    _merge_clauses(clauses, shown)
     set_fields = {factor.partition(".")[0] for factor in result.factors}
     others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
 
     defaults = [clause for field in others if field not in set_fields for clause in clauses[field]]
+    defaults[:0] = _list_derived_settings(result, runs)
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
-    deeds = [*clauses.get("conduct", ()), *clauses.get("placement", ())]
+    deeds = [*clauses.get("placement", ()), *clauses.get("conduct", ())]
+    conjunction = ", and " if "," in "".join(deeds[:-1]) else " and "
     return SettingSentences(
         size=_state_size(result, runs, clauses.get("network", []), _count_traitors(values_by_field, noun)),
-        traitors=f"{noun.capitalize()} {join_names(deeds)}." if deeds else "",
+        traitors=f"{noun.capitalize()} {conjunction.join(deeds)}." if deeds else "",
         chosen=[clause for field in others if field in set_fields for clause in clauses[field]],
         defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
     )
@@ -77,7 +82,8 @@ def write_sentence(clauses: Sequence[str]) -> str:
     if not clauses:
         return ""
     *others, last = clauses
-    text = f"{', '.join(others)}, and {last}." if others else f"{last}."
+    has_inner_joints = any(re.search(", | and ", clause) for clause in others)
+    text = "; ".join(clauses) + "." if has_inner_joints or not others else f"{', '.join(others)}, and {last}."
     return text if re.match(r"\S+ = ", text) else text[0].upper() + text[1:]
 
 
@@ -97,7 +103,7 @@ def _read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str
     unknown = {field for fields in points.unknown.values() for field in fields}
     set_fields = [factor.partition(".")[0] for factor in result.factors]
     main_defaults = [field for field in declared.list_choices() if field not in _MINOR_DEFAULTS]
-    for field in dict.fromkeys([*set_fields, "traitors", "conduct", *main_defaults]):
+    for field in dict.fromkeys([*set_fields, "traitors", "conduct", *main_defaults, *_FURTHER_DEFAULTS]):
         is_varied = field in shown or (field in result.factors and field not in fixed)
         if is_varied or field in unknown or field not in model.Scenario.model_fields or not points.scenarios:
             continue
@@ -159,14 +165,54 @@ def _write_clauses(result: Result, runs: pd.DataFrame, field: str, values: Seque
     for components in zip(*(part.joined for part in values), strict=True):
         shared = _read_shared_parameters(components)
         changed = list_changed_parameters(components[0])
-        shown = {*typed, *(name for name in changed if not isinstance(shared.get(name), tuple))}
+        shown = {*typed, *changed}
+        if field == "domain":  # its lists of points say little without the issues
+            shown = {name for name in shown if not isinstance(shared.get(name), tuple)}
         if field == "network" and _count_nodes(runs):
             shown.discard("n")
         name = get_public_name(type(components[0]))
         if name in ("file", "given"):  # their parameters are data
             shown.clear()
-        clauses.append(write_part_clause(field, title, name, shared, shown))
+        has_swept_parameter = len(shared) < len(type(components[0]).model_fields)
+        if field != "channel" or not has_swept_parameter or len(first.joined) > 1:  # else a heading says it
+            clauses.append(write_part_clause(field, title, name, shared, shown))
+        if (field, name) == ("domain", "trade"):
+            clauses += _describe_drawn_values(shared)
     return clauses
+
+
+def _describe_drawn_values(trade: Mapping[str, Any]) -> list[str]:
+    drawn = [f"{name}s" for name in ("value", "cost") if trade.get(name, "") is None]
+    if not drawn or not {"low", "high"} <= trade.keys():
+        return []
+    low, high = trade["low"] or 0, 100 if trade["high"] is None else trade["high"]
+    return [f"{join_names(drawn)} are uniform between {number(low)} and {number(high)}"]
+
+
+def _merge_clauses(clauses: dict[str, list[str]], shown: Collection[str]) -> None:
+    """Let one clause say that all negotiators have the same tactic, and one state the load of the servers."""
+    texts = {field: "".join(clauses.get(field, ())) for field in ("tactic", "rivals", "clients", "commands")}
+    _, _, tactic = texts["tactic"].partition("first party uses ")
+    has_other_rivals = "rivals" in shown or (not texts["rivals"].endswith(tactic) and "rivals" in clauses)
+    if tactic and not has_other_rivals:
+        clauses.update(tactic=[f"all parties use {tactic}"], rivals=[])
+    if texts["clients"].startswith("there are") and texts["commands"].startswith("each client"):
+        load = texts["commands"].replace(
+            "each client", f"each of {texts['clients'].removeprefix('there are ')}"
+        )
+        clauses.update(clients=[], commands=[load])
+
+
+def _list_derived_settings(result: Result, runs: pd.DataFrame) -> Iterator[str]:
+    """Yield clauses on the numbers that the runs have worked out for themselves."""
+    model = find_model_of_runs(runs)
+    if model is None:
+        return
+    if threshold := find_fixed_threshold(model, runs):
+        yield f"the fault threshold is f = {threshold}"
+    has_default_witnesses = "witnesses" in model.outcomes and "witnesses" not in result.factors
+    if has_default_witnesses and runs["witnesses"].nunique() == 1:
+        yield f"{runs['witnesses'].max():,.0f} servers witness the prices"
 
 
 def _list_decisive_defaults(result: Result, runs: pd.DataFrame, factors: Collection[str]) -> Iterator[str]:

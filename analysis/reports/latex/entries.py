@@ -100,7 +100,7 @@ def _format_numbers(row: Mapping[Any, Any], column: str, specification: str, *, 
 
 
 def _choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
-    """Return the format of each row. Only a mean that is a hundred times smaller than the greatest gets its own."""
+    """Return the format of each row. Small means get their own only if the result spans orders of magnitude."""
     sizes = rows[column].astype(float).abs().to_numpy()
     margins = ((rows[f"{column}_high"] - rows[f"{column}_low"]) / 2).astype(float).fillna(0).to_numpy()
     greatest = float(sizes[np.isfinite(sizes)].max(initial=0))
@@ -109,10 +109,11 @@ def _choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
         return [".1e"] * len(rows)
 
     decimals = _choose_decimals(sizes[np.isfinite(sizes)], margins[margins > noise])
+    is_precise = np.maximum(margins, noise) < sizes
+    spans_magnitudes = (is_precise & (sizes < min(greatest / 100, 10**-decimals))).any()
     formats = []
-    for size, margin in zip(sizes, margins, strict=True):
-        is_lost = max(margin, noise) < size < min(greatest / 100, 10**-decimals)
-        if is_lost:
+    for size, has_own_digits in zip(sizes, is_precise & spans_magnitudes, strict=True):
+        if has_own_digits and size < 10 ** (1 - decimals):
             formats.append(".1e" if size < _MIN_PLAIN_NUMBER else f"z.{count_decimals(size, digits=2)}f")
         else:
             formats.append(f"z,.{decimals}f")

@@ -72,12 +72,15 @@ def _typeset_comments(comments: Iterable[str]) -> Iterator[str]:
 
 
 def _typeset_prose(text: str) -> str:
-    return escape_latex(allow_breaks(name_classes(text), _MAX_WORD_LENGTH))
+    latex = escape_latex(allow_breaks(name_classes(text), _MAX_WORD_LENGTH))
+    return re.sub(r"(?<=\d) (?=\\%)", "~", latex).replace(" = ", "~=~")
 
 
 def _typeset_note(table: Table) -> list[str]:
     sentences = [_typeset_prose(note) for note in table.notes if note]
-    sentences += [rf"\textbf{{{_typeset_prose(caution)}}}" for caution in table.cautions]
+    for position, caution in enumerate(table.cautions):
+        text = re.sub("^Caution: (.)", lambda start: start[1].upper(), caution) if position else caution
+        sentences.append(rf"\textbf{{{_typeset_prose(text)}}}")
     if not sentences:
         return []
     return [r"\par\smallskip\footnotesize\raggedright\emph{Note.}", *sentences]

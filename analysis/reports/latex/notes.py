@@ -9,7 +9,9 @@ import pandas as pd
 
 from ....core.errors import InputError, quote_value
 from ....experiments.frames.interval_choice import PADDED
+from ...labels import plural
 from ...vocabulary.setting_sentences import SettingSentences, write_sentence
+from ...vocabulary.title import lower_first_word
 
 __all__ = [
     "Rank",
@@ -17,6 +19,7 @@ __all__ = [
     "describe_padding",
     "explain_missing_intervals",
     "fit_note",
+    "name_attacks",
     "rank_settings",
     "remove_advice",
     "select_explanations",
@@ -24,6 +27,7 @@ __all__ = [
 ]
 
 _MAX_WORDS = 80
+_MAX_NAMED_ATTACKS = 6
 _MAX_CLAUSES = 3  # in one sentence
 _MARKUP_CHARACTERS = set("\\{}%#~\n")
 _END_OF_SENTENCE = re.compile(r"(?<=[.?])(?<!\.\w\.)(?<!\bvs\.)(?<!\bal\.) (?=[A-Z`\"])")
@@ -53,12 +57,24 @@ class Rank(IntEnum):
     DETAIL = 4
 
 
+def name_attacks(labels: Sequence[str]) -> str:
+    """Return the number of some attacks, with their names if these are few and short.
+
+    >>> name_attacks(["Silent", "Forging"]), name_attacks(["Silent", "Crash (at = 2)"])
+    ('2 attacks (silent, forging)', '2 attacks')
+    """
+    count = plural(len(labels), "attack")
+    are_short = len(labels) <= _MAX_NAMED_ATTACKS and not any(" " in label for label in labels)
+    return f"{count} ({', '.join(map(lower_first_word, labels))})" if are_short else count
+
+
 def rank_settings(settings: SettingSentences) -> list[tuple[Rank, str]]:
     """Return the sentences and clauses on the fixed settings, each with its rank."""
     is_short = settings.size.startswith("There are") and settings.size.count(" ") <= 3
     size = f"t{settings.size[1:-1]}" if is_short else settings.size  # as a clause, it joins the next ones
+    is_obvious = settings.size == "There are 2 parties." and "first party buys" in " ".join(settings.chosen)
     return [
-        (Rank.NEEDED, size),
+        (Rank.NEEDED, "" if is_obvious else size),
         *((Rank.SETTING, clause) for clause in settings.chosen),
         *((Rank.DEFAULT, clause) for clause in settings.defaults),
         (Rank.NEEDED, settings.traitors),

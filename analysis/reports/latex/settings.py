@@ -1,8 +1,12 @@
 """The exact settings in the comments above a table: the factors, the networks, the traitors and the assumptions."""
 
+from ....core.parameters import Parameters, get_public_name, spelled
 from ....experiments.result import Result
-from ...labels import number
+from ....experiments.user_code.file_paths import without_folders
+from ...labels import number, shortened
+from ...runs.points import rebuild_points
 from ...runs.replicates import describe_replicates
+from ...runs.setting_columns import find_model_class
 from ...vocabulary.factor_labels import define_named_levels, factor_labels
 from ..choices import find_paper_choices
 from ..circumstances import describe_runs_outside_bounds
@@ -13,6 +17,7 @@ __all__ = ["list_exact_settings", "list_factors", "state_choices"]
 
 
 _MAX_LISTED_LEVELS = 20
+_MAX_VALUE_LENGTH = 200
 
 
 def list_exact_settings(result: Result) -> list[str]:
@@ -32,7 +37,27 @@ def list_factors(result: Result) -> list[str]:
         ]
         count = f" ({len(texts):,} levels)" if len(texts) > _MAX_LISTED_LEVELS else ""
         lines.append(f"{factor}{count}: {'; '.join(texts[:_MAX_LISTED_LEVELS])}")
-    return lines
+    return [*lines, _list_defaults(result)]
+
+
+def _list_defaults(result: Result) -> str:
+    """Return a line with the parameters that are no factors, and have one value in all runs."""
+    model = find_model_class(result.runs)
+    if model is None:
+        return ""
+    points = rebuild_points(model, result.runs)
+    settings = []
+    for field in model.Scenario.model_fields:
+        values = {_spell_fully(getattr(scenario, field)) for scenario in points.scenarios.values()}
+        if field not in result.factors and len(values) == 1 and values.isdisjoint(["None", "{}", ""]):
+            settings.append(f"{field}={shortened(without_folders(values.pop()), _MAX_VALUE_LENGTH)}")
+    return f"Defaults: {', '.join(settings)}." if settings else ""
+
+
+def _spell_fully(value: object) -> str:
+    if not isinstance(value, Parameters):
+        return str(value)
+    return spelled(value, {get_public_name(type(part)): type(part).model_fields for part in value.joined})
 
 
 def state_choices(result: Result) -> list[str]:

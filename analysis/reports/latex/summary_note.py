@@ -1,10 +1,12 @@
 """The note below a table of means, and the comments above it."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
 
+from ....experiments.frames.outcomes import is_cut
 from ....experiments.frames.proven_zeros import mark_proven_zeros
 from ....experiments.result import Result
 from ....models.shares import SHARE
@@ -25,13 +27,13 @@ from ...vocabulary.definitions import define_result, explain_heading
 from ...vocabulary.factor_labels import find_level_label
 from ...vocabulary.factors import name_factor
 from ...vocabulary.levels import name_levels_in_words
-from ...vocabulary.results import name_result
+from ...vocabulary.results import name_result, name_time
 from ...vocabulary.setting_sentences import state_settings
 from ...vocabulary.settings import describe_named_levels
 from .arrangement import Arrangement, Means
 from .content import Table, contain_intervals, split_cell
 from .entries import NO_VALUE, UNPROVEN
-from .notes import Rank, describe_padding, explain_missing_intervals, fit_note, rank_settings
+from .notes import Rank, describe_padding, explain_missing_intervals, fit_note, name_attacks, rank_settings
 from .settings import list_exact_settings
 
 __all__ = ["add_note"]
@@ -47,7 +49,8 @@ def add_note(table: Table, means: Means, arrangement: Arrangement, runs: pd.Data
     ranked += [(Rank.NEEDED, sentence) for sentence in _list_warnings(means, names)]
     ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
     ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
-    ranked += rank_settings(state_settings(result, runs, shown=list(means.levels.columns)))
+    stated = ["max_steps"] if any("the limit of" in sentence for _, sentence in ranked) else []
+    ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated]))
     ranked.append((Rank.SETTING, write_threshold_note(result, result.runs)))
     ranked.append((Rank.DEFAULT, describe_named_levels(result, list(means.levels.columns))))
     ranked += _explain_intervals(means, names, cells)
@@ -102,8 +105,11 @@ def _name_baseline(result: Result, levels: Mapping[str, Any]) -> str:
 def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[str]:
     if not arrangement.attacks:
         return
-    nouns = {"conduct": "attack", "placement": "placement"}
-    choices = [plural(means.levels[factor].nunique(), nouns[factor]) for factor in arrangement.attacks]
+    choices = [plural(means.levels[factor].nunique(), factor) for factor in arrangement.attacks]
+    if "conduct" in arrangement.attacks:
+        choices[list(arrangement.attacks).index("conduct")] = name_attacks(
+            means.texts["conduct"].unique().tolist()
+        )
     ends = {find_worst_end(means.result.runs, name) for name in arrangement.names}
     extreme = f"the {ends.pop()} mean" if len(ends) == 1 else "the least favourable mean"
     yield f"Each entry is the worst case: {extreme} over {join_names(choices)}."
@@ -128,16 +134,25 @@ def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, s
             Rank.NEEDED,
             "A range allows for either outcome of the inconclusive runs." if is_change else RANGE_NOTE,
         )
+    if re.search(r" in \d", text):
+        yield Rank.NEEDED, "Counts in cells are runs."
     if "error in" in text:
         yield Rank.NEEDED, "Runs with an error are left out."
     if "stopped in" in text:
-        yield Rank.SETTING, "Stopped runs reached the step or event limit."
+        yield Rank.SETTING, f"Stopped runs reached {_name_limit(means.result.runs)}."
     elif any(counts[cut].eq(totals).all() for cut in counts.filter(["cut", "cut_runs"])):
-        yield Rank.SETTING, "All runs ended at the step or event limit."
+        yield Rank.SETTING, f"All runs ended at {_name_limit(means.result.runs)}."
     if NO_VALUE in cells:
         yield Rank.DETAIL, "A dash means that no run has a value."
     if "" in cells:
         yield Rank.DEFINITION, "Empty cells were not run."
+
+
+def _name_limit(runs: pd.DataFrame) -> str:
+    durations = runs.loc[is_cut(runs), "steps"]
+    if durations.nunique() != 1:
+        return "the step or event limit"
+    return f"the limit of {plural(int(durations.max()), name_time(runs).phrase)}"
 
 
 def _list_warnings(means: Means, names: Sequence[str]) -> list[str]:
