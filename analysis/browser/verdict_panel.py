@@ -7,7 +7,9 @@ import solara
 from solara.alias import rv
 
 from ...models.verdict import Judgement, Property, Status, Verdict
-from ..labels import heading
+from ..labels import heading, join_names
+from ..vocabulary.title import lower_first_word
+from .bound_notes import explain_bounds, reword_bound
 from .playback import Playback
 
 __all__ = ["VerdictPanel"]
@@ -18,7 +20,7 @@ _MAX_NAMED_PARTIES = 5  # largest number of parties in the text
 
 @solara.component
 def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> None:
-    """Name the violated properties above the folded tiles. A click on a tile goes to the step that decided it."""
+    """Sum up the verdict above the folded tiles. A click on a tile goes to the step that decided it."""
     # `frame` is not read. Solara draws the panel again when it changes. `to` moves the playback to a step.
     with playback.lock:
         verdict = playback.model.verdict
@@ -28,19 +30,19 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
             if _is_pending(judgement, playback):
                 texts.append("not known yet")
             else:
-                texts.append(verdict.describe_property(declared, max_parties=_MAX_NAMED_PARTIES))
+                text = verdict.describe_property(declared, max_parties=_MAX_NAMED_PARTIES)
+                texts.append(reword_bound(playback.model, text))
+        summary = _summarise_verdict(verdict, is_running=playback.model.running)
+        note = explain_bounds(playback.model)
 
     tiles: list[solara.Element] = []
-    violated_names = []
     for (declared, judgement), text in zip(judged, texts, strict=True):
-        is_violated = judgement.status is Status.VIOLATED
-        if is_violated:
-            violated_names.append(heading(declared.name).lower())
-        if is_violated or not _is_hidden(judgement, verdict):
+        if judgement.status is Status.VIOLATED or not _is_hidden(judgement, verdict):
             tiles.append(Judged(declared, judgement, text, to).key(declared.name))
     if tiles:
-        summary = f"Verdict: {' and '.join(violated_names)} violated" if violated_names else "Verdict"
-        title = rv.Html(tag="summary", class_="violated" if violated_names else "", children=[summary])
+        title = rv.Html(
+            tag="summary", class_="violated" if verdict.violated else "", children=[f"Verdict: {summary}"]
+        )
         grid = solara.Div(classes=["accord-verdict"], children=tiles)
         rv.Html(tag="details", class_="accord-properties", children=[title, grid])
 
@@ -49,15 +51,35 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
     for declared, judgement in judged:
         if not _is_pending(judgement, playback) and not _is_hidden(judgement, verdict):
             status = declared.in_words(judgement.status, vacuous=judgement.vacuous)
-            announcements.append(f"{heading(declared.name)}: {status}.")
+            announcements.append(f"{_name_property(declared)}: {status}.")
     rv.Html(
         tag="p",
         class_="accord-spoken",
         attributes={"aria-live": "polite"},
         children=[" ".join(announcements)],
     )
-    if verdict.safety_note:
-        solara.HTML(tag="small", unsafe_innerHTML=escape(verdict.safety_note))
+    if note:
+        solara.HTML(tag="small", unsafe_innerHTML=escape(note))
+
+
+def _summarise_verdict(verdict: Verdict, *, is_running: bool) -> str:
+    """Return the few words that stand for the folded panel."""
+    names: dict[Status, list[str]] = {status: [] for status in Status}
+    for declared, judgement in zip(verdict.properties, verdict.judgements, strict=True):
+        if judgement.status is Status.VIOLATED or not judgement.vacuous:
+            names[judgement.status].append(lower_first_word(_name_property(declared)))
+
+    if names[Status.VIOLATED]:
+        return f"{join_names(names[Status.VIOLATED])} violated"
+    if is_running:
+        return "no violation so far"
+    if names[Status.INCONCLUSIVE]:
+        return f"no violation, but {join_names(names[Status.INCONCLUSIVE])} inconclusive"
+    return "all tested properties held" if names[Status.HELD] else "no property was tested"
+
+
+def _name_property(declared: Property) -> str:
+    return declared.title or heading(declared.name)
 
 
 def _is_hidden(judgement: Judgement, verdict: Verdict) -> bool:
@@ -78,7 +100,7 @@ def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], 
     status = judgement.status.value if is_tested else "untested"
     step = judgement.step if is_tested else None  # the step that decided the property, if any
     classes = f"accord-property {status}"
-    hint = f"{each.meaning[:1].upper()}{each.meaning[1:]}."
+    hint = f"{each.name}: {each.meaning}."
     if step is not None:
         classes += " leads"  # the CSS class of a tile that leads to a step
         hint += f" Click to go to step {step}."
@@ -89,7 +111,7 @@ def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], 
         attributes={"title": hint, "data-property": each.name, "data-status": status},
         children=[
             solara.HTML(
-                tag="b", unsafe_innerHTML=f"<i>{_STATUS_SYMBOLS[status]}</i> {escape(heading(each.name))}"
+                tag="b", unsafe_innerHTML=f"<i>{_STATUS_SYMBOLS[status]}</i> {escape(_name_property(each))}"
             ),
             solara.HTML(tag="small", unsafe_innerHTML=escape(text)),
         ],

@@ -69,3 +69,29 @@ def test_the_verdict_names_the_server_that_has_kept_its_disk() -> None:
     assert (
         "server 1 has a write of 1 to key 0 (command 0 from client 0) (see servers 2 and 1)" in verdict.text
     )
+
+
+@pytest.mark.parametrize(
+    ("name", "settings", "step", "summary"),
+    [
+        (
+            "true-and-false-price",
+            {"network": "barabasi-albert(n=36, m=2)", "traitors": "9"},
+            99,
+            "agreement, validity and termination violated",
+        ),
+        ("true-and-false-price", {"mechanism": "merkle"}, 99, "all tested properties held"),
+        ("stubborn-traitor", {}, 1, "average preservation violated"),
+        ("one-crash-too-many", {}, 9, "no violation so far"),
+        ("one-crash-too-many", {}, 99, "no violation, but termination inconclusive"),
+        ("two-faced-sender", {"traitors": "1"}, 99, "no property was tested"),
+    ],
+)
+def test_the_folded_panel_sums_up_the_verdict(
+    rendered: Callable[..., Any], name: str, settings: dict[str, str], step: int, summary: str
+) -> None:
+    run = named(name).side.run
+    address = Address(run.model, {**run.settings, **settings}, run.seed, step=step)
+    widgets = rendered(VerdictPanel(Playback(models[run.model], address), 0, lambda step: None))()
+    (title,) = (widget for widget in widgets if getattr(widget, "tag", "") == "summary")
+    assert title.children == [f"Verdict: {summary}"]
