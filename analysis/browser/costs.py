@@ -8,6 +8,7 @@ from ...models.society.class_gains import average_gains, average_honest_gains_by
 from ...models.society.run import SocietyRun
 from ..labels import number, share
 from ..run_plots.diagrams import is_model
+from ..runs.deal_results import Tile
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
 from ..subjects.mesa_model import is_society
@@ -18,8 +19,8 @@ __all__ = ["list_cost_tiles"]
 _WITH_HEADLINE = ("price-ledger", "averaging", "generals", "servers")
 
 
-def list_cost_tiles(model: AgreementModel) -> list[tuple[str, str]]:
-    """Return titles and values: the gains of a society so far, or the first headline of a finished core model."""
+def list_cost_tiles(model: AgreementModel) -> list[Tile]:
+    """Return the gains of a society so far, or the first headline of a finished core model."""
     if is_society(model):
         return _list_gain_tiles(model)
     if model.running or not any(is_model(model, name) for name in _WITH_HEADLINE):
@@ -27,23 +28,31 @@ def list_cost_tiles(model: AgreementModel) -> list[tuple[str, str]]:
     return _list_headline_tiles(model)
 
 
-def _list_gain_tiles(model: SocietyRun) -> list[tuple[str, str]]:
+def _list_gain_tiles(model: SocietyRun) -> list[Tile]:
     """Return the mean gains of the honest agents and of the traitors. Each class that has gains gets its own tile."""
     gains = model.gains()
     if not gains.any():  # many societies have no gains
         return []
 
-    means = {"Gain per honest agent": average_gains(gains[model.honest])}
+    means = {("Gain per honest agent", "honest_gain"): average_gains(gains[model.honest])}
     if model.mesa_model._has_several_classes:
         classes = model.mesa_model._class_names_of_accord
         gaining = {name for name, gain in zip(classes, gains, strict=True) if gain}
         by_class = average_honest_gains_by_class(gains, classes, model.honest)
-        means = {f"Gain per honest {name}": mean for name, mean in by_class.items() if name in gaining}
-    means["Gain per traitor"] = average_gains(gains[model.traitors])
-    return [(title, number(mean, short=True)) for title, mean in means.items() if pd.notna(mean)]
+        means = {
+            (f"Gain per honest {name}", f"honest_gain_{name}"): mean
+            for name, mean in by_class.items()
+            if name in gaining
+        }
+    means["Gain per traitor", "traitor_gain"] = average_gains(gains[model.traitors])
+    return [
+        Tile(title, number(mean, short=True), column=column)
+        for (title, column), mean in means.items()
+        if pd.notna(mean)
+    ]
 
 
-def _list_headline_tiles(model: AgreementModel) -> list[tuple[str, str]]:
+def _list_headline_tiles(model: AgreementModel) -> list[Tile]:
     """Return the tile of the first headline, with the value that a sweep reports; none if it has no value."""
     settings = {
         name: value if isinstance(value, int | float) else str(value) for name, value in model.scenario
@@ -59,9 +68,9 @@ def _list_headline_tiles(model: AgreementModel) -> list[tuple[str, str]]:
         return []
     title = name_result_of_run(runs.assign(model=get_model_address(type(model))), name)
     if name == "true_share":
-        return [(title, share(value, short=True))]
+        return [Tile(title, share(value, short=True), column=name)]
     quantity = quantities[name]
     if quantity.is_share:
-        return [(title, "Yes" if value else "No")]
+        return [Tile(title, "Yes" if value else "No", column=name)]
     write = number if quantity.is_distance or quantity.is_duration else share
-    return [(title, write(value, short=True))]
+    return [Tile(title, write(value, short=True), column=name)]

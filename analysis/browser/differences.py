@@ -1,9 +1,31 @@
-"""The settings in which a pinned run differs from the present run."""
+"""The settings in which the present run differs from a pinned run, or from the scene that the user has changed."""
+
+from typing import NamedTuple
+
+import pandas as pd
 
 from ...core.text_form import written
+from ...experiments.user_code.loading import get_model_address
+from ...models.scenario import Scenario
+from ..labels import shortened
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import write_value
+from .address import Address
 from .playback import Playback
+from .scenes import Scene
 
-__all__ = ["describe_pinned"]
+__all__ = ["describe_change", "describe_pinned"]
+
+_MAX_VALUE_LENGTH = 60  # the list of the nodes that are traitors can be very long
+
+
+class _Difference(NamedTuple):
+    """The words for a setting and for its values in two runs, and the present setting as it is typed."""
+
+    title: str
+    before: str
+    now: str
+    typed: str
 
 
 def describe_pinned(pinned: Playback, present: Playback) -> str:
@@ -11,19 +33,48 @@ def describe_pinned(pinned: Playback, present: Playback) -> str:
     if pinned is present:
         return "This run is pinned. Change a setting, and the new run appears next to it."
 
-    before = _list_settings(pinned)
-    now = _list_settings(present)
-    differences = [
-        f"{name}={before.get(name, 'None')} (now {now.get(name, 'None')})"
-        for name in before | now
-        if before.get(name) != now.get(name)
-    ]
+    differences = _list_differences(pinned.canonical, pinned.scenario, present)
+    clauses = [f"{title} = {before} (now {now})" for title, before, now, _ in differences]
     if pinned.address.moves != present.address.moves:
-        differences.append("other moves")
-    return f"The pinned run has {', '.join(differences) or 'the same settings and the same seed'}."
+        clauses.append("other moves")
+    return f"The pinned run has {'; '.join(clauses) or 'the same settings and the same seed'}."
 
 
-def _list_settings(playback: Playback) -> dict[str, str]:
-    scenario = playback.scenario
-    settings = {name: written(getattr(scenario, name)) for name in type(scenario).model_fields}
-    return settings | {"seed": str(playback.address.seed), "replicate": str(playback.address.replicate)}
+def describe_change(scene: Scene, present: Playback) -> tuple[str, str]:
+    """Return the changed settings in words, and as they are typed. A single change also names the earlier value."""
+    first = scene.side.address
+    differences = _list_differences(first, first.scenario(present.kind), present)
+    words = "; ".join(f"{title} = {shortened(now, _MAX_VALUE_LENGTH)}" for title, _, now, _ in differences)
+    if len(differences) == 1:
+        words += f" instead of {differences[0].before}"
+    return words or "your own moves", " ".join(difference.typed for difference in differences)
+
+
+def _list_differences(address: Address, scenario: Scenario, present: Playback) -> list[_Difference]:
+    """Return the settings in which the run with a canonical address and its scenario differs from the present run."""
+    runs = pd.DataFrame({"model": [get_model_address(present.kind)]})
+    before = _list_settings(address, scenario)
+    now = _list_settings(present.address, present.scenario)
+    chosen = {*address.settings, *present.canonical.settings, "seed", "replicate"}
+
+    differences = []
+    for name in before | now:
+        old, new = before.get(name), now.get(name)
+        if name in chosen and written(old) != written(new):
+            title = name_factor(runs, name).phrase
+            typed = f"{name}={written(new)}"
+            differences.append(
+                _Difference(
+                    title, _write_setting_value(runs, name, old), _write_setting_value(runs, name, new), typed
+                )
+            )
+    return differences
+
+
+def _list_settings(address: Address, scenario: Scenario) -> dict[str, object]:
+    settings = {name: getattr(scenario, name) for name in type(scenario).model_fields}
+    return settings | {"seed": address.seed, "replicate": address.replicate}
+
+
+def _write_setting_value(runs: pd.DataFrame, name: str, value: object) -> str:
+    return write_value(runs, name, value if isinstance(value, int | float) else written(value))

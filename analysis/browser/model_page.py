@@ -192,10 +192,11 @@ def Run(
             if has_switches:  # above all texts whose height a click can change
                 Switches(playback, play_other, habits.own_parts, bench.get_latest)
             rule = state_rule(playback.model)
+            has_ended = playback.last is not None  # also after a step back
             if told:
-                Question(told, rule)
+                Question(told, rule, has_ended)
             elif scene:
-                Changed(scene, rule)
+                Changed(scene, playback, rule, has_ended)
             elif rule:
                 with solara.Div(classes=["accord-question"]):
                     Rule(rule)

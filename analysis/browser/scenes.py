@@ -150,7 +150,7 @@ def _build_scene(name: str, table: Mapping[str, Any]) -> Scene:
     else:
         changed_run = Address(model, {**parameters, setting: value}, seed)
 
-    changed_question = f"The question of the first run was: “{table['question']}” What do you expect now?"
+    changed_question = f"The question of the first run was: “{table['question']}”"
     changed_title = f"One change: {_lower_first_letter(compare['button'])}"
     return Scene(
         name=name,

@@ -24,17 +24,17 @@ __all__ = ["SHARE_TITLES", "TITLES", "collect_deal_numbers", "find_sides", "has_
 _MAX_SIDES = 4  # largest number of parties or roles whose gains are shown separately
 _MAX_SHORTAGE = 0.05  # largest unmet demand for power, in MW, at which the excess cost is shown
 
-# The title of each result, in the order of display.
+# The results in the order of display, with the titles that they get if their model declares none.
 SHARE_TITLES = {
     "efficiency": "Efficiency",
-    "realised_efficiency": "Realised efficiency",
+    "realised_efficiency": "Share of possible gains realised",
     "welfare": "Welfare",
     "excess_cost": "Excess cost",
     "due": "Share of predicted gains",
 }
 TITLES = {
-    "kept": "Deals kept",
-    "broken": "Deals broken",
+    "kept": "Number of deals kept",
+    "broken": "Number of broken deals",
     **SHARE_TITLES,
     "stolen": "Stolen",
     "honest": "Gain per honest party",

@@ -1,7 +1,7 @@
 """The results of a run with deals, as tiles and in words, compared with the same run without lies.
 
-A tile is a small box with one result. For example, ``Tile("Deals kept", value="7", usual="9")`` says that 7 deals were
-kept, and 9 in the run without lies. `build_tiles` formats the numbers, and `describe_tiles` turns them into sentences.
+A tile is a small box with one result. For example, ``Tile("Price", value="7", usual="9")`` says that the price was 7,
+and 9 in the run without lies. `build_tiles` formats the numbers, and `describe_tiles` turns them into sentences.
 """
 
 from collections.abc import Mapping
@@ -10,18 +10,28 @@ from typing import NamedTuple
 
 from ...models.agreement import AgreementModel
 from ...models.records import find_price_column
-from ..labels import heading, number, share
+from ..labels import number, share
 from .deal_numbers import SHARE_TITLES, TITLES, collect_deal_numbers, find_sides
 
 __all__ = ["Tile", "build_tiles", "describe_tiles"]
 
+# the columns that a result can have in the frame of runs, if they have another name
+_COLUMNS = {
+    "kept": ("trades", "exchanges", "deals"),
+    "broken": ("breached",),
+    "honest": ("honest_gain",),
+    "traitors": ("traitor_gain",),
+}
+
 
 class Tile(NamedTuple):
-    """One result as texts. `usual` is its value without lies, or empty if this is unknown."""
+    """One result as texts. `usual` is its value without lies, and `column` its name in code, if these are known."""
 
     title: str
     value: str
-    usual: str
+    usual: str = ""
+    column: str = ""
+    counts_deals: bool = False
 
 
 def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) -> list[Tile]:
@@ -38,17 +48,28 @@ def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) ->
         format_value = share if name in SHARE_TITLES else number
         value = format_value(results[name], short=True)
         usual_value = format_value(usual.get(name, nan), short=True)
-        tiles.append(Tile(title, value, usual_value))
+        tiles.append(Tile(title, value, usual_value, _find_column(model, name), name in ("kept", "broken")))
     return tiles
+
+
+def _find_column(model: AgreementModel, name: str) -> str:
+    """Return the column of a result in the frame of runs; empty if it has none."""
+    if name.startswith("issue_"):
+        return name
+    return next((column for column in _COLUMNS.get(name, (name,)) if column in model.outcomes), "")
 
 
 def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[str, str]:
     """Map the names of the results to the titles of their tiles, in the order of display."""
     # the gain of each side of a negotiation has its title as its name, such as "Gain per buyer"
     side_titles = {title: title for title in find_sides(model)}
-    # at most one negotiated issue is the price: "issue_rent" gets the title "Rent"
-    price_titles = {name: heading(name.removeprefix("issue_")) for name in find_price_column(results)}
+    # at most one negotiated issue is the price: "issue_rent" gets the title "Agreed rent"
+    price_titles = {name: f"Agreed {name.removeprefix('issue_')}" for name in find_price_column(results)}
     titles = TITLES | price_titles | side_titles
+    for name in TITLES:  # figures have the declared titles, too, but add the unit in brackets
+        declared = model.outcomes.get(_find_column(model, name))
+        if declared and declared.title:
+            titles[name], _, _ = declared.title.partition(" (")
 
     # The results "honest" and "traitors" are the gains per honest party and per traitor. Without traitors, the first
     # covers everybody. The gains of the sides then replace it, or else it gets a plainer title and moves to the end.
@@ -62,9 +83,8 @@ def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[
 
 def describe_tiles(model: AgreementModel, shown: list[Tile]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
-    other_results = ", ".join(_describe_tile(tile) for tile in shown if not tile.title.startswith("Deals"))
-    has_deal_count = shown[0].title == TITLES["kept"]  # "Deals kept" comes first if it is present
-    if not has_deal_count:
+    other_results = ", ".join(_describe_tile(tile) for tile in shown if not tile.counts_deals)
+    if not shown[0].counts_deals:  # the kept deals come first if they are present
         # This happens only in the model `dispatch`, while its power plants still negotiate their output.
         # They have a provisional schedule, but no deal yet.
         return f"If the schedule of step {model.clock} were delivered: {other_results}."

@@ -14,7 +14,7 @@ def test_buttons_keep_their_places_the_speed_and_the_pinned_run(visitor: Visitor
     visitor.button("Pin").click()
     visitor.button("Unpin").wait_for()
     visitor.page.get_by_role("group", name="Traitors").get_by_role("button", name="3", exact=True).click()
-    visitor.page.get_by_text("The pinned run has traitors=6 (now 3).").wait_for()
+    visitor.page.get_by_text("The pinned run has number of traitors = 6 (now 3).").wait_for()
     assert visitor.page.get_by_label("speed").input_value() == "20 steps/s"
     assert visitor.boxes(buttons) == places
 

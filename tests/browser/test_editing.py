@@ -25,7 +25,7 @@ class Patient(accord.Server):
             self.say(price)
 """
 RUN = "/?model=price-ledger&network=ring(n=12)&mechanism=mine.py:Patient&traitors=0&step=99"
-ALL_TRUE = "100 % of the entries are true"
+ALL_TRUE = "100 % of the prices are true"
 
 
 @pytest.mark.heavy

@@ -9,7 +9,7 @@ from .visitor import Visitor
 @pytest.mark.heavy
 def test_a_click_solves_the_puzzle(visitor: Visitor) -> None:
     visitor.switch_to(str(named(FIRST[0]).side.address.at(8)))
-    assert "65 % of the entries are true, 35 % false and 0 % missing" in visitor.text
+    assert "65 % of the prices are true, 35 % false and 0 % missing" in visitor.text
     assert visitor.button("table of Shares of entries").count()
     chart = visitor.page.locator(".is-main .accord-chart")
     x, y = chart.evaluate("chart => chart.__vue__.locateNode(20)")
@@ -18,7 +18,7 @@ def test_a_click_solves_the_puzzle(visitor: Visitor) -> None:
     assert "enough neighbours vote (size = 2)" in visitor.text
     visitor.button("To the end").click()
     visitor.page.get_by_text("Solved!").wait_for()
-    assert "100 % of the entries are true" in visitor.text
+    assert "100 % of the prices are true" in visitor.text
     visitor.wait_for(lambda: "placement=given(nodes=[7,%208,%2011,%2030,%2031])&seed=138" in visitor.page.url)
 
     visitor.press("Back")

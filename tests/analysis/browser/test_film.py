@@ -29,7 +29,10 @@ def test_a_film_has_the_charts_of_all_steps() -> None:
     assert b"{{" not in re.sub(rb"<script>.*?</script>", b"", page, flags=re.DOTALL)
     shown = content(page)
     assert [each["step"] for each in shown["frames"]] == [0, 1, 2, 3, 4, 5, 6]
-    assert shown["frames"][-1]["story"] == "At step 6, two honest parties had decided differently."
+    assert shown["frames"][-1]["story"] == (
+        "In the end, 1 of the 2 honest generals has decided to retreat (0) and 1 has decided to attack (1). "
+        "The run violates agreement."
+    )
     drawn = {each["title"]: each["options"][2] for each in shown["views"]}
     assert drawn == {view.title: json.loads(json.dumps(view(playback))) for view in fitting(playback.model)}
     assert playback.step == 2  # the page itself has not moved

@@ -8,7 +8,7 @@ import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import named, scenes_of
-from accord.analysis.browser.story import Answer, Happened, Question, happened
+from accord.analysis.browser.story import Answer, Changed, Happened, Question, happened
 from accord.models.catalogue import models
 
 from ...waiting import wait_until
@@ -50,18 +50,46 @@ def test_a_counterpart_names_the_change(rendered: Callable[..., Any]) -> None:
     )
 
 
+def test_a_counterpart_states_only_its_own_rule(rendered: Callable[..., Any]) -> None:
+    scene = named("true-and-false-price")
+    box = texts(rendered(Question((scene, scene.counterpart), "Demand a proof."))())
+    assert "Demand a proof." in box
+    assert "neighbours vote" not in box
+
+
+@pytest.mark.parametrize("rule", ["", "Demand a proof."])
+@pytest.mark.parametrize("has_ended", [False, True])
+def test_a_changed_run_asks_for_an_expectation_until_it_has_ended(
+    rendered: Callable[..., Any], rule: str, has_ended: bool
+) -> None:
+    scene = named("bridge-person")
+    playback = Playback(models["averaging"], Address("averaging", scene.side.run.settings, seed=7))
+    changed = rendered(Changed(scene, playback, rule, has_ended))()
+    counterpart = rendered(Question((scene, scene.counterpart), rule, has_ended))()
+    for box in (changed, counterpart):
+        assert ("What do you expect now?" in texts(box)) is not has_ended
+    (title,) = (widget for widget in changed if getattr(widget, "tag", "") == "h2")
+    assert title.children == ["Your change to the scene: seed = 7 instead of 1"]
+
+
 @pytest.mark.parametrize(
     ("name", "step", "told"),
     [
         ("one-stubborn-family", 0, ""),
-        ("one-stubborn-family", 1, "At step 1, the mean of the honest opinions left its initial value."),
         (
             "one-stubborn-family",
             9,
-            "At step 2, the first honest party left the range of the initial opinions.",
+            "So far, the 14 honest parties do not agree: their opinions range from 0.787 to 1.64. At the start, "
+            "the mean honest opinion was 0.59, and at step 2, the first honest party left the range of the "
+            "initial opinions.",
         ),
         ("last-messenger", 8, "At step 8, one general attacked alone."),
-        ("crashed-coordinator", 9, "At step 2, some honest parties had not decided."),
+        (
+            "crashed-coordinator",
+            9,
+            "In the end, none of the 4 honest generals has decided. The run is blocked: the undecided generals can no "
+            "longer decide.",
+        ),
     ],
 )
 def test_one_sentence_says_what_happened(
@@ -107,7 +135,7 @@ def test_a_sentence_keeps_the_step_of_its_event(
         (
             "stubborn-pair",
             "By step 40, there was no deal.",
-            "Realised efficiency 0 %, tenant gains 0, landlord gains 0.",
+            "Share of possible gains realised 0 %, tenant gains 0, landlord gains 0. The session reached the deadline.",
         ),
         (
             "no-quorum",
@@ -133,9 +161,9 @@ def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> 
     playback = Playback(models["market"], named("broken-deals").side.address.at(20))
     playing, resting = (rendered(Happened(playback, 0, is_playing)) for is_playing in (True, False))
     wait_until(lambda: "without lies" in texts(resting()))
-    assert "Efficiency <b>28 %</b> without lies: 94 %" in texts(resting())
+    assert 'title="efficiency">Allocative efficiency <b>28 %</b> without lies: 94 %' in texts(resting())
     assert "due to chance" in texts(resting())
-    assert "Deals broken <b>72</b>" in texts(playing())
+    assert "Number of broken deals <b>72</b>" in texts(playing())
     assert "without lies" not in texts(playing())
 
 
@@ -144,5 +172,5 @@ def test_the_numbers_of_the_tiles_are_visible_once(rendered: Callable[..., Any])
     widgets = rendered(Happened(playback, 0, True))()
     spoken, *visible = (widget for widget in widgets if getattr(widget, "unsafe_innerHTML", ""))
     assert "accord-spoken" in str(spoken.get_state())
-    assert "Realised efficiency 100 %" in texts([spoken])
+    assert "Share of possible gains realised 100 %" in texts([spoken])
     assert texts(visible).count("100 %") == texts(visible).count("0.87") == 1

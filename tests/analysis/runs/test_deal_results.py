@@ -4,10 +4,12 @@ from threading import Event
 from typing import Any
 
 import pytest
+from accord import sweep
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.conducts.breach import Breach
-from accord.analysis.runs.deal_results import build_tiles, describe_tiles
+from accord.analysis.runs.deal_results import Tile, build_tiles, describe_tiles
 from accord.analysis.runs.honest_repeat import find_honest_settings, repeat_without_lies
+from accord.analysis.vocabulary.results import name_result
 from accord.models import Averaging, Dispatch, Legislature, Market, Negotiation, Settlement
 from accord.models.catalogue import models
 
@@ -38,12 +40,26 @@ def test_the_same_parties_are_compared_with_a_run_without_traitors(
         assert usual[efficiency] == pytest.approx(honest.outcome()[efficiency], abs=1e-6)
 
 
+@pytest.mark.parametrize(
+    ("name", "settings"),
+    [
+        ("market", {"periods": 2, "escrow": False}),
+        ("negotiation", {"domain": "trade", "network": "ring(n=6)"}),
+    ],
+)
+def test_tiles_have_the_titles_of_figures(name: str, settings: dict[str, Any]) -> None:
+    result = sweep(name, {**settings, "traitors": 1, "conduct": "breach"}, replicates=1, seed=3)
+    tiles = build_tiles(result.replay(0))
+    assert len(tiles) == 6
+    assert [tile.title for tile in tiles] == [name_result(result.runs, tile.column).words for tile in tiles]
+
+
 def test_a_cheated_market_is_told_with_its_losses() -> None:
     model = Market(**CHEATED).run()
     assert model.verdict.story == "By step 20, there were 112 deals: 40 kept, 72 broken."
     told = (
-        "By step 20, there were 112 deals: 40 kept, 72 broken (without lies: 112 kept). Efficiency 28 % instead "
-        "of 94 %, gain per honest party 3.02 instead of 5.75, gain per traitor 0 instead of 7.46."
+        "By step 20, there were 112 deals: 40 kept, 72 broken (without lies: 112 kept). Allocative efficiency 28 % "
+        "instead of 94 %, gain per honest party 3.02 instead of 5.75, gain per traitor 0 instead of 7.46."
     )
     assert describe_tiles(model, build_tiles(model, repeat_without_lies(model))) == told
     html = model._repr_html_()
@@ -69,7 +85,9 @@ def test_sessions_without_a_deal_count() -> None:
     assert model.verdict.story.endswith(f"{row['deals']} deals in 6 sessions ({row['outbid']} outbid).")
     failed = Negotiation(tactic="stubborn", rivals="stubborn", deadline=4, rng=1).run()
     assert failed.verdict.story == "By step 4, there was no deal."
-    assert ("Realised efficiency", "0 %", "") in build_tiles(failed)
+    assert Tile("Share of possible gains realised", "0 %", column="realised_efficiency") in build_tiles(
+        failed
+    )
 
 
 def test_faulty_servers_are_liars_too() -> None:
@@ -125,8 +143,8 @@ def test_a_run_that_goes_on_has_no_deal_yet() -> None:
     assert describe_tiles(dispatch, build_tiles(dispatch)).startswith(
         "If the schedule of step 1 were delivered: "
     )
-    assert "Deals kept" not in [title for title, *_ in build_tiles(dispatch)]
-    assert build_tiles(dispatch.run())[0] == ("Deals kept", "1", "")
+    assert "Number of deals kept" not in [title for title, *_ in build_tiles(dispatch)]
+    assert build_tiles(dispatch.run())[0] == Tile("Number of deals kept", "1", counts_deals=True)
 
 
 PATIENT = {
@@ -147,14 +165,16 @@ TRADE = {"domain": "trade(value=80, cost=30)"}
             {**PATIENT, "traitors": 2, "conduct": "honest"},
             "gain per traitor 0.5, party 0 gains 0.87, party 1 gains 0.13",
         ),
-        (TRADE, "price 52, buyer gains 28, seller gains 22"),
+        (TRADE, "agreed price 52, buyer gains 28, seller gains 22"),
         (
             {**TRADE, "network": "star(n=4)", "roles": "{0: seller, '*': buyer}"},
-            "price 52, seller gains 66, gain per buyer 28",
+            "agreed price 52, seller gains 66, gain per buyer 28",
         ),
         ({**PATIENT, "network": "ring(n=5)"}, "gain per party 1"),
     ],
 )
 def test_a_negotiation_is_told_with_its_price_and_its_split(settings: dict[str, Any], told: str) -> None:
     model = Negotiation(**settings, rng=1).run()
-    assert describe_tiles(model, build_tiles(model)).endswith(f"Realised efficiency 100 %, {told}.")
+    assert describe_tiles(model, build_tiles(model)).endswith(
+        f"Share of possible gains realised 100 %, {told}."
+    )

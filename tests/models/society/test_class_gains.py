@@ -7,6 +7,7 @@ import numpy as np
 import pytest
 from accord.analysis.browser.costs import list_cost_tiles
 from accord.analysis.browser.sweep_results import list_final_results
+from accord.analysis.runs.deal_results import Tile
 from accord.analysis.runs.headlines import find_headlines
 from accord.models.society.class_gains import sum_weighted_gains
 
@@ -134,7 +135,10 @@ def test_a_summary_keeps_the_mean_of_all_but_does_not_print_it(shops):
 
 def test_the_browser_shows_the_class_that_gains(shops):
     model = shops.replay(1)
-    assert list_cost_tiles(model) == [("Gain per honest Shopper", "45"), ("Gain per traitor", "0")]
+    assert list_cost_tiles(model) == [
+        Tile("Gain per honest Shopper", "45", column="honest_gain_Shopper"),
+        Tile("Gain per traitor", "0", column="traitor_gain"),
+    ]
     assert list_final_results(type(model), shops.runs, ["traitors"])[0] == "honest_gain_Shopper"
 
 
