@@ -209,7 +209,7 @@ def add_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> di
         ]
         query = {"query": {"maxWidth": widths[1]}} if media else {}
         media.append({**query, "option": {**option, "series": [{"id": "labels", "data": data}]}})
-    font = {"show": True, "formatter": "{b}", "fontSize": 11, "lineHeight": 13, "textBorderWidth": 6}
+    font = {"show": True, "formatter": "{b}", "fontSize": 11, "lineHeight": 13, "textBorderWidth": 4}
     series = {"id": "labels", "type": "scatter", "data": [], "z": 6, "symbolSize": 0.01, "silent": True}
     series |= {"itemStyle": {"opacity": 1}, "label": font}
     return {**chart, "series": [*chart["series"], series], "media": media}

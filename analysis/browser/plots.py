@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 
 from ..run_plots.diagrams.plots import Axis, Mark, Plot
+from ..styles.label_places import Label
 from .curves import TOOLTIP, named_axis, rounded, upto
 from .diagram import add_labels
 
@@ -31,6 +32,7 @@ _LINE_ICONS = {  # the symbols of lines in the legend
     "dashed": "path://M0 0h8v3h-8zM12 0h8v3h-8z",
     "dotted": "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
 }
+_OUTLINE = 2.5  # width of the outline of a symbol, in pixels
 _LONG_LEGEND = 180  # letters for which a legend gets room if its entries change during a run
 _NARROW_WIDTH = 480  # largest width of a narrow chart, in pixels
 _MAX_PHONE_ROWS = 8  # most named rows that fit a panel of the usual height on a phone
@@ -41,7 +43,7 @@ def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     # Each plot is one panel, and `panel` is its index. A mark is a set of points with one meaning, such as a curve.
     marks = [(panel, mark) for panel, plot in enumerate(plots) for mark in plot.marks]
     drawn = [(panel, mark) for panel, mark in marks if len(mark.xy)]
-    kind_by_name = {mark.name: mark.kind for _, mark in drawn if mark.name}
+    kind_by_name = {mark.name: mark.kind for _, mark in drawn if _needs_legend(mark)}
 
     # The length of the legend is estimated in letters. The symbol and the gap of an entry count as 6 letters.
     # A line holds 95 letters in a wide chart, and 50 in a narrow one.
@@ -72,7 +74,24 @@ def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     if plots[0].nodes is not None:
         chart["nodes"] = [[rounded(x), rounded(y)] for x, y in plots[0].nodes.tolist()]
     labels, links = plots[0].labels(radius=7)
-    return add_labels(chart, labels, links) if labels else chart
+    return add_labels(chart, _clear_symbols(labels, plots[0].marks), links) if labels else chart
+
+
+def _needs_legend(mark: Mark) -> bool:
+    """Return whether a mark with points has a name and is visible, as bars without a length are not."""
+    is_visible = mark.kind != "bar" or mark.xy[:, 0].any()
+    return bool(mark.name and is_visible)
+
+
+def _clear_symbols(labels: Sequence[Label], marks: Sequence[Mark]) -> list[Label]:
+    """Return the labels with radii that contain the rings and other outlines around their nodes."""
+    radii: dict[tuple[float, ...], float] = {}
+    outlined = [mark for mark in marks if mark.edge or mark.kind == "ring"]
+    for mark in outlined:
+        _, size = _SYMBOLS[mark.kind]
+        for point in map(tuple, mark.xy.tolist()):
+            radii[point] = max(radii.get(point, 0), (size * mark.size + _OUTLINE) / 2)
+    return [label._replace(radius=max(label.radius, radii.get(tuple(label.at), 0))) for label in labels]
 
 
 def _build_legend(kind_by_name: Mapping[str, str]) -> dict[str, Any]:
@@ -271,8 +290,6 @@ def _add_symbols(series: dict[str, Any], mark: Mark) -> dict[str, Any]:
         "symbolSize": size * mark.size,
         "z": 3 if "silent" in series else 4,  # symbols that react to the mouse lie above the others
     }
-    if mark.is_raised:
-        series["symbolOffset"] = [0, -7]
     # Texts "around" nodes and "on" links are drawn by `add_labels` instead.
     if mark.texts and mark.side not in ("around", "on", "tooltip"):
         series |= {"label": _style_texts(mark), "z": 5, "silent": mark.kind == "label"}
@@ -282,9 +299,13 @@ def _add_symbols(series: dict[str, Any], mark: Mark) -> dict[str, Any]:
 def _style_outline(mark: Mark) -> dict[str, Any]:
     """Return the style of the outline of a mark's symbols; empty if they have none."""
     if mark.edge:
-        return {"borderColor": mark.edge, "borderWidth": 2.5}
+        return {"borderColor": mark.edge, "borderWidth": _OUTLINE}
     outline_by_kind: dict[str, dict[str, Any]] = {
-        "ring": {"color": "transparent", "borderColor": mark.colour, "borderWidth": 2.5 * min(mark.size, 1)},
+        "ring": {
+            "color": "transparent",
+            "borderColor": mark.colour,
+            "borderWidth": _OUTLINE * min(mark.size, 1),
+        },
         "star": {"borderColor": "#444", "borderWidth": 1},
         "diamond": {"borderColor": "#fff", "borderWidth": mark.size},
     }

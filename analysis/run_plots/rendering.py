@@ -109,7 +109,6 @@ def _draw(ax: Axes, mark: Mark) -> None:
         if mark.velocities is not None:  # the arrows are large, and the dots small
             ax.quiver(x, y, *mark.velocities.T, color=mark.colour, scale=25, width=0.004)
             area //= 5
-        y = y - 0.35 if mark.is_raised else y
         ax.scatter(x, y, s=area * mark.size**2, marker=marker, linewidths=width, zorder=3, **look)
     if mark.side in _SIDES:
         _write(ax, mark)

@@ -75,6 +75,9 @@ def mark_deadlocks(blocked: Sequence[Table], where: Any, texts: Sequence[str]) -
     _, tips = _locate_bars(blocked, where)
     size = min(0.9, 4 / len(where) ** 0.5)  # it shrinks with the nodes
     name = "Lies leave no room for a deal"
+    if len(texts) > 1 and len(set(texts)) == 1:  # the key gives a common label once
+        name += f" ({', '.join(texts[0].splitlines())})"
+        texts = []
     return [Mark("cross", name, VERMILION, tips.mean(axis=1), texts, size, "around" if texts else "tooltip")]
 
 

@@ -64,8 +64,6 @@ class Mark(NamedTuple):
     """The step to which a click on each symbol leads."""
     velocities: Any = None
     """The velocity of each dot as a share of the greatest speed, (k, 2)."""
-    is_raised: bool = False
-    """Whether the symbols stand at the upper edge of their bars, so that they cover no numbers."""
     is_transient: bool = False
     """Whether the lines change at each step. Labels do not avoid them, and so keep their places."""
 
@@ -197,9 +195,7 @@ def rows(
     for kind, name, colour, mark_values in marks:
         has_value = np.isfinite(mark_values[shown])
         points = np.column_stack([mark_values[shown], bar_rows])[has_value]
-        all_marks.append(
-            Mark(kind, name, colour, points, size=0.7 if has_names else 0.35, is_raised=has_names)
-        )
+        all_marks.append(Mark(kind, name, colour, points, size=0.7 if has_names else 0.35))
 
     compared = [mark_values[shown] for _, _, _, mark_values in marks]
     x_values = np.array([np.zeros(len(shown)), values[shown], *compared])  # the bars begin at 0
@@ -210,10 +206,17 @@ def rows(
         selection = f"{len(shown)} of " if len(shown) < n else ""
         return Plot(title, x, Axis(f"{selection}{n:,} parties, sorted", names=[""] * len(shown)), all_marks)
 
-    # Write each value at the end of its bar.
+    # Write each value at the end of its bar, or else in a column to the right of all bars and marks.
+    y = Axis("", names=names_of(model, range(n), role))
     notes = notes or {}
     numbers = [number(round(value, 9), short=True) for value in values.tolist()]
     texts = np.array([text + notes.get(node, "") for node, text in enumerate(numbers)])
+    if np.isfinite(compared).any():  # at the bars, the numbers would cover the marks, or seem to be theirs
+        gap = 0.03 * (x.high - x.low)
+        column = np.column_stack([np.full(n, np.nanmax(x_values) + gap), bar_rows])
+        all_marks.append(Mark("text", "", "", column, texts.tolist(), side="right"))
+        return Plot(title, x, y, all_marks)
+
     ends = np.column_stack([values, bar_rows])
     is_negative = values < 0
     all_marks.append(Mark("text", "", "", ends[~is_negative], texts[~is_negative].tolist(), side="right"))
@@ -223,7 +226,7 @@ def rows(
     text_widths = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
     left_edges = (values - text_widths)[is_negative]
     x = x._replace(low=float(np.min(left_edges, initial=x.low)))
-    return Plot(title, x, Axis("", names=names_of(model, range(n), role)), all_marks)
+    return Plot(title, x, y, all_marks)
 
 
 def _sample_parties(model: "AgreementModel", values: Any) -> Any:

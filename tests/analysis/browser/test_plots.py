@@ -1,5 +1,6 @@
 from math import nan
 
+import pytest
 from accord.analysis.browser.plots import plots_to_chart
 from accord.analysis.run_plots.diagrams.plots import Axis, Mark, Plot, ways
 from accord.analysis.run_plots.diagrams.sketch import Sketch
@@ -44,3 +45,23 @@ def test_many_named_rows_get_a_higher_chart_on_a_phone() -> None:
     few, many = (Plot("", Axis("Gain"), Axis("", names=["name"] * rows), []) for rows in (6, 20))
     assert "phoneHeight" not in plots_to_chart([few, few])
     assert plots_to_chart([many, few])["phoneHeight"] == 2 * plots_to_chart([many])["phoneHeight"] == 840
+
+
+def test_a_name_and_its_halo_keep_clear_of_the_outline_around_its_node() -> None:
+    name = Mark("text", "", "", (0.5, 0.5), ["7"], 1.5, "around")
+    square = Mark("square", "Witness", "", (0.5, 0.5), (), 3, "tooltip", edge="grey")
+    chart = plots_to_chart([Plot("", Axis(""), Axis(""), [name, square])])
+    _, drawn, names = chart["series"]
+    (label,) = chart["media"][0]["option"]["series"][0]["data"]
+    top_of_square = (drawn["symbolSize"] + drawn["itemStyle"]["borderWidth"]) / 2
+    foot_of_halo = (
+        -label["label"]["offset"][1] - (names["label"]["fontSize"] + names["label"]["textBorderWidth"]) / 2
+    )
+    assert foot_of_halo == pytest.approx(top_of_square, abs=0.1)
+
+
+def test_the_legend_omits_bars_without_a_length() -> None:
+    marks = [Mark("bar", "Honest party", "blue", [(0, 0), (2, 1)]), Mark("bar", "Traitor", "red", (0, 2))]
+    assert plots_to_chart([Plot("", Axis("x"), Axis("y"), marks)])["legend"]["data"] == [
+        {"name": "Honest party"}
+    ]

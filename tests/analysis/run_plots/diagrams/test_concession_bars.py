@@ -129,3 +129,10 @@ def test_labels_have_the_digits_of_a_narrow_price_range():
     assert "value 100.48 (truly 100.80), cost 100.58 (truly 100.30)" in names
     (price,) = model.tables[1].space.outcome(model.tables[1].deal.outcome).values()
     assert f"price = {price:.2f}" in read_labels(model)
+
+
+def test_the_key_gives_the_last_offers_once_if_all_crosses_have_the_same():
+    model = play(10, **BLUFFERS | {"network": "path(n=4)", "traitors": 3})
+    (cross,) = (mark for mark in sessions(model).marks if mark.kind == "cross")
+    assert (len(cross.xy), cross.texts) == (2, [])
+    assert cross.name == "Lies leave no room for a deal (last bid 38, last ask 63)"

@@ -1,4 +1,6 @@
 import numpy as np
+import pytest
+from accord.analysis.browser.plots import plots_to_chart
 from accord.analysis.run_plots.diagrams.gains import gains
 from accord.analysis.run_plots.diagrams.plots import Axis, names_of, rows
 from accord.models import Exchange
@@ -20,21 +22,22 @@ def test_many_parties_are_sorted_and_thinned_but_a_traitor_stays() -> None:
     assert names_of(model, model.traitors.tolist())[0].endswith(" (traitor)")
 
 
-def test_a_number_stands_at_the_end_of_its_bar_and_covers_no_mark() -> None:
-    values, compared = np.array([10.0, 5, 0, -3]), np.array([2.0, 5.6, 0.6, 4])
+def test_a_number_stands_at_the_end_of_its_bar() -> None:
+    values, model = np.array([10.0, 5, 0, -3]), Exchange(network="ring(n=4)", rng=1)
+    plot = rows("", "Gain", model, values, {})
+    right, left = plot.marks
+    assert (right.side, right.texts, right.xy[:, 0].tolist()) == ("right", ["10", "5", "0"], [10, 5, 0])
+    assert (left.side, left.texts, left.xy[:, 0].tolist()) == ("left", ["-3"], [-3])
+    assert plot.x.low < -4
+    assert rows("", "Gain", model, abs(values), {}).x.low == 0
+
+
+def test_marks_stand_in_their_rows_and_the_numbers_in_a_column_beyond_them() -> None:
+    values, compared = np.array([10.0, 5, 0, -3]), np.array([12.0, 5.6, 0.6, 4])
     model = Exchange(network="ring(n=4)", rng=1)
     plot = rows("", "Gain", model, values, {}, [("diamond", "Theory", "grey", compared)])
-    places = {
-        text: (x, mark.side)
-        for mark in plot.marks[1:]
-        for (x, _), text in zip(mark.xy, mark.texts, strict=True)
-    }
-    assert [*map(places.get, ("10", "5", "0", "-3"))] == [
-        (10, "right"),
-        (5, "right"),
-        (0, "right"),
-        (-3, "left"),
-    ]
-    assert plot.x.low < -4
-    assert plot.marks[0].is_raised
-    assert rows("", "Gain", model, abs(values), {}, [("diamond", "", "grey", compared)]).x.low == 0
+    diamonds, numbers = plot.marks
+    assert diamonds.xy[:, 1].tolist() == numbers.xy[:, 1].tolist() == [0, 1, 2, 3]
+    assert (numbers.side, numbers.texts) == ("right", ["10", "5", "0", "-3"])
+    assert numbers.xy[:, 0].tolist() == pytest.approx([12.585] * 4)
+    assert "symbolOffset" not in plots_to_chart([plot])["series"][0]
