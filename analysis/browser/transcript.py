@@ -8,8 +8,9 @@ import solara
 from ...agents.bargaining.turns import Turn
 from ...models.bargaining.session import Table
 from ..labels import party_name
-from ..reports.games import MoveText, describe_moves, find_persons, name_parties
+from ..reports.games import MoveText, describe_moves, find_persons, format_terms, make_printable, name_parties
 from ..run_plots.diagrams.plots import Axis, Mark, Plot
+from ..run_plots.diagrams.session_labels import write_terms
 from ..styles.style import BLUE, GREY, VERMILION
 from .drawing import Drawing
 from .playback import Playback
@@ -37,17 +38,24 @@ def said(playback: Playback, most: int | None = None) -> list[MoveText]:
         if table is None:
             return []
         moves, seats = list(table.transcript)[-(most or 0) :], find_persons(table)
-        if not seats:
-            return describe_moves(
-                moves, table.space, [party_name(playback.model.label(node)) for node in table.nodes]
-            )
         reader = None
         if playback.turn:
             reader = playback.turn.view.seat
         elif len(seats) == 1:
             reader = seats[0]
         utilities = None if reader is None else table.profiles[reader].utilities
-        return describe_moves(moves, table.space, name_parties(table.transcript, reader), utilities)
+        labels = [party_name(playback.model.label(node)) for node in table.nodes]
+        names = name_parties(table.transcript, reader) if seats else labels
+        lines = describe_moves(moves, table.space, names, utilities)
+        return [_reword_terms(line, table, move.outcome) for line, move in zip(lines, moves, strict=True)]
+
+
+def _reword_terms(line: MoveText, table: Table, outcome: int | None) -> MoveText:
+    """Return a move with "price = 12" in place of "price=12.0", which is the form to type in a terminal."""
+    if outcome is None:
+        return line
+    typed = make_printable(format_terms(table.space, outcome))
+    return line._replace(move=line.move.replace(typed, make_printable(write_terms(table.space, outcome))))
 
 
 def as_html(moves: list[MoveText]) -> str:
@@ -81,10 +89,9 @@ def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
     tables: Any = getattr(playback.model, "tables", ())
     moves = said(playback, _MOST)
     title = "Offers (pinned run)" if is_pinned else "Offers"
-    if len(moves) < _MOST:
-        notes = ["All offers and answers, with the parties' messages."]
-    else:
-        notes = [f"The latest {_MOST} offers and answers, with the parties' messages."]
+    which = "All" if len(moves) < _MOST else f"The latest {_MOST}"
+    messages = ", with the parties' messages" if any(move.text for move in moves) else ""
+    notes = [f"{which} offers and answers{messages}."]
     if len(tables) > 1:
         notes.append(f"This is session {tables.index(table) + 1} of {len(tables)}.")
 

@@ -22,7 +22,7 @@ def test_a_visitor_plays_a_game_and_its_address_repeats_it(visitor: Visitor) -> 
     visitor.wait("() => location.search.includes('move=accept')")
     visitor.page.reload()
     visitor.wait_until_drawn()
-    assert "you offered share=0.8" in visitor.text
+    assert "you offered share = 0.8" in visitor.text
     assert "Deal in round 2" in visitor.text
     assert "Offer space" in visitor.charts
     visitor.button("Play again").click()

@@ -5,12 +5,13 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from ....models.bargaining.session import Table
-from ...labels import shortened
+from ...labels import party_name, shortened
 from ...styles.style import GREY
 from ...subjects.negotiation import SOLUTIONS, OfferSpace, bids
 from . import diagram
 from .offers import MEDIATOR, YELLOW, colours_of
 from .plots import Axis, Mark, Plot, some, ways
+from .session_labels import write_terms
 
 if TYPE_CHECKING:
     from ....models.catalogue.negotiation import Negotiation
@@ -29,7 +30,7 @@ def _fits(model: "Negotiation") -> bool:
 def offer_space(model: "Negotiation") -> Plot:
     """Each offer's utilities for two parties, with all outcomes, the Pareto frontier and bargaining solutions."""
     table, space = model.tables[0], OfferSpace.of(model.tables[0])
-    names = {seat: shortened(model.label(node), 20) for seat, node in enumerate(table.nodes)}
+    names = {seat: shortened(party_name(model.label(node)), 20) for seat, node in enumerate(table.nodes)}
     x, y = (
         Axis.around(f"Utility of {names[at]}", np.r_[space.outcomes[:, at], space.no_deal[at]])
         for at in (0, 1)
@@ -76,5 +77,4 @@ def offer_space(model: "Negotiation") -> Plot:
 
 def _text(subject: str, when: int, table: Table, outcome: int) -> str:
     """Return the tooltip of an outcome. `when` counts from 0, and the text from 1."""
-    terms = ", ".join(f"{issue}={value}" for issue, value in table.space.outcome(outcome).items())
-    return f"{subject} in round {when + 1}:\n{shortened(terms, 160)}"
+    return f"{subject} in round {when + 1}:\n{shortened(write_terms(table.space, outcome), 160)}"

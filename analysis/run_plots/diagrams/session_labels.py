@@ -5,7 +5,8 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from ....agents.bargaining.outcomes import Continuous
+from ....agents.bargaining.outcomes import Continuous, Space
+from ....agents.bargaining.points import shown
 from ....agents.bargaining.profile import Profile
 from ....models.bargaining.domains.pie import Pie
 from ....models.bargaining.domains.trade import Trade
@@ -23,7 +24,14 @@ from .plots import name_in_role
 if TYPE_CHECKING:
     from ....models.catalogue.negotiation import Negotiation
 
-__all__ = ["MAX_LINES_OF_TERMS", "describe_lies", "describe_terms", "label_last_offers", "label_offers"]
+__all__ = [
+    "MAX_LINES_OF_TERMS",
+    "describe_lies",
+    "describe_terms",
+    "label_last_offers",
+    "label_offers",
+    "write_terms",
+]
 
 
 MAX_LINES_OF_TERMS = 4  # largest number of lines for the terms of one deal
@@ -125,6 +133,12 @@ def label_last_offers(model: "Negotiation", where: Any, winners: set[int]) -> li
     if is_pie or len(offers) > PARTIES // 2 or len(model.tables[0].space.issues) > 1:
         return []
     return [(place, f"last offer {_write_price(table, outcome)}") for place, table, outcome in offers]
+
+
+def write_terms(space: Space, outcome: int) -> str:
+    """Return the exact value of each issue in an outcome, such as "price = 12, delivery = fast"."""
+    levels = zip(space.issues, space.levels(outcome), strict=True)
+    return ", ".join(f"{issue.name} = {number(str(shown(issue, level)))}" for issue, level in levels)
 
 
 def describe_terms(model: "Negotiation", table: Any) -> str:

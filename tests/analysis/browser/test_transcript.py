@@ -10,7 +10,7 @@ from accord.models import Averaging, Negotiation
 def test_all_tactics_have_a_transcript_up_to_the_present_step() -> None:
     playback = Playback(Negotiation, Address("negotiation", {"domain": "pie", "tactic": "stubborn"}, step=3))
     assert len(said(playback)) == 3
-    assert list(map(str, said(playback, 1))) == ["Round 3: party 0 offered share=1.0"]
+    assert list(map(str, said(playback, 1))) == ["Round 3: party 0 offered share = 1"]
     assert said(Playback(Averaging, Address("averaging"))) == []
 
 

@@ -43,7 +43,7 @@ def test_offers_have_their_step_and_utilities() -> None:
     offers = model.tables[0].offers
     for seat in (0, 1):
         mine = [offer for offer in offers if offer.party == seat]
-        line = shown[f"Offers of {seat}"]["data"]
+        line = shown[f"Offers of party {seat}"]["data"]
         assert [point["step"] for point in line] == [offer.round + 1 for offer in mine]
         expected = model.tables[0].bargain.utilities[[offer.outcome for offer in mine]]
         assert np.allclose([point["value"] for point in line], expected, atol=1e-4)
@@ -60,7 +60,7 @@ def test_three_parties_have_a_frontier_of_points_and_all_their_offers() -> None:
     chart = offer_space(run(9, network="complete(n=3)", domain="random(parties=3)"))
     shown = {each["name"]: each for each in chart["series"]}
     assert [each["type"] for each in chart["series"] if each["name"] == "Frontier"] == ["scatter"]
-    assert {f"Offers of {seat}" for seat in range(3)} <= set(shown)
+    assert {f"Offers of party {seat}" for seat in range(3)} <= set(shown)
     assert chart["title"][0]["text"] == "Session 1 of 1, 2 of 3 parties"
 
 
@@ -92,3 +92,11 @@ def test_a_large_space_is_thinned_and_its_axes_do_not_change() -> None:
 
 def test_only_negotiations_have_this_view() -> None:
     assert [name for name, kind in models.items() if offer_space.fits(kind(rng=1))] == ["negotiation"]
+
+
+def test_numbered_parties_are_called_parties() -> None:
+    chart = offer_space(run(**PIE))
+    assert (chart["xAxis"][0]["name"], chart["yAxis"][0]["name"]) == (
+        "Utility of party 0",
+        "Utility of party 1",
+    )
