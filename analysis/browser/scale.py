@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from itertools import cycle
-from math import isfinite
+from math import floor, isfinite, log10
 from typing import Any
 
 import numpy as np
@@ -12,7 +12,7 @@ from matplotlib.colors import to_hex
 from ..styles.style import BLACK, BLUE, GREEN, GROUND, ORANGE, PURPLE, VALUES
 from ..subjects.palette import Palette, text_of
 
-__all__ = ["KINDS", "build_colour_scale", "categories", "gradient"]
+__all__ = ["KINDS", "build_colour_scale", "categories", "gradient", "label_ends"]
 
 KINDS = (BLUE, ORANGE, GREEN, "#56B4E9", "#F0E442", PURPLE, BLACK)
 """The colours of categories. Vermilion is reserved for traitors."""
@@ -39,6 +39,17 @@ def gradient(
         "top": "middle",
         "inRange": {"color": _SHADES},
     }
+
+
+def label_ends(low: float, high: float) -> tuple[str, str]:
+    """Return the labels at the ends of a scale, rounded to the second digit of its range or to whole numbers.
+
+    >>> label_ends(0.0008338, 0.9887), label_ends(20.67, 80), label_ends(100.012, 100.251)
+    (('0', '0.99'), ('21', '80'), ('100.01', '100.25'))
+    """
+    extent = high - low
+    decimals = max(0, 1 - floor(log10(extent))) if extent > 0 and isfinite(extent) else 4
+    return f"{round(low, decimals) + 0:g}", f"{round(high, decimals) + 0:g}"  # adding 0 turns -0 into 0
 
 
 def categories(colours: Mapping[str, str], *, dimension: int) -> dict[str, Any]:
@@ -69,7 +80,7 @@ def build_colour_scale(
         numbers = [_round_if_finite(value) for value in values]
         ends = palette.ends or (0.0, 0.0)  # the smallest and the largest value so far, if there is any
         low, high = (round(end, 6) for end in ends)
-        return numbers, gradient(low, high, dimension=dimension, ends=(f"{low:.4g}", f"{high:.4g}"))
+        return numbers, gradient(low, high, dimension=dimension, ends=label_ends(low, high))
 
     # Each category gets the next colour. The colours repeat if there are many categories.
     colours = dict(zip(palette.list_kinds(values), cycle(KINDS)))

@@ -1,6 +1,6 @@
 """Colour scales: their ends and labels."""
 
-from accord.analysis.browser.scale import gradient
+from accord.analysis.browser.scale import build_colour_scale, gradient, label_ends
 
 
 def test_the_label_of_the_upper_end_is_first() -> None:
@@ -13,3 +13,10 @@ def test_the_label_of_the_upper_end_is_first() -> None:
 def test_a_scale_is_never_empty() -> None:
     scale = gradient(2, 2, dimension=0, ends=("2", "2"))
     assert scale["min"] < scale["max"]
+
+
+def test_the_ends_have_no_more_digits_than_the_range_needs() -> None:
+    _, scale = build_colour_scale([0.0008338, 0.9887], dimension=0)
+    assert (scale["min"], scale["text"]) == (0.000834, ["0.99", "0"])
+    assert label_ends(-0.001, 7.26) == ("0", "7.3")
+    assert label_ends(2.5, 2.5) == ("2.5", "2.5")
