@@ -16,21 +16,21 @@ from ..run_plots.diagrams import HEIGHT, is_model
 from ..run_plots.diagrams.incidents import find_crashed_parties
 from ..run_plots.diagrams.plane import first_opinions
 from ..styles.style import BLUE, GREY, ORANGE, VERMILION
-from ..subjects.held_values import held, quantity
+from ..subjects.held_values import held, name_orders, quantity
 from ..subjects.mesa_model import is_society, trait_name, traits
 from ..subjects.model_types import has_opinions, has_simulation
-from ..subjects.opinions import rounding, shown_opinions
+from ..subjects.opinions import rounding, shown_opinions, traitors_of
 from .curves import upto
 from .playback import Playback
-from .scale import KINDS, build_colour_scale, categories, gradient
+from .scale import KINDS, build_colour_scale, categories, gradient, label_ends
 
 if TYPE_CHECKING:
     from ...models.messages.base import MessageModel
 
-__all__ = ["HELD", "colour_holdings", "explain_colours", "get_ledger", "name_scale"]
+__all__ = ["HELD", "Holdings", "colour_holdings", "explain_colours", "get_ledger", "name_grey", "name_scale"]
 
 _NAME = 16  # letters in each line of the name above the colour scale
-_ABOVE, _LINE = HEIGHT // 2 - 96, 13  # pixels from the top to the end of this name, and the height of a line
+_ABOVE, _LINE = HEIGHT // 2 - 100, 13  # pixels from the top to the end of this name, and the height of a line
 HELD = 3  # the column of the data that determines the colour
 _ENTRY_COLOURS = {
     "witness": "#56B4E9",
@@ -49,21 +49,32 @@ def get_ledger(model: AgreementModel) -> SpreadLedger | None:
 
 
 def explain_colours(model: AgreementModel) -> str:
-    """Return what the colours of the nodes mean in a model, including grey."""
+    """Return what the colours of the nodes mean in a model."""
     if get_ledger(model):
-        return "Colours show the entry of each agent, and grey means none."
+        return "Colours show the entry of each agent."
     if is_society(model):
         trait = trait_name(model.mesa_model, model.mesa_model.at) or "class"
-        return f"Colours show “{trait}”, and grey means no value."
+        return f"Colours show “{trait}”."
     if Feature.STORE in features(model):
-        return "Colours show the number of entries or answers, and grey means crashed."
+        return "Colours show the number of entries or answers."
     if has_simulation(model):
-        return "Colours show decisions, and grey means undecided."
+        return "Colours show decisions."
     if is_model(model, "market"):
-        return "Colours show the price of each trader's latest kept deal, and grey means none."
-    if is_model(model, "averaging"):
-        return "Colours show opinions, or the mean of what a traitor sends; grey means nothing sent."
-    return f"Colours show {quantity(model)[0]}, and grey means that a party has none."
+        return "Colours show the price of each trader's latest kept deal."
+    if is_model(model, "averaging") and len(traitors_of(model)):
+        return "Colours show opinions, or the mean of what a traitor sends."
+    return f"Colours show {quantity(model)[0]}."
+
+
+def name_grey(model: AgreementModel) -> str:
+    """Return the legend's name for the parties that hold no value, and are therefore grey."""
+    if Feature.STORE in features(model):
+        return "Crashed"
+    if has_simulation(model):
+        return "Undecided"
+    if is_model(model, "market"):
+        return "No kept deal"
+    return "Nothing sent" if is_model(model, "averaging") else "No value"
 
 
 def colour_holdings(playback: Playback, number: int) -> tuple[Holdings, dict[str, Any]]:
@@ -131,16 +142,17 @@ def _decisions(model: "MessageModel", values: Any) -> tuple[Holdings, dict[str, 
     kinds |= {
         value: model.holding(node) for node, value in reversed([(node, values[node]) for node in order])
     }
+    kinds = {value: name.capitalize() for value, name in (kinds | name_orders(model)).items()}
     if len(kinds) > len(KINDS):
         return None
-    holdings = [kinds[value] if value == value else "undecided" for value in values.tolist()]
-    colours = {**dict(zip(kinds.values(), KINDS, strict=False)), "undecided": GREY}
+    holdings = [kinds[value] if value == value else "Undecided" for value in values.tolist()]
+    colours = {**dict(zip(kinds.values(), KINDS, strict=False)), "Undecided": GREY}
     return holdings, categories(colours, dimension=HELD)
 
 
 def _gradient(low: float, high: float, slack: float = 0.0) -> dict[str, Any]:
     """Return the colour scale for values between two ends."""
-    return gradient(low, high, dimension=HELD, ends=(f"{low:.4g}", f"{high:.4g}"), slack=slack)
+    return gradient(low, high, dimension=HELD, ends=label_ends(low, high), slack=slack)
 
 
 def name_scale(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, Any]]:
@@ -157,7 +169,7 @@ def name_scale(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, A
         name = axis_label(*quantity(model)) if held(model) is not None else "first coordinate of the opinions"
     else:
         return []
-    lines = wrap(name, _NAME)
+    lines = wrap(name if is_society(model) else name[:1].upper() + name[1:], _NAME)
     style = {"fontSize": 11, "fontWeight": "normal", "lineHeight": _LINE}
     return [{"text": "\n".join(lines), "right": 0, "top": _ABOVE - _LINE * len(lines), "textStyle": style}]
 

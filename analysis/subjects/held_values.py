@@ -10,7 +10,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.messages.base import Problem
 from ...models.agreement import AgreementModel
+from ...models.catalogue.generals import Generals
 from ...models.catalogue.negotiation import Negotiation
 from ...models.declarations import Feature, features
 from .mesa_model import is_society
@@ -18,7 +20,7 @@ from .model_types import has_mesa_model, has_simulation
 from .opinions import hull, shown_opinions, traitors_of
 from .palette import Palette
 
-__all__ = ["Trail", "held", "kind_of", "quantity"]
+__all__ = ["Trail", "held", "kind_of", "name_orders", "quantity"]
 
 Values = NDArray[np.float64]
 
@@ -72,6 +74,16 @@ def quantity(model: AgreementModel) -> tuple[str, str]:
         if is_numeric and name not in ("step", "party", "label"):
             return name.replace("_", " "), column.unit
     return "values", "1"
+
+
+def name_orders(model: AgreementModel) -> dict[float, str]:
+    """Return the words for the values 0 and 1 if generals choose between these two, and otherwise nothing."""
+    if not isinstance(model, Generals) or not set(model.inputs) <= {0, 1}:
+        return {}
+    problem = model.scenario.protocol.problem
+    if problem is Problem.COMMIT:
+        return {0: "abort (0)", 1: "commit (1)"}
+    return {} if problem is Problem.APPROXIMATE else {0: "retreat (0)", 1: "attack (1)"}
 
 
 def kind_of(message: Any) -> str:

@@ -1,7 +1,7 @@
 """Messages in flight: sender, recipient, kind, progress and round of each message."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from numbers import Real
 from typing import Any
 
@@ -9,11 +9,11 @@ import numpy as np
 
 from ....models.agreement import AgreementModel
 from ...styles.style import BLACK
-from ...subjects.held_values import kind_of
+from ...subjects.held_values import kind_of, name_orders
 from ...subjects.model_types import has_simulation
 from ...subjects.opinions import traitors_of
 from ..diagram import foot, is_drawable, parties, places, segments
-from ..node_colours import explain_colours
+from ..node_colours import colour_holdings, explain_colours
 from ..playback import Playback
 from . import Chart, view
 from .network import network
@@ -30,10 +30,15 @@ _STAGE_FIELDS = ("round", "view", "term", "ballot", "height")
 
 
 @view(
-    "Messages in flight", features=("network", "messages"), fits=is_drawable, place=2, colours=explain_colours
+    "Messages in flight",
+    features=("network", "messages"),
+    fits=is_drawable,
+    place=2,
+    colours=explain_colours,
+    on_traitors="Those of traitors are thick.",
 )
 def messages(playback: Playback) -> Chart:
-    """Arrows are messages, and those of traitors are thick.
+    """Messages in flight appear as arrows.
 
     Each arrow grows from sender to recipient. If the message carries a value that parties can decide, it has the colour
     of this decision. Otherwise, its colour shows the kind of message.
@@ -44,7 +49,7 @@ def messages(playback: Playback) -> Chart:
     in_flight = sorted(filter(_is_between_parties, model.simulation.pending()))
     drawn = in_flight[:_MAX_ARROWS]
     network_chart = network(playback)
-    colours = _choose_colours(playback, network_chart["visualMap"])
+    colours = _choose_colours(playback)
     arrows_by_name = _build_arrows(model, drawn, colours)
 
     # A stage is a text such as "round 3". Each one is listed once.
@@ -61,25 +66,26 @@ def messages(playback: Playback) -> Chart:
         for name, arrows in arrows_by_name.items()
         if arrows
     ]
-    legend_names = [*network_chart["legend"]["data"], *(lines["name"] for lines in series)]
+    legend = [*network_chart["legend"]["data"], *({"name": lines["name"]} for lines in series)]
     # The first title of the network's chart is the line of text below it, which the summary replaces.
     _, *other_titles = network_chart["title"]
     return {
         **network_chart,
         "title": [foot(", ".join(summary)), *other_titles],
-        "legend": {**network_chart["legend"], "type": "scroll", "data": legend_names},
+        "legend": {**network_chart["legend"], "type": "scroll", "data": legend},
         "series": [*network_chart["series"], *series],
     }
 
 
-def _choose_colours(playback: Playback, scale: Mapping[str, Any]) -> dict[str, str]:
-    """Return the colour for each entry of the legend: the kinds of messages so far, and the values that they say.
-
-    `scale` is the colour scale of the network. It has categories if it colours the parties by their decisions.
-    """
-    colours = {kind: _COLOURS[index % len(_COLOURS)] for index, kind in enumerate(playback.trail.kinds)}
+def _choose_colours(playback: Playback) -> dict[str, str]:
+    """Return the colour for each entry of the legend: the kinds of messages so far, and the values that they say."""
+    # The colour scale of the network has categories if it colours the parties by their decisions.
+    _, scale = colour_holdings(playback, len(parties(playback.model)))
+    colours = {
+        kind.capitalize(): _COLOURS[index % len(_COLOURS)] for index, kind in enumerate(playback.trail.kinds)
+    }
     for decision, colour in zip(scale.get("categories", ()), scale["inRange"]["color"], strict=False):
-        colours[f"says {decision}"] = colour
+        colours[f"Says {decision.lower()}"] = colour
     return colours
 
 
@@ -90,12 +96,13 @@ def _build_arrows(
     all_parties = parties(model)
     positions = places(model, len(all_parties))
     traitors = set(traitors_of(model).tolist())
+    orders = name_orders(model)
 
     arrows_by_name: dict[str, list[Any]] = {name: [] for name in colours}
     # Between two parties, the arrows of each name have their own lane. Each further lane is more curved.
     names_by_route: defaultdict[tuple[int, int], list[str]] = defaultdict(list)
     for arrival, _, recipient, sender, message in events:
-        name = _name_arrow(message, colours)
+        name = _name_arrow(message, colours, orders)
         names_on_route = names_by_route[sender, recipient]
         if name not in names_on_route:
             names_on_route.append(name)
@@ -140,14 +147,14 @@ def _is_between_parties(event: Sequence[Any]) -> bool:
     return bool(sender >= 0 and sender != recipient)  # timers and starts have negative senders
 
 
-def _name_arrow(message: Any, colours: dict[str, str]) -> str:
+def _name_arrow(message: Any, colours: dict[str, str], orders: dict[float, str]) -> str:
     """Return the entry of a message in the legend: its value if that has a colour, or else its kind."""
     value = getattr(message, "about", None)
     if isinstance(value, Real):
-        name = f"says {float(value):.6g}"
+        name = "Says " + orders.get(float(value), f"{float(value):.6g}")
         if name in colours:
             return name
-    return kind_of(message)
+    return kind_of(message).capitalize()
 
 
 def _locate_message(start: Any, end: Any, rounds_left: float) -> list[int]:

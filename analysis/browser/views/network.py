@@ -12,7 +12,7 @@ from ....models.declarations import Feature, features
 from ...run_plots.diagrams import is_model
 from ...run_plots.diagrams.incidents import find_crashed_parties
 from ...styles.label_places import Label
-from ...styles.style import PURPLE
+from ...styles.style import GREY, PURPLE
 from ...subjects.held_values import held
 from ...subjects.mesa_model import is_society, trait_name, traits
 from ...subjects.model_types import has_simulation
@@ -31,8 +31,9 @@ from ..diagram import (
     symbols,
 )
 from ..honest_mean import add_honest_mean
-from ..node_colours import HELD, colour_holdings, explain_colours, get_ledger, name_scale
+from ..node_colours import HELD, Holdings, colour_holdings, explain_colours, get_ledger, name_grey, name_scale
 from ..playback import Playback
+from ..scale import categories
 from . import Chart, view
 
 if TYPE_CHECKING:
@@ -42,7 +43,7 @@ __all__ = ["network"]
 
 _MAX_NAMED_PARTIES = 40  # with more parties, the chart shows no names
 _MAX_DESCRIBED_PARTIES = 16  # with more parties, the names have no second line
-_OUTSIDE_LABEL = "outside the initial range"
+_OUTSIDE_LABEL = "Outside the initial range"
 _RING_SCALE = 1.6  # diameter of a traitor's ring, as a multiple of its node
 
 
@@ -78,7 +79,7 @@ def _write_heading(model: AgreementModel) -> str:
 
 @view("Network", fits=_has_informative_network, place=1, heading=_write_heading, colours=explain_colours)
 def network(playback: Playback) -> Chart:
-    """Orange rings mark traitors."""
+    """Lines are the links between the parties."""
     model = playback.model
     assert has_network(model)
     net = model.network
@@ -108,25 +109,28 @@ def network(playback: Playback) -> Chart:
             role_series["crowd"] = True
         series.append(role_series)
 
-    legend_names = _list_legend_roles(shapes)
+    # The legend shows only the outline of each role, because a filled shape would stand for a colour.
+    outline = {"color": "transparent", "borderColor": GREY, "borderWidth": 1.5}
+    legend = [{"name": _name_role(role), "itemStyle": outline} for role in _list_legend_roles(shapes)]
     traitors = traitors_of(model)
     if len(traitors):
         rings = _draw_rings(positions[traitors], party_count)
         series.append(rings)
-        legend_names.append(rings["name"])
-    if _has_left_scale(playback, scale):
-        look = {"color": PURPLE, "opacity": 1}
+        legend.append({"name": rings["name"]})
+    for name, colour in _list_colours_off_scale(model, holdings, scale).items():
         # a series without data only adds an entry to the legend
-        series.append({"type": "scatter", "name": _OUTSIDE_LABEL, "itemStyle": look, "data": []})
-        legend_names.append(_OUTSIDE_LABEL)
+        series.append(
+            {"type": "scatter", "name": name, "itemStyle": {"color": colour, "opacity": 1}, "data": []}
+        )
+        legend.append({"name": name})
 
     are_links_omitted = net.m > 0 and not link_series["data"]
     chart = {
         **plane(right=110),
         "nodes": positions[: model.network.n].tolist(),
         "tooltip": {"confine": True},
-        "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": legend_names},
-        "visualMap": scale,
+        "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": legend},
+        "visualMap": _drop_unmade_decisions(model, holdings, scale),
         "title": [
             foot(f"{net.m} links, too many to draw" if are_links_omitted else ""),
             *name_scale(model, scale),
@@ -159,6 +163,11 @@ def _is_continuous(scale: dict[str, Any]) -> bool:
     return "min" in scale
 
 
+def _name_role(role: str) -> str:
+    """Return the name of a role's series. "Traitor" is the name of the rings."""
+    return "Party, traitor" if role == "traitor" else role[:1].upper() + role[1:]
+
+
 def _draw_role(
     role: str, shape: str, items: list[Any], columns: list[str], scale: dict[str, Any], party_count: int
 ) -> dict[str, Any]:
@@ -168,7 +177,7 @@ def _draw_role(
     """
     return {
         "type": "scatter",
-        "name": role,
+        "name": _name_role(role),
         "z": 3,
         "symbol": shape,
         "symbolSize": size(party_count),
@@ -238,20 +247,35 @@ def _build_party_item(row: list[Any], scale: dict[str, Any]) -> Any:
     holding = row[HELD]  # the value that gives the party its colour
     if holding is None:
         return {"value": row, "visualMap": False}
-    if _is_continuous(scale) and not scale["min"] <= holding <= scale["max"]:
+    if _is_outside(holding, scale):
         return {"value": row, "visualMap": False, "itemStyle": {"color": PURPLE}}
     return row
 
 
-def _has_left_scale(playback: Playback, scale: dict[str, Any]) -> bool:
-    """Return whether any values have been outside the colour scale so far. The legend then explains their colour."""
-    if is_society(playback.model):  # its scale has all present values
-        return False
-    hull = playback.trail.hull
-    if not _is_continuous(scale) or hull is None:
-        return False
-    smallest, largest = hull  # of all values so far
-    return bool(smallest < scale["min"] or largest > scale["max"])
+def _is_outside(holding: Any, scale: dict[str, Any]) -> bool:
+    return holding is not None and _is_continuous(scale) and not scale["min"] <= holding <= scale["max"]
+
+
+def _list_colours_off_scale(
+    model: AgreementModel, holdings: Holdings, scale: dict[str, Any]
+) -> dict[str, str]:
+    """Return the colours that some party has although the scale lacks them, by their names in the legend."""
+    colours = {}
+    if None in holdings:
+        colours[name_grey(model)] = GREY
+    if any(_is_outside(holding, scale) for holding in holdings):
+        colours[_OUTSIDE_LABEL] = PURPLE
+    return colours
+
+
+def _drop_unmade_decisions(
+    model: AgreementModel, holdings: Holdings, scale: dict[str, Any]
+) -> dict[str, Any]:
+    """Return a colour scale without the decisions that no party has made. The others keep their colours."""
+    if _is_continuous(scale) or not has_simulation(model):
+        return scale
+    colours = zip(scale["categories"], scale["inRange"]["color"], strict=True)
+    return categories({name: colour for name, colour in colours if name in holdings}, dimension=HELD)
 
 
 # Tooltips ------------------------------------------------------------------------------------------

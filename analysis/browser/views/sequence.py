@@ -89,7 +89,7 @@ def sequence(playback: Playback) -> Chart:
     return {
         "animation": False,
         "tooltip": WIDE_TOOLTIP,
-        "grid": {"left": 52, "right": 70, "top": 48, "bottom": 6},
+        "grid": {"left": 60, "right": 70, "top": 48, "bottom": 6},
         "xAxis": {
             **_BARE_AXIS,
             "position": "top",

@@ -33,6 +33,7 @@ class Options(TypedDict, total=False):
     over_time: bool
     heading: Callable[[Any], str] | None
     colours: Callable[[Any], str] | None
+    on_traitors: str
 
 
 def is_model(model: "AgreementModel", name: str) -> bool:
@@ -69,6 +70,8 @@ class Declaration:
         A function that returns the title for a model. By default, all models have the same title.
     colours
         A function that returns what the colours mean for a model. The caption then begins with this text.
+    on_traitors
+        A sentence that ends the caption if the run has traitors.
     """
 
     def __init__(
@@ -84,6 +87,7 @@ class Declaration:
         over_time: bool = False,
         heading: Callable[[Any], str] | None = None,
         colours: Callable[[Any], str] | None = None,
+        on_traitors: str = "",
     ) -> None:
         update_wrapper(self, draw)
         self.features = parse_enum_members(Feature, features)
@@ -91,6 +95,7 @@ class Declaration:
         self.over_time = over_time
         self._heading = heading
         self._colours = colours
+        self._on_traitors = on_traitors
         self._draw = draw
         self.title = title
         self._fits = fits
@@ -113,7 +118,9 @@ class Declaration:
 
     def write_caption(self, model: "AgreementModel") -> str:
         """Return the caption, with the meaning of the colours for a model."""
-        return self.caption if self._colours is None else f"{self._colours(model)} {self.caption}"
+        caption = self.caption if self._colours is None else f"{self._colours(model)} {self.caption}"
+        has_traitors = len(getattr(model, "traitors", ())) > 0
+        return f"{caption} {self._on_traitors}".strip() if has_traitors else caption
 
     @property
     def caption(self) -> str:

@@ -28,7 +28,7 @@ def _can_show_answers(model: "StoreModel") -> bool:
 
 @diagram("Answers", features=("store",), fits=_can_show_answers, place=1)
 def answers(model: "StoreModel") -> Sketch:
-    """Columns are the latest commands of the clients. A red read returned an old value, or one that no client wrote."""
+    """Columns are the latest commands of the clients. A read is wrong if its value is old, or was never written."""
     history: list[Operation] = model.history
     # a safe register may return anything while a write is in progress
     is_safe = getattr(model.scenario.protocol, "promise", None) is Consistency.SAFE

@@ -13,6 +13,7 @@ from matplotlib.colors import to_hex
 from ....models.messages.simulation import Choice
 from ...labels import number, party_name, shortened
 from ...styles.style import BLUE, GREY, ORANGE, VALUES, VERMILION
+from ...subjects.held_values import name_orders
 from . import diagram
 from .sketch import Sketch, Stroke, Text
 from .traced_run import ensure_trace, first_of
@@ -44,9 +45,11 @@ class _Told(NamedTuple):
     topic: tuple[Any, ...]
 
 
-@diagram("Who said what", model="generals", place=0, main=True)
+@diagram(
+    "Who said what", model="generals", place=0, main=True, on_traitors="The arrows of traitors are thick."
+)
 def told_values(model: "Generals") -> Sketch:
-    """Each arrow is a message that has arrived, in the colour of its value. The arrows of traitors are thick.
+    """Each arrow is a message that has arrived, in the colour of its value.
 
     The latest step in which a traitor had two faces stays in the sketch, even if many steps follow.
     """
@@ -72,7 +75,7 @@ def told_values(model: "Generals") -> Sketch:
     if len(shown) < n:
         sketch.texts.append(Text((1, _HEADER_Y), f"{len(shown)} of {n:,}", "right"))
     sent_values = [message.value for messages in messages_by_step.values() for message in messages]
-    colours = _choose_colours([*run.inputs, *decided.values(), *sent_values], sketch)
+    colours = _choose_colours([*run.inputs, *decided.values(), *sent_values], sketch, name_orders(run))
 
     width = (_RIGHT - _LEFT) / max(len(messages_by_step), 1)
     for column, (step, messages) in enumerate(messages_by_step.items()):
@@ -218,7 +221,7 @@ def _find_contradiction(messages: Iterable[_Told], traitors: set[int]) -> tuple[
     return None
 
 
-def _choose_colours(values: Collection[Any], sketch: Sketch) -> dict[Any, str]:
+def _choose_colours(values: Collection[Any], sketch: Sketch, orders: dict[float, str]) -> dict[Any, str]:
     """Return the colour of each value, and add the values to the key; of more than five, only the two extremes."""
     numbers = sorted({value for value in values if value is not None})
     low, high = numbers[0], numbers[-1]
@@ -229,7 +232,7 @@ def _choose_colours(values: Collection[Any], sketch: Sketch) -> dict[Any, str]:
         colours = {value: to_hex(colormaps[VALUES]((value - low) / span)) for value in numbers}
 
     in_key = numbers if len(numbers) <= 5 else [low, high]
-    sketch.key |= {f"value {number(value)}": colours[value] for value in in_key}
+    sketch.key |= {orders.get(value, f"value {number(value)}"): colours[value] for value in in_key}
     if None in values:
         sketch.key["no value"] = GREY
     return {**colours, None: GREY}

@@ -37,10 +37,11 @@ def _read_labels(chart: Any) -> list[str]:
 def test_the_two_orders_of_a_sender_have_the_colours_of_the_decisions_that_follow() -> None:
     start = _draw_scene("two-faced-sender", 0)
     told = {name: {arrow["name"][:6] for arrow in arrows} for name, arrows in _arrows(start).items()}
-    assert told["says 0"] - told["says 1"] == {"0 to 3", "0 to 4"}
-    assert told["says 1"] - told["says 0"] == {"0 to 5", "0 to 6"}
-    assert [lines["color"] for lines in start["series"][-2:]] == start["visualMap"]["inRange"]["color"][:2]
-    labels = _read_labels(_draw_scene("two-faced-sender", 8))
+    assert told["Says retreat (0)"] - told["Says attack (1)"] == {"0 to 3", "0 to 4"}
+    assert told["Says attack (1)"] - told["Says retreat (0)"] == {"0 to 5", "0 to 6"}
+    end = _draw_scene("two-faced-sender", 8)
+    assert [lines["color"] for lines in start["series"][-2:]] == end["visualMap"]["inRange"]["color"][:2]
+    labels = _read_labels(end)
     assert {"0: ★ sender", "3\ndecided 0", "6\ndecided 1"} <= set(labels)
 
 
@@ -62,8 +63,8 @@ def test_each_message_has_an_arrow_that_is_halfway_a_round_before_arrival() -> N
     sent = [each for each in playback.model.simulation.pending() if each[3] >= 0 and each[2] != each[3]]  # type: ignore[attr-defined]
     assert sum(map(len, arrows.values())) == len(sent) == 20
     assert chart["title"][0]["text"] == "20 in flight, round 1"
-    assert set(chart["legend"]["data"]) == {"general", "says 0"}
-    for arrow in arrows["says 0"]:
+    assert {entry["name"] for entry in chart["legend"]["data"]} == {"General", "Says retreat (0)"}
+    for arrow in arrows["Says retreat (0)"]:
         sender, to = arrow["name"].partition(":")[0].split(" to ")
         (x, y), (far_x, far_y) = arrow["coords"]
         assert [x, y] == places[sender]
@@ -102,3 +103,12 @@ def test_only_some_of_many_messages_are_drawn() -> None:
     assert sum(map(len, _arrows(chart).values())) == 300
     assert chart["title"][0]["text"] == f"{30 * 29} in flight, 300 drawn, round 1"
     assert len(json.dumps(chart)) < 100_000
+
+
+def test_the_caption_mentions_traitors_only_if_there_are_any() -> None:
+    caption = "Colours show decisions. Messages in flight appear as arrows."
+    assert messages.write_caption(models["generals"](rng=1)) == caption
+    assert (
+        messages.write_caption(models["generals"](traitors=1, rng=1))
+        == f"{caption} Those of traitors are thick."
+    )

@@ -55,7 +55,7 @@ def test_colours_cover_the_initial_honest_opinions_at_every_step() -> None:
         scale = _chart("averaging", step)["visualMap"]
         assert scale["min"] == pytest.approx(first.min())
         assert scale["max"] == pytest.approx(first.max())
-        assert scale["text"] == [f"{first.max():.4g}", f"{first.min():.4g}"]
+        assert scale["text"] == ["0.99", "0.02"]
     assert _told(_chart("averaging"), "3")["held"] == pytest.approx(first[3])
 
 
@@ -64,7 +64,7 @@ def test_a_traitor_has_the_colour_of_what_it_sends() -> None:
     for name in ("averaging", "dispatch"):
         told = _told(_chart(name, 1, **settings), "0")
         assert (told["held"], told["sends"]) == (3, "3")
-    (traitor,) = _marks(_chart("averaging", 1, **settings))["traitor"]["data"]
+    (traitor,) = _marks(_chart("averaging", 1, **settings))["Party, traitor"]["data"]
     assert traitor["itemStyle"] == {"color": PURPLE}  # outside the initial range
     assert float(_told(_chart("averaging", 1, **settings), "0")["opinion"]) < 2  # its own opinion
 
@@ -72,14 +72,17 @@ def test_a_traitor_has_the_colour_of_what_it_sends() -> None:
 def test_each_decision_has_a_colour_and_parties_are_undecided_at_first() -> None:
     settings = {"network": "complete(n=4)", "protocol": "bracha"}
     chart = _chart("generals", **settings)
-    assert chart["visualMap"]["categories"] == ["0", "1", "undecided"]
-    mixed = _chart("generals", 1, protocol="ben-or", network="complete(n=9)")
-    assert mixed["visualMap"]["categories"] == ["0", "1", "undecided"]
-    assert chart["visualMap"]["inRange"]["color"] == [BLUE, ORANGE, GREY]
-    assert {_value(row)[3] for row in _marks(chart)["general"]["data"]} == {"undecided"}
-    decided = {_value(row)[3] for row in _marks(_chart("generals", 9, **settings))["general"]["data"]}
-    assert decided in ({"0"}, {"1"})
-    assert _chart("treaty", 9)["visualMap"]["categories"][0].startswith("deal ")
+    assert chart["visualMap"]["categories"] == ["Undecided"]
+    assert chart["visualMap"]["inRange"]["color"] == [GREY]
+    assert {_value(row)[3] for row in _marks(chart)["General"]["data"]} == {"Undecided"}
+    for share, order, colour in ((0, "Retreat (0)", BLUE), (1, "Attack (1)", ORANGE)):
+        chart = _chart("generals", 9, initial=f"bits(p={share})", **settings)
+        assert {_value(row)[3] for row in _marks(chart)["General"]["data"]} == {order}
+        assert (chart["visualMap"]["categories"], chart["visualMap"]["inRange"]["color"]) == (
+            [order],
+            [colour],
+        )
+    assert _chart("treaty", 9)["visualMap"]["categories"][0].startswith("Deal ")
 
 
 def test_a_deal_that_traitors_invented_has_a_colour(tmp_path: Path) -> None:
@@ -87,23 +90,23 @@ def test_a_deal_that_traitors_invented_has_a_colour(tmp_path: Path) -> None:
     (tmp_path / "one.toml").write_text(f"[issues]\ndeal = ['only']\n{parties}")
     settings = {"protocol": "bracha(echo=1, deliver=1)", "allow_below_bound": "true", "placement": "first"}
     settings |= {"domain": str(tmp_path / "one.toml"), "traitors": "1", "conduct": "corrupting"}
-    assert "invented deal" in _chart("treaty", 9, **settings)["visualMap"]["categories"]
+    assert "Invented deal" in _chart("treaty", 9, **settings)["visualMap"]["categories"]
 
 
 def test_many_different_decisions_have_a_continuous_scale() -> None:
     settings = {"protocol": "approximate", "initial": "uniform", "network": "complete(n=10)"}
     first, last = _chart("generals", **settings), _chart("generals", 40, **settings)
-    assert all(row["value"][3] is None for row in _marks(first)["general"]["data"])
+    assert all(row["value"][3] is None for row in _marks(first)["General"]["data"])
     assert last["visualMap"]["type"] == "continuous"
-    decided = [_value(row)[3] for row in _marks(last)["general"]["data"]]
+    decided = [_value(row)[3] for row in _marks(last)["General"]["data"]]
     assert all(last["visualMap"]["min"] <= each <= last["visualMap"]["max"] for each in decided)
 
 
 def test_only_traitors_have_a_ring() -> None:
     for name, honest, traitor in (
-        ("averaging", "negotiator", "traitor"),
-        ("market", "seller", "seller, traitor"),
-        ("servers", "server", "server, traitor"),
+        ("averaging", "Negotiator", "Party, traitor"),
+        ("market", "Seller", "Seller, traitor"),
+        ("servers", "Server", "Server, traitor"),
     ):
         marks = _marks(_chart(name, 1, traitors="1"))
         (node,) = marks[traitor]["data"]
@@ -114,24 +117,45 @@ def test_only_traitors_have_a_ring() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "meaning"),
-    [("averaging", "nothing sent"), ("generals", "undecided"), ("market", "none"), ("servers", "crashed")],
+    ("name", "step", "settings", "legend"),
+    [
+        ("averaging", 0, {}, ["Negotiator"]),
+        ("averaging", 0, {"traitors": "1"}, ["Negotiator", "Traitor", "Nothing sent"]),
+        (
+            "generals",
+            0,
+            {"protocol": "approximate", "initial": "uniform", "network": "complete(n=10)"},
+            ["General", "Undecided"],
+        ),
+        ("market", 0, {}, ["Buyer", "Seller", "No kept deal"]),
+        ("servers", 1, {"traitors": "1", "conduct": "crash(at=5)"}, ["Client", "Server", "Traitor"]),
+        (
+            "servers",
+            9,
+            {"traitors": "1", "conduct": "crash(at=5)"},
+            ["Client", "Server", "Traitor", "Crashed"],
+        ),
+    ],
 )
-def test_the_caption_explains_grey(name: str, meaning: str) -> None:
-    assert f"grey means {meaning}." in network.write_caption(models[name](rng=1))
+def test_the_legend_explains_grey_if_a_party_is_grey(
+    name: str, step: int, settings: dict[str, str], legend: list[str]
+) -> None:
+    entries = _chart(name, step, **settings)["legend"]["data"]
+    assert [entry["name"] for entry in entries] == legend
+    assert entries[0]["itemStyle"]["color"] == "transparent"  # a role has a shape, but no colour
 
 
 def test_roles_have_different_shapes_and_clients_surround_the_servers() -> None:
     marks = _marks(_chart("servers", clients="3"))
-    assert marks["server"]["symbol"] != marks["client"]["symbol"]
-    assert len(marks["client"]["data"]) == 3
-    assert max(abs(row[0] - SIDE / 2) for row in marks["server"]["data"]) <= 0.3 * SIDE
-    distances = [np.hypot(row[0] - SIDE / 2, row[1] - SIDE / 2) for row in marks["client"]["data"]]
+    assert marks["Server"]["symbol"] != marks["Client"]["symbol"]
+    assert len(marks["Client"]["data"]) == 3
+    assert max(abs(row[0] - SIDE / 2) for row in marks["Server"]["data"]) <= 0.3 * SIDE
+    distances = [np.hypot(row[0] - SIDE / 2, row[1] - SIDE / 2) for row in marks["Client"]["data"]]
     assert np.allclose(distances, SIDE / 2, atol=1)
 
 
 def test_parties_without_a_value_have_no_colour() -> None:
-    for row in _marks(_chart("market"))["buyer"]["data"]:
+    for row in _marks(_chart("market"))["Buyer"]["data"]:
         assert row["visualMap"] is False
         assert row["value"][3] is None
 
@@ -155,8 +179,8 @@ def test_few_parties_are_named() -> None:
 def test_the_roles_of_a_negotiation_have_shapes() -> None:
     chart = _chart("negotiation", network="star(n=3)", domain="trade", roles="{0: seller, '*': buyer}")
     assert {role: mark["symbol"] for role, mark in _marks(chart).items()} == {
-        "buyer": "circle",
-        "seller": "rect",
+        "Buyer": "circle",
+        "Seller": "rect",
     }
 
 
@@ -176,10 +200,10 @@ def test_links_are_one_flat_list_of_whole_numbers() -> None:
 
 def test_parties_outside_the_initial_range_have_a_colour_and_a_legend() -> None:
     settings = {"traitors": "3", "conduct": "drift(rate=0.5)", "network": "karate"}
-    assert "outside the initial range" not in _chart("averaging", **settings)["legend"]["data"]
+    assert {"name": "Outside the initial range"} not in _chart("averaging", **settings)["legend"]["data"]
     later = _chart("averaging", 40, **settings)
-    assert later["legend"]["data"][-1] == "outside the initial range"
-    for row in _marks(later)["negotiator"]["data"]:
+    assert later["legend"]["data"][-1] == {"name": "Outside the initial range"}
+    for row in _marks(later)["Negotiator"]["data"]:
         inside = later["visualMap"]["min"] <= _value(row)[3] <= later["visualMap"]["max"]
         assert (row == _value(row)) == inside
         assert inside or (row["visualMap"] is False and row["itemStyle"] == {"color": PURPLE})
@@ -200,8 +224,8 @@ def test_the_number_of_links_replaces_too_many_links() -> None:
 
 
 def test_the_colour_scale_names_the_quantity_and_its_unit() -> None:
-    assert [each["text"] for each in _chart("averaging")["title"]] == ["", "opinions"]
-    assert _chart("dispatch")["title"][1]["text"] == "prices\n(money/MWh)"
+    assert [each["text"] for each in _chart("averaging")["title"]] == ["", "Opinions"]
+    assert _chart("dispatch")["title"][1]["text"] == "Prices\n(money/MWh)"
 
 
 @pytest.mark.parametrize(("name", "kind"), [("generals", "ordinal"), ("averaging", "number")])
@@ -211,7 +235,7 @@ def test_decisions_are_texts_even_if_they_look_like_numbers(name: str, kind: str
         assert {each["name"]: each.get("type") for each in series.get("dimensions", ())}["held"] == kind
 
 
-@pytest.mark.parametrize(("n", "crowds"), [(400, []), (401, ["negotiator"])])
+@pytest.mark.parametrize(("n", "crowds"), [(400, []), (401, ["Negotiator"])])
 def test_many_honest_parties_are_a_crowd(n: int, crowds: list[str]) -> None:
     chart = _chart("averaging", network=f"grid(rows=1, columns={n})", traitors="2")
     assert [name for name, each in _marks(chart).items() if "crowd" in each] == crowds
@@ -236,6 +260,6 @@ def test_a_society_shows_its_present_links_and_its_traitors() -> None:
         ends = np.reshape(edges["data"], (-1, 5))[:, 1:].reshape(-1, 2, 2).tolist()
         drawn = {(nodes[*one], nodes[*other]) for one, other in ends}
         assert drawn == {(0, step + 1), (1, 2), (2, 3), (3, 4)}
-        assert (traitors["name"], [row[2] for row in traitors["data"]]) == ("firm, traitor", ["4"])
+        assert (traitors["name"], [row[2] for row in traitors["data"]]) == ("Firm, traitor", ["4"])
         assert honest["data"][0][3] == ("pear" if step == 2 else "apple")
         assert chart["visualMap"]["categories"] == ["apple", "pear"]  # a word that dies out keeps its colour

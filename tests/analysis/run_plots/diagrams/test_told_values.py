@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from accord.analysis.run_plots.diagrams.told_values import told_values
 from accord.analysis.run_plots.picture import picture
 from accord.analysis.styles.style import BLUE, ORANGE
@@ -36,3 +37,20 @@ def test_a_traitor_that_only_crashes_has_one_face() -> None:
 def test_omitted_generals_are_counted() -> None:
     (ax,) = picture(models["generals"](network="complete(n=13)", rng=1).run()).axes
     assert "10 of 13" in [each.get_text() for each in ax.texts]
+
+
+@pytest.mark.parametrize(
+    ("protocol", "key"),
+    [
+        ("phase-king", {"retreat (0)": BLUE, "attack (1)": ORANGE}),
+        ("two-phase-commit", {"abort (0)": BLUE, "commit (1)": ORANGE}),
+        ("approximate", {"value 0": BLUE, "value 1": ORANGE}),
+    ],
+)
+def test_the_key_names_the_two_orders(protocol: str, key: dict[str, str]) -> None:
+    assert (
+        told_values(
+            models["generals"](protocol=protocol, initial="halves", network="complete(n=6)", rng=1)
+        ).key
+        == key
+    )
