@@ -1,14 +1,17 @@
-"""The first page: for each topic, scenes with pictures, and the models with their purposes."""
+"""The first page: the models with their purposes, and for each topic some scenes with pictures."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache
 from html import escape
+from itertools import chain
 from typing import Any
 
 import solara
 from solara.alias import rv
 
 from ...models.catalogue import models
+from ..labels import heading
+from ..reports.catalogue_entries import CORE_MODELS
 from .address import Address
 from .drawing import Drawing
 from .error_messages import message_of
@@ -16,10 +19,17 @@ from .playback import Playback
 from .scenes import FIRST, Scene, named, views_in
 from .selection import Selection
 from .site import SITE, purpose
+from .views import views
 
 __all__ = ["GAME", "TOPICS", "Home", "picture_of"]
 
 _PICTURE_HEIGHT = 170  # pixels
+_SCALE = 0.6  # the size of symbols and lines in a picture, relative to their size in a view
+_MAX_TEXTS = 12  # a sketch with more texts than this has none in its picture
+# the marks that would clutter a small network
+_DETAILS = ("False vote, under way", "True vote, under way", "Outvoted claim", "Rejected claim", "Witness")
+# the views for the scenes whose first view is too detailed for a small picture
+_SIMPLER_VIEWS = {"lost-disk": "answers"}
 
 TOPICS = {
     "Averaging, quorum voting and Merkle proofs": ("price-ledger",),
@@ -45,7 +55,7 @@ GAME = Address("negotiation", {"domain": "job-points", "tactic": "person", "dead
 
 @solara.component
 def Home() -> None:
-    """Show the game, some scenes and all models, grouped by topic. A user's own model comes first."""
+    """Show a user's own models, the core models, the folded other models, and the scenes of each topic."""
     with rv.Html(tag="main", class_="accord-home"):
         solara.HTML(
             tag="h1",
@@ -57,31 +67,43 @@ def Home() -> None:
                 solara.HTML(tag="b", unsafe_innerHTML="Results of a sweep")
                 solara.HTML(tag="span", unsafe_innerHTML=escape(f"Runs in {SITE.results}"))
 
-        for topic, names in _group_models_by_topic().items():
-            if names:
-                Topic(topic, names).key(topic)
+        # A user's model can replace a built-in one of the same name, so the classes are compared.
+        built_in = [name for name in chain(*TOPICS.values()) if SITE.models[name] is models[name]]
+        own = [name for name in SITE.models if name not in built_in]
+        if own:
+            solara.HTML(tag="h2", unsafe_innerHTML="Your model")
+            ModelLinks(own)
+        ModelLinks([name for name in CORE_MODELS if name in built_in])
+        others = [name for name in built_in if name not in CORE_MODELS]
+        with rv.Html(tag="details"):
+            solara.HTML(tag="summary", unsafe_innerHTML=f"{len(others)} more models")
+            ModelLinks(others)
 
-
-def _group_models_by_topic() -> dict[str, tuple[str, ...]]:
-    """Return the names of the site's models by topic, beginning with the user's own models."""
-    # A user's model can replace a built-in one of the same name, so the classes are compared.
-    names_in_topics = [name for names in TOPICS.values() for name in names]
-    built_in = {name for name in names_in_topics if SITE.models[name] is models[name]}
-
-    names_by_topic = {"Your model": tuple(name for name in SITE.models if name not in built_in)}
-    for topic, names in TOPICS.items():
-        names_by_topic[topic] = tuple(name for name in names if name in built_in)
-    return names_by_topic
+        for topic, names in TOPICS.items():
+            Topic(topic, [name for name in names if name in built_in]).key(topic)
 
 
 @solara.component
-def Topic(topic: str, names: tuple[str, ...]) -> None:
-    """Show the scenes and the models of a topic."""
+def ModelLinks(names: Sequence[str]) -> None:
+    """Show a link to each model, with its title and its purpose. The tooltip has the name to type."""
+    with solara.Div(classes=["accord-models"]):
+        for name in names:
+            with solara.Link(str(Address(name)), classes=["accord-card"]):
+                solara.HTML(tag="b", unsafe_innerHTML=escape(heading(name)), attributes={"title": name})
+                solara.HTML(tag="span", unsafe_innerHTML=escape(purpose(SITE.models[name])))
+
+
+@solara.component
+def Topic(topic: str, names: Sequence[str]) -> None:
+    """Show the scenes of the built-in models of a topic."""
+    # `FIRST` has the names of the scenes on this page. The `side` of a scene has its main run.
+    shown_scenes = [scene for scene in map(named, FIRST) if scene.side.run.model in names]
+    if not shown_scenes:
+        return
     with rv.Html(tag="section"):
         solara.HTML(tag="h2", unsafe_innerHTML=topic)
         with solara.Div(classes=["accord-scenes"]):
-            built_in = [name for name in names if SITE.models[name] is models.get(name)]
-            if GAME.model in built_in:
+            if GAME.model in names:
                 with solara.Link(str(GAME), classes=["accord-card", "accord-game"]):
                     solara.HTML(tag="b", unsafe_innerHTML="Play: negotiate a job offer")
                     solara.HTML(
@@ -89,16 +111,8 @@ def Topic(topic: str, names: tuple[str, ...]) -> None:
                         unsafe_innerHTML="Agree with an employer on your salary and your holidays. You have ten "
                         "rounds, and you can get 0 to 100 points. Afterwards, you see how many you could have won.",
                     )
-            # `FIRST` has the names of the scenes on this page. The `side` of a scene has its main run.
-            for scene_name in FIRST:
-                scene = named(scene_name)
-                if scene.side.run.model in built_in:
-                    Card(scene).key(scene.name)
-        with solara.Div(classes=["accord-models"]):
-            for name in names:
-                with solara.Link(str(Address(name)), classes=["accord-card"]):
-                    solara.HTML(tag="b", unsafe_innerHTML=escape(name))
-                    solara.HTML(tag="span", unsafe_innerHTML=escape(purpose(SITE.models[name])))
+            for scene in shown_scenes:
+                Card(scene).key(scene.name)
 
 
 @solara.component
@@ -116,12 +130,14 @@ def Card(scene: Scene) -> None:
 
 @cache
 def picture_of(scene: str) -> Mapping[str, Any]:
-    """Return the picture of a scene: a chart of its most telling step, without texts and axes."""
+    """Return the picture of a scene: a chart of its most telling step, without axes and with few or no texts."""
     shown_scene = named(scene)
     address = shown_scene.side.address
     playback = Playback(SITE.model(address.model), address.at(shown_scene.step))
-    first_view = views_in(shown_scene, playback.model)[0]
-    chart = first_view(playback)  # in the format of Apache ECharts
+    view = (
+        views[_SIMPLER_VIEWS[scene]] if scene in _SIMPLER_VIEWS else views_in(shown_scene, playback.model)[0]
+    )
+    chart = view(playback)  # in the format of Apache ECharts
 
     # The panels stand side by side, each with a margin of 4 % of the width on both sides.
     grids = chart["grid"] if isinstance(chart.get("grid"), list) else [{}]
@@ -137,11 +153,25 @@ def picture_of(scene: str) -> Mapping[str, Any]:
     for key in ("xAxis", "yAxis", "visualMap"):
         if key in chart:
             picture[key] = _hide_component(chart[key])
-    picture["series"] = [
-        {**_strip_data_labels(series), "label": hidden, "endLabel": hidden, "silent": True}
-        for series in chart["series"]
-    ]
+    # The boxes of a sketch mean nothing without their texts, which are the series whose symbols have no size.
+    text_count = sum(len(series["data"]) for series in chart["series"] if series.get("symbolSize") == 0)
+    shown = [series for series in chart["series"] if series.get("name") not in _DETAILS]
+    picture["series"] = [_shrink_series(series, keeps_texts=text_count <= _MAX_TEXTS) for series in shown]
     return picture
+
+
+def _shrink_series(series: Mapping[str, Any], *, keeps_texts: bool) -> Mapping[str, Any]:
+    """Return a series with smaller symbols, thinner lines and no labels. The texts of a sketch can stay."""
+    if keeps_texts and series.get("symbolSize") == 0:
+        return series
+    hidden = {"show": False}
+    small = {**_strip_data_labels(series), "label": hidden, "endLabel": hidden, "silent": True}
+    if "symbolSize" in series:
+        small["symbolSize"] = _SCALE * series["symbolSize"]
+    for style, width in (("itemStyle", "borderWidth"), ("lineStyle", "width")):
+        if width in series.get(style, {}):
+            small[style] = {**series[style], width: _SCALE * series[style][width]}
+    return small
 
 
 def _hide_component(component: Any) -> Any:

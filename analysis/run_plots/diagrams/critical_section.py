@@ -12,6 +12,7 @@ if TYPE_CHECKING:
 __all__ = ["critical_section"]
 
 _CELLS, _THREADS = 480, 40
+_WRITTEN_STEPS = 5  # with more steps, the cells are too narrow for words
 _COLOURS = {"outside": "#c8c8c8", "inside": BLUE, "inside together": VERMILION}
 
 
@@ -22,7 +23,10 @@ def critical_section(model: "Locks") -> Sketch:
     latest = list(model.insiders)[-(_CELLS // len(threads)) :]
     for step, inside in enumerate(latest, start=model.clock + 1 - len(latest)):
         meaning = "inside together" if len(inside) > 1 else "inside"
-        columns[f"{step}"] = [(meaning if thread in inside else "outside", "") for thread in threads]
+        inner, outer = ("inside", "outside") if len(latest) <= _WRITTEN_STEPS else ("", "")
+        columns[f"{step}"] = [
+            (meaning, inner) if thread in inside else ("outside", outer) for thread in threads
+        ]
     sketch.grid([f"thread {thread}" for thread in threads], columns, _COLOURS)
     sketch.title = ["Who was in the critical section at each step"]
     if outcome["turns"]:
