@@ -2,7 +2,7 @@
   <div class="accord-chart">
     <template v-if="links"><canvas ref="links" aria-hidden="true"></canvas><canvas ref="crowd" aria-hidden="true"></canvas></template>
     <div v-show="ring" class="accord-chart-ring" :style="ring"></div>
-    <div ref="canvas" :style="{ height: height + 'px', '--phone-height': (sent.phoneHeight || 0) + 'px' }" role="img" :aria-label="name" @pointerenter="point(true)" @mouseleave="point(false)"></div>
+    <div ref="canvas" :style="{ height: height + 'px', minHeight: sent.minHeight ? sent.minHeight + 'px' : null, '--phone-height': (sent.phoneHeight || 0) + 'px' }" role="img" :aria-label="name" @pointerenter="point(true)" @mouseleave="point(false)"></div>
     <div class="accord-chart-tools" v-if="!is_small">
       <v-btn v-if="dataSeries.length" x-small text @click="listed = !listed" :aria-expanded="String(listed)" :aria-label="'table of ' + name">Table</v-btn>
       <v-btn x-small text @click="save('png')" :aria-label="'save ' + name + ' as PNG'">PNG</v-btn>
@@ -68,7 +68,8 @@ const joinLines = (option, lines) => {
     byStep.get(x)[at] = y;
   }));
   const rows = [...byStep].sort(([one], [two]) => one - two).map(([x, values]) => [x, ...values]);
-  return { heads: ["step", ...lines.map((line) => line.name || "value")], rows: rows.slice(-ROWS) };
+  const time = [].concat(option.xAxis).at(-1).name || "step";
+  return { heads: [time.toLowerCase(), ...lines.map((line) => line.name || "value")], rows: rows.slice(-ROWS) };
 };
 
 const tabulateSeries = (option, series) => {
@@ -90,7 +91,7 @@ const tabulateSeries = (option, series) => {
 const buildTables = (option, dataSeries) => {
   const isOverTime = (series) => {
     const [x, y] = findAxes(option, series);
-    return series.type === "line" && !x.data && !y.data && /^(step)?$/i.test(x.name || "");
+    return series.type === "line" && !x.data && !y.data && /^(step|round|trading period)?$/i.test(x.name || "");
   };
   const lines = dataSeries.filter(isOverTime);
   const tables = new Map(lines.length ? [["lines", joinLines(option, lines)]] : []);
@@ -163,7 +164,7 @@ module.exports = {
       const theme = this.$vuetify.theme.dark ? "accord-dark" : "accord-light";
       this.chart = this.echarts.init(this.$refs.canvas, theme);
       this.update();
-      this.chart.on("legendselectchanged", ({ selected }) => { this.selected = selected; this.paint(); });
+      this.chart.on("legendselectchanged", ({ selected }) => { this.selected = { ...this.selected, ...selected }; this.paint(); });
       this.chart.on("click", ({ data }) => {
         if (data && data.step !== undefined) this.event_step(data.step);
         if (data && data.go !== undefined) this.event_go(data.go);
@@ -200,7 +201,8 @@ module.exports = {
       // it would remove the series of a chart that has layouts for several widths
       const isSameKind = isSameRun && Boolean(this.links) === this.hadCrowd && !this.sent.media;
       this.hadCrowd = Boolean(this.links);
-      const sent = this.selected && this.sent.legend ? { ...this.sent, legend: { ...this.sent.legend, selected: this.selected } } : this.sent;
+      const keepSelection = (legend) => (Array.isArray(legend) ? legend.map(keepSelection) : { ...legend, selected: this.selected });
+      const sent = this.selected && this.sent.legend ? { ...this.sent, legend: keepSelection(this.sent.legend) } : this.sent;
       this.chart.setOption(this.links ? withoutCrowds(sent, this.isPointed) : sent, isSameKind ? { replaceMerge } : true);
       this.paint();
     },

@@ -10,18 +10,16 @@ from math import ceil, floor, isfinite, log10
 from textwrap import wrap
 from typing import Any, NamedTuple
 
-from ...models.records import Column
-from ..labels import axis_label
 from ..styles.style import GREY
 
 __all__ = [
+    "LINE_LEGEND",
     "TOOLTIP",
     "WIDE_TOOLTIP",
     "Panel",
     "chart",
     "curve",
     "mark",
-    "meaning",
     "named_axis",
     "rounded",
     "span",
@@ -37,20 +35,13 @@ _MAX_DOTS = 60  # largest number of points in a curve that shows a dot at each p
 _DIGITS = 6  # significant digits of the values
 _LEGEND_HEIGHT = 28  # pixels above all panels
 _NAME_HEIGHT = 42  # pixels above each panel, for the name of its vertical axis
+_ENTRY_HEIGHT = 15  # pixels for each entry of a panel's own legend
+_MIN_PANEL_HEIGHT = 75  # pixels, in a chart with such legends
+_MAX_UNPAGED_ENTRIES = 3  # a longer legend above all panels has pages
 _FOOT_HEIGHT = 20  # pixels below each panel
 _LEFT_MARGIN = 64  # pixels for the numbers at the vertical axis
 _COLUMN_GAP = 16  # space between columns of panels, in percent of the width
 _LETTERS_PER_LINE = 66  # letters in one line of an axis name
-
-
-def meaning(column: Column) -> str:
-    """Return the axis name for a column: its title, or else its description up to the first semicolon, with the unit.
-
-    >>> meaning(Column("float64", "money", "mean price of the deals; missing without deals"))
-    'Mean price of the deals (monetary units)'
-    """
-    name = column.meaning.partition(";")[0]
-    return column.title or axis_label(name[:1].upper() + name[1:], column.unit)
 
 
 def named_axis(name: str, gap: int) -> dict[str, Any]:
@@ -87,11 +78,23 @@ WIDE_TOOLTIP = {
 }
 """The tooltip for long names of data items, such as messages and hashes."""
 
+LINE_LEGEND: dict[str, Any] = {
+    "type": "plain",
+    "top": 0,
+    "left": 3,
+    "itemGap": 8,
+    "itemHeight": 11,
+    "itemStyle": {"opacity": 0},  # without dots, the dashes of a line are visible
+    "textStyle": {"fontSize": 11},
+}
+"""The style of a legend of lines above a chart."""
+
 
 class Panel(NamedTuple):
     """A pair of axes with some curves.
 
     `name` and `vertical` are the name and the settings of the vertical axis. `curve` and `mark` make the `series`.
+    A panel without a name lists its curves in a legend of its own.
     """
 
     name: str
@@ -257,22 +260,26 @@ def mark(name: str, step: float, vertical: dict[str, Any]) -> dict[str, Any]:
 def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step") -> dict[str, Any]:
     """Return a chart with one or more panels. All panels have the same horizontal axis.
 
-    Up to three panels are in one column, and more are in two or three columns. The horizontal axis has the name
-    `along`, and contains the step (or deal) `last`. The `height` is in pixels.
+    Up to three panels are in one column, and more are in two or three columns. Legends of single panels need one
+    column, for which the chart can exceed the given `height` in pixels. The horizontal axis has the name `along`, and
+    contains the step (or deal) `last`.
     """
     panels = panels or [Panel("", span(()), [])]  # a Mesa model may collect its first data later
-    if len(panels) <= 3:
+    has_own_legends = any(not panel.name for panel in panels)
+    if len(panels) <= 3 or has_own_legends:
         columns = 1
     elif len(panels) <= 8:
         columns = 2
     else:
         columns = 3
 
-    legend = []
+    headers = [_NAME_HEIGHT if panel.name else _ENTRY_HEIGHT * (len(panel.series) + 1) for panel in panels]
+    needed = _LEGEND_HEIGHT + sum(headers) + len(panels) * (_MIN_PANEL_HEIGHT + _FOOT_HEIGHT) + _FOOT_HEIGHT
+    min_height = needed if has_own_legends and needed > height else 0
+    grids = _place_panels(headers, columns, min_height or height)
+
     series = []
     for index, panel in enumerate(panels):
-        if len(panel.series) > 1:
-            legend += [line["name"] for line in panel.series]
         lines = (*panel.series, *_build_log_anchor(panel.vertical))
         series += [{**line, "xAxisIndex": index, "yAxisIndex": index} for line in lines]
 
@@ -298,27 +305,46 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
         "animation": False,
         "tooltip": {"trigger": "axis", **TOOLTIP},
         "axisPointer": {"link": [{"xAxisIndex": "all"}]},
-        "legend": {"type": "scroll", "top": 0, "left": 44, "data": [*dict.fromkeys(legend)]},
-        "grid": _place_panels(len(panels), columns, height),
+        "legend": _build_legends(panels, grids),
+        "minHeight": min_height,  # an entry for chart.vue, and not for ECharts
+        "grid": grids,
         "xAxis": horizontal,
         "yAxis": vertical,
         "series": series,
     }
 
 
-def _place_panels(count: int, columns: int, height: int) -> list[dict[str, Any]]:
-    """Return the margins and the height of each panel. The panels fill a chart of this height row by row."""
-    row_height = (height - _LEGEND_HEIGHT - _FOOT_HEIGHT) / ceil(count / columns)
+def _build_legends(panels: Sequence[Panel], grids: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the legend above all panels, followed by those of the panels without a name."""
+    shared: dict[str, None] = {}
+    own_legends = []
+    for panel, grid in zip(panels, grids, strict=True):
+        names = [line["name"] for line in panel.series]
+        if not panel.name:
+            top = grid["top"] - _ENTRY_HEIGHT * len(names) - 10
+            own_legends.append({**LINE_LEGEND, "orient": "vertical", "itemGap": 4, "top": top, "data": names})
+        elif len(names) > 1:
+            shared |= dict.fromkeys(names)
+    kind = "scroll" if len(shared) > _MAX_UNPAGED_ENTRIES else "plain"
+    return [{**LINE_LEGEND, "type": kind, "data": [*shared]}, *own_legends]
+
+
+def _place_panels(headers: list[int], columns: int, height: int) -> list[dict[str, Any]]:
+    """Return the margins and the height of each panel, given the pixels above each. They fill a chart row by row."""
+    row_headers = headers[::columns]
+    panel_height = (height - _LEGEND_HEIGHT - _FOOT_HEIGHT - sum(row_headers)) / len(
+        row_headers
+    ) - _FOOT_HEIGHT
     column_percent = 100 / columns
     grids = []
-    for index in range(count):
+    for index in range(len(headers)):
         row, column = divmod(index, columns)
         # A margin is in percent of the width if it is a text, and otherwise in pixels.
         grid = {
             "left": f"{column * column_percent + _COLUMN_GAP:g}%" if column else _LEFT_MARGIN,
             "right": f"{100 - (column + 1) * column_percent:g}%" if column < columns - 1 else 16,
-            "top": round(_LEGEND_HEIGHT + row * row_height + _NAME_HEIGHT),
-            "height": round(row_height - _NAME_HEIGHT - _FOOT_HEIGHT),
+            "top": round(_LEGEND_HEIGHT + sum(row_headers[: row + 1]) + row * (panel_height + _FOOT_HEIGHT)),
+            "height": round(panel_height),
         }
         grids.append(grid)
     return grids

@@ -23,7 +23,7 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     # Both charts are in the format of Apache ECharts, in which "xAxis" and "yAxis" have one axis or a list of axes.
     axes: dict[str, Any] = {}
     for name in ("xAxis", "yAxis"):
-        present_axes, earlier_axes = _list_axes(now[name]), _list_axes(earlier[name])
+        present_axes, earlier_axes = _list_components(now[name]), _list_components(earlier[name])
         present_types = [axis["type"] for axis in present_axes]
         earlier_types = [axis["type"] for axis in earlier_axes]
         if present_types != earlier_types or present_types[0] == "category":
@@ -35,19 +35,22 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     # In the joint chart, the dataset of the earlier run has the index 1.
     has_dataset = "dataset" in earlier
     datasets = {"dataset": [now["dataset"], earlier["dataset"]]} if has_dataset else {}
-    legend = now.get("legend", {})
+    legend, *other_legends = _list_components(now.get("legend", {}))
     legend_names = [*legend.get("data", ()), _LEGEND_NAME]
     return {
         **now,
         **axes,
         **datasets,
-        "legend": {**legend, "type": "scroll", "data": legend_names},  # "scroll" keeps it in one line
+        "legend": [
+            {"type": "scroll", **legend, "data": legend_names},
+            *other_legends,
+        ],  # "scroll": in one line
         "series": [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=has_dataset)],
     }
 
 
-def _list_axes(axis: Any) -> list[Any]:
-    return axis if isinstance(axis, list) else [axis]
+def _list_components(entry: Any) -> list[Any]:
+    return entry if isinstance(entry, list) else [entry]
 
 
 def _join_axes(present: dict[str, Any], earlier: dict[str, Any]) -> dict[str, Any]:

@@ -88,7 +88,7 @@ def _record_content(run: Playback, views: Sequence[View]) -> dict[str, Any]:
         {
             "title": view.heading(run.model),
             "caption": view.write_caption(run.model),
-            "height": view.height,
+            "height": max(view.height, charts[-1].get("minHeight", 0)),
             "options": charts,
         }
         for view, charts in zip(views, charts_by_view, strict=True)

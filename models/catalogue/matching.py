@@ -163,7 +163,7 @@ class Matching(DealingModel[MatchingScenario]):
     Scenario = MatchingScenario
     headlines = ("honest_gain", "traitor_gain", "deals")
     reported_assumptions = DealingAssumptions(choices=("matching",), alternatives=declare_wider_rings())
-    quantity = ("shares that the parties ask for", "value")
+    quantity = ("shares that the parties ask for", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,

@@ -1,6 +1,5 @@
 """The disagreement of the parties by step, with theoretical predictions."""
 
-from dataclasses import replace
 from math import floor, isfinite, log10
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -21,7 +20,8 @@ from ...subjects.bargaining import proposer_share
 from ...subjects.model_types import has_coalition_theory, has_mesa_model, has_protocol_theory, has_spectrum
 from ...subjects.opinions import Decay, decay
 from ...theory.message_cost import delays
-from ..curves import Panel, chart, curve, mark, meaning, rounded, span, upto
+from ...vocabulary.results import _name_column
+from ..curves import Panel, chart, curve, mark, rounded, span, upto
 from ..playback import Playback
 from . import HEIGHT, Chart, view
 
@@ -46,7 +46,7 @@ def _has_disagreement(model: AgreementModel) -> bool:
 
 @view("Disagreement", fits=_has_disagreement, place=4, over_time=True)
 def disagreement(playback: Playback) -> Chart:
-    """Disagreement of honest parties, predictions (dashed) and expected events (dotted). Click to go to a step."""
+    """How far the honest parties are from agreement. Click a point to go to its step."""
     model = playback.model
     measured = np.asarray(model.step_columns()["disagreement"], dtype=float)
     column = model.step_outcomes.get("disagreement", Column("float64", "1", "disagreement"))
@@ -73,19 +73,26 @@ def disagreement(playback: Playback) -> Chart:
         name = f"{'Bound' if theory.is_bound else 'Rate'} {theory.initial:.3g} · {theory.rate:.4g}^k"
         predicted = theory.at(np.arange(last_step + 1))
         series.append(curve(name, predicted.tolist(), GREY, dashed=True))
-    series += [mark(f"{event}: step {step:g}", step, y_axis) for event, step in event_steps.items()]
-    return chart([Panel(_name_axis(model, column), y_axis, series)], last_step, HEIGHT)
+    for event, step in event_steps.items():
+        if step <= last_step:
+            series.append(mark(f"{event}: {model.step_noun} {step:g}", step, y_axis))
+    panel = Panel(_name_axis(model, column), y_axis, series)
+    return chart([panel], last_step, HEIGHT, along=model.step_noun.capitalize())
 
 
 def _name_axis(model: AgreementModel, column: Column) -> str:
-    """Return the part of a column's description that applies to the run. Some descriptions cover several settings."""
+    """Return a column's title, or else the part of its description that applies to the settings of the run."""
+    title = _name_column("disagreement", column)
+    if column.title:
+        return str(title)
     text, _, _ = column.meaning.partition(":")
     if isinstance(model, Matching):
         # the description has the form "if parties are replaced ..., A; otherwise, B; ...", and the axis shows A or B
         with_replacement, otherwise, *_ = text.split("; ")
         clause = with_replacement if isinstance(model.scenario.matching, Replacement) else otherwise
         _, _, text = clause.partition(", ")
-    return meaning(replace(column, meaning=text))
+    text, _, _ = text.partition(";")
+    return str(title._replace(words=text[:1].upper() + text[1:]))
 
 
 def _build_log_axis(lowest: float, highest: float) -> dict[str, Any]:
@@ -98,7 +105,7 @@ def _build_log_axis(lowest: float, highest: float) -> dict[str, Any]:
     top = bottom * 10
     while top < highest:
         top *= 10
-    return {"type": "log", "min": rounded(bottom), "max": rounded(top)}
+    return {"type": "log", "min": rounded(bottom), "max": rounded(top), "axisLabel": {"fontSize": 10}}
 
 
 def _find_tolerance(model: AgreementModel) -> float:

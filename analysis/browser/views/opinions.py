@@ -11,14 +11,14 @@ import numpy as np
 from ....models.agreement import AgreementModel
 from ....models.catalogue.negotiation import Negotiation
 from ....models.declarations import Feature, features
-from ...labels import axis_label
+from ...labels import axis_label, party_name
 from ...run_plots.diagrams import is_model
 from ...run_plots.diagrams.offers import colours_of
 from ...styles.style import BLUE, VERMILION
 from ...subjects.held_values import Trail, held, quantity
 from ...subjects.mesa_model import is_society
 from ...subjects.opinions import traitors_of
-from ..curves import upto
+from ..curves import LINE_LEGEND, upto
 from ..playback import Playback
 from ..scale import gradient
 from . import Chart, view
@@ -29,7 +29,8 @@ _MAX_NAMED_PARTIES = 12  # with more parties, the chart shows no names
 _HONEST = "Honest party"
 _TRAITOR = "Traitor"
 _QUOTING_TRAITOR = "Traitor: mean of what it sends"
-_STEP_AXIS = {"name": "Step", "nameLocation": "middle", "nameGap": 26}
+_END_LABEL = {"fontSize": 10, "verticalAlign": "bottom"}  # above the line, and thus above the horizontal axis
+_LABEL_HEIGHT = 0.05  # of a name at the end of a line, as a share of the range of all values
 
 
 def _has_values_over_time(model: AgreementModel) -> bool:
@@ -54,15 +55,26 @@ def _write_heading(model: AgreementModel) -> str:
     return f"{_name_quantity(model)} over time"
 
 
+def _explain_marks(model: AgreementModel) -> str:
+    values = held(model)
+    assert values is not None
+    return (
+        "Each line is one party."
+        if len(values) <= Trail.FEW
+        else "Colours show how many parties have each value."
+    )
+
+
 @view(
     "Opinions over time",
     fits=_has_values_over_time,
     place=3,
     over_time=True,
     heading=_write_heading,
+    colours=_explain_marks,
 )
 def opinions(playback: Playback) -> Chart:
-    """Each line is one party. With more than 50 parties, colours show how many of them have each value."""
+    """Only the steps so far are shown."""
     trail = playback.trail
     # the trail keeps the value of each party if there are few parties, and otherwise only histograms
     draw = _draw_lines if trail.values else _draw_heat_map
@@ -79,22 +91,20 @@ def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     # The trail has an array for each step, but the chart needs a row for each party.
     rows = [[_round_value(value) for value in row] for row in np.array(trail.values).T.tolist()]
     are_few = len(parties) <= _MAX_NAMED_PARTIES
-    has_points = [any(value is not None for value in row) for row in rows]
+    drawn = [node for node in parties if set(rows[node]) != {None}]
+    end_labels = _label_ends(rows, drawn) if are_few else {}
     looks, look_names = _choose_looks(model, len(parties))
 
     series = []
     for node in parties:
-        # ECharts replaces {a} by the name of the line. It raises an error for the label of a line without points.
-        is_named = are_few and has_points[node]
         line = {
             "type": "line",
-            "name": model.label(node),
+            "name": party_name(model.label(node)),
             "seriesLayoutBy": "row",
             "encode": {"x": 0, "y": 1 + node},  # row 0 of the dataset has the steps
             "symbol": "none",
             **looks[look_names[node]],
-            "endLabel": {"show": is_named, "formatter": "{a}", "fontSize": 10, "lineHeight": 11},
-            "labelLayout": {"moveOverlap": "shiftY"},
+            "endLabel": {"show": node in end_labels, "formatter": end_labels.get(node, ""), **_END_LABEL},
             "emphasis": {"focus": "series"},
         }
         series.append(line)
@@ -103,20 +113,35 @@ def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
         if name in (_HONEST, _name_traitor_lines(model)):
             series.append({"type": "line", "name": name, "symbol": "none", "data": [], **look})
 
+    drawn_looks = {look_names[node] for node in drawn}
     return {
         "legend": {
-            "top": 0,
-            "left": 44,
+            **LINE_LEGEND,
             "selectedMode": False,
-            "itemStyle": {"opacity": 0},  # lines without dots
-            "data": list(looks),
+            "data": [name for name in looks if name in drawn_looks],
         },
         "tooltip": {"trigger": "axis", "show": are_few, "confine": True},
-        "xAxis": {**_STEP_AXIS, "type": "value", "min": 0, "max": upto(trail.steps[-1])},
+        "xAxis": {**_build_time_axis(model), "type": "value", "min": 0, "max": upto(trail.steps[-1])},
         "yAxis": {**_build_value_axis(model), "type": "value", "scale": True},
         "dataset": {"source": [trail.steps, *rows], "sourceHeader": False},
         "series": series,
     }
+
+
+def _label_ends(rows: list[list[Any]], drawn: list[int]) -> dict[int, str]:
+    """Return the labels at the ends of the drawn lines, by party. Lines that end close together share one label."""
+    points = {}
+    for node in drawn:
+        points[node] = [value for value in rows[node] if value is not None]
+    values = [value for line in points.values() for value in line]
+    room = _LABEL_HEIGHT * (max(values, default=0) - min(values, default=0))
+    groups: list[list[int]] = []
+    for node in sorted(drawn, key=lambda node: points[node][-1]):
+        if not groups or points[node][-1] - points[groups[-1][0]][-1] > room:
+            groups.append([])
+        groups[-1].append(node)
+    # ECharts replaces {a} by the name of the line.
+    return {group[0]: "{a}" if len(group) == 1 else f"{len(group)} parties" for group in groups}
 
 
 def _choose_looks(model: AgreementModel, party_count: int) -> tuple[dict[str, dict[str, Any]], list[str]]:
@@ -141,9 +166,9 @@ def _choose_looks(model: AgreementModel, party_count: int) -> tuple[dict[str, di
         party_looks = {}
         for seat, node in enumerate(table.nodes):
             look_of_role = looks[look_names[node]]
-            party_looks[model.label(node)] = {**look_of_role, "color": colours[seat]}
+            party_looks[party_name(model.label(node))] = {**look_of_role, "color": colours[seat]}
         if len(party_looks) == party_count:
-            return party_looks, [model.label(node) for node in range(party_count)]
+            return party_looks, [party_name(model.label(node)) for node in range(party_count)]
     return looks, look_names
 
 
@@ -152,6 +177,10 @@ def _name_traitor_lines(model: AgreementModel) -> str:
     noun, _ = quantity(model)
     has_quotes = hasattr(model, "quotes") or hasattr(model, "mean_quotes")
     return _QUOTING_TRAITOR if has_quotes and noun != "wealth" else _TRAITOR
+
+
+def _build_time_axis(model: AgreementModel) -> dict[str, Any]:
+    return {"name": model.step_noun.capitalize(), "nameLocation": "middle", "nameGap": 26}
 
 
 def _build_value_axis(model: AgreementModel) -> dict[str, Any]:
@@ -182,7 +211,7 @@ def _draw_heat_map(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     greatest_log = round(float(np.log10(max(party_count, 2))), 2)
     return {
         "tooltip": {"confine": True},
-        "xAxis": {**_STEP_AXIS, "type": "category", "data": steps},
+        "xAxis": {**_build_time_axis(model), "type": "category", "data": steps},
         "yAxis": {
             **_build_value_axis(model),
             "type": "category",

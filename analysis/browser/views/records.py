@@ -5,10 +5,11 @@ from itertools import cycle
 import numpy as np
 
 from ....models.agreement import AgreementModel
-from ...labels import axis_label, heading
 from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE
 from ...subjects.model_types import has_mesa_model
-from ..curves import Panel, chart, curve, meaning, span
+from ...vocabulary.results import _name_column
+from ...vocabulary.title import write_own_name
+from ..curves import Panel, chart, curve, span
 from ..playback import Playback
 from . import HEIGHT, Chart, view
 
@@ -17,7 +18,6 @@ __all__ = ["records"]
 _COLOURS = (BLUE, GREEN, ORANGE, PURPLE, GREY)  # vermilion means a traitor
 _OMITTED_COLUMNS = {"step", "disagreement"}  # disagreement has its own view
 _MAX_POINTS = 250  # of one curve
-_MAX_TITLE_LETTERS = 50  # letters of a description that fit above a small panel
 
 
 def _group_columns(model: AgreementModel) -> dict[str, list[str]]:
@@ -47,25 +47,16 @@ def records(playback: Playback) -> Chart:
         all_values: list[float] = []
         for column, colour in zip(columns, cycle(_COLOURS)):
             values = recorded[column].astype(float).tolist()
-            curves.append(curve(heading(column), values, colour, steps=steps, most=_MAX_POINTS))
+            curves.append(curve(_name_curve(model, column), values, colour, steps=steps, most=_MAX_POINTS))
             all_values += values
         are_integers = all(np.issubdtype(recorded[column].dtype, np.integer) for column in columns)
         y_axis = span(all_values, whole=are_integers)
-        panels.append(Panel(_describe_columns(model, columns), y_axis, curves))
-    return chart(panels, model.clock, HEIGHT)
+        name = curves[0]["name"] if len(curves) == 1 else ""  # several curves get a legend
+        panels.append(Panel(name, y_axis, curves))
+    return chart(panels, model.clock, HEIGHT, along=model.step_noun.capitalize())
 
 
-def _describe_columns(model: AgreementModel, columns: list[str]) -> str:
-    """Return the description of one column, or the names of several columns, with the unit."""
-    declared = model.step_outcomes.get(columns[0])
-    names = ", ".join(map(heading, columns))
-    if declared is None:
-        return names
-
-    # A panel shows only the start of a long description. If another column has the same start, the name is used.
-    start = declared.meaning[:_MAX_TITLE_LETTERS]
-    all_starts = [other.meaning[:_MAX_TITLE_LETTERS] for other in model.step_outcomes.values()]
-    is_ambiguous = all_starts.count(start) > 1
-    if len(columns) > 1 or is_ambiguous:
-        return axis_label(names, declared.unit)
-    return meaning(declared)
+def _name_curve(model: AgreementModel, column: str) -> str:
+    """Return the title that a column has in figures."""
+    declared = model.step_outcomes.get(column)
+    return str(write_own_name(column) if declared is None else _name_column(column, declared))

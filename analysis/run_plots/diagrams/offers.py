@@ -116,7 +116,7 @@ def offers(model: "Negotiation") -> list[Plot]:
 
     offers_plot = Plot(
         _describe_state(model, table, detail),
-        Axis("Step", *step_range, counts=True),
+        Axis(model.step_noun.capitalize(), *step_range, counts=True),
         Axis.around(axis_name, scale),
         marks,
     )

@@ -26,7 +26,7 @@ _LINKS = 5_000  # largest number that is drawn
 _MAX_LABELLED_SERVERS = 64
 _MAX_LINKS_WITH_VOTES = 250
 _UNDER_WAY = 0.6  # a vote that has not yet arrived ends at this share of its link
-_NEAR = 0.1  # while servers average, false prices with at most this relative error have smaller marks
+_NEAR = 0.1  # while servers average, false prices with at most this relative error have their own mark
 _STUB = 0.45  # length of each end of a link that wraps around a torus, in rows
 _STOP, _BAR = (
     0.65,
@@ -39,7 +39,7 @@ _TRAITOR = "Traitor"
 _LOOKS: dict[str, tuple[Kind, str, float]] = {  # the shapes differ too, for a page that is printed in grey
     _TRUE: ("dot", BLUE, 1.0),
     _FALSE: ("triangle", ORANGE, 1.2),
-    _CLOSE: ("triangle", ORANGE, 0.7),
+    _CLOSE: ("diamond", ORANGE, 0.8),
     _NONE: ("dot", _PALE, 0.6),
     _TRAITOR: ("ring", VERMILION, 0.9),
 }
@@ -78,10 +78,7 @@ def _network(model: "PriceLedger") -> Plot:
     for state, (shape, colour, factor) in _LOOKS.items():
         nodes = np.flatnonzero(states == state).tolist()
         texts = [reasons.explain_server(node) for node in nodes]
-        mark = Mark(shape, state, colour, where[nodes], texts, factor * size, "tooltip")
-        if not nodes and state in (_TRUE, _FALSE, _NONE):  # the key keeps them, so that it stands still
-            mark = mark._replace(points=(np.nan, np.nan))
-        marks.append(mark)
+        marks.append(Mark(shape, state, colour, where[nodes], texts, factor * size, "tooltip"))
     witnesses = where[sorted(model.witness_nodes)]
     marks.append(Mark("square", "Witness", _TRANSPARENT, witnesses, (), 1.9 * size, "tooltip", edge=GREY))
 

@@ -22,7 +22,7 @@ def test_the_earlier_lines_are_grey_and_keep_their_data() -> None:
     assert {each["color"] for each in added} == {GREY}
     assert {each["datasetIndex"] for each in added} == {1}
     assert both["dataset"] == [now["dataset"], earlier["dataset"]]
-    assert "Earlier run" in both["legend"]["data"]
+    assert "Earlier run" in both["legend"][0]["data"]
 
 
 def test_the_axes_contain_both_runs() -> None:

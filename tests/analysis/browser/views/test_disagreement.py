@@ -61,7 +61,7 @@ def test_without_a_prediction_only_the_measured_curve_is_drawn() -> None:
         (
             "generals",
             {"protocol": "bracha", "f": "1"},
-            "Decision if inputs are equal and no party fails: step 3",
+            "Decision if inputs are equal and no party fails: round 3",
             3,
         ),
         (
@@ -98,6 +98,7 @@ def test_all_parties_decide_at_the_predicted_step(protocol: str) -> None:
 
 def test_a_distant_prediction_does_not_extend_the_axis() -> None:
     assert drawn("negotiation", 5, deadline="900")["xAxis"][0]["max"] == 10
+    assert list(lines(drawn("negotiation", 5, deadline="900"))) == ["Measured"]  # the legend omits it, too
     assert drawn("negotiation", 5, deadline="150")["xAxis"][0]["max"] == 200
 
 
@@ -135,3 +136,10 @@ def test_the_axis_describes_only_the_settings_of_the_run(
     text = " ".join(drawn(name, **settings)["yAxis"][0]["name"].split()).partition(" (")[0]
     assert text.startswith(start)
     assert text.endswith(end)
+
+
+def test_the_caption_promises_no_lines_and_the_axes_have_the_words_of_figures() -> None:
+    assert disagreement.caption.startswith("How far the honest parties are from agreement. Click")
+    chart = drawn("market", 2)
+    assert chart["xAxis"][0]["name"] == "Trading period"
+    assert chart["yAxis"][0]["name"] == "Range of transaction prices (monetary units)"

@@ -40,7 +40,10 @@ def test_few_parties_have_lines_and_traitors_have_another_colour() -> None:
     assert [row[-1] for row in rows] == pytest.approx(expected, rel=1e-4)
     assert rows[traitor] == [None, 3.0, 3.0, 3.0]
     told = "Traitor: mean of what it sends"
-    assert [each["name"] for each in chart["series"] if each["color"] == VERMILION] == [str(traitor), told]
+    assert [each["name"] for each in chart["series"] if each["color"] == VERMILION] == [
+        f"party {traitor}",
+        told,
+    ]
     assert chart["legend"]["data"] == ["Honest party", told]
     assert chart["xAxis"]["max"] == 10
 
@@ -63,10 +66,34 @@ def test_missing_values_leave_a_gap() -> None:
     assert any(row[1] is not None for row in rows)
 
 
-def test_lines_of_few_parties_have_names_once_they_have_a_point() -> None:
-    for step, unnamed in ((0, 2), (1, 0)):
-        series = opinions(_playback("averaging", step, network="ring(n=12)", traitors="2"))["series"]
-        assert [each["endLabel"]["show"] for each in series if "endLabel" in each].count(False) == unnamed
+def test_lines_that_end_close_together_share_a_label_above_the_axis() -> None:
+    chart = opinions(
+        _playback("averaging", network="ring(n=5)", initial="given(values=[0, 0.04, 0.06, 1, 0])")
+    )
+    labels = {line["name"]: line["endLabel"] for line in chart["series"][:5] if line["endLabel"]["show"]}
+    texts = {name: label["formatter"] for name, label in labels.items()}
+    assert texts == {"party 0": "3 parties", "party 2": "{a}", "party 3": "{a}"}
+    assert labels["party 0"]["verticalAlign"] == "bottom"
+
+
+def test_lines_without_points_have_no_label() -> None:
+    playback = _playback("averaging", network="ring(n=12)", initial="ramp", traitors="2")
+    lines = opinions(playback)["series"][:12]
+    assert [
+        node for node in range(12) if not lines[node]["endLabel"]["show"]
+    ] == playback.model.traitors.tolist()
+
+
+def test_the_legend_and_the_caption_name_only_what_is_drawn() -> None:
+    playback = _playback("price-ledger", 4, traitors="3")
+    chart = opinions(playback)
+    assert chart["legend"]["data"] == ["Honest party"]
+    assert (chart["xAxis"]["name"], chart["yAxis"]["name"]) == ("Round", "Prices (monetary units)")
+    assert (
+        opinions.write_caption(playback.model) == "Each line is one party. Only the steps so far are shown."
+    )
+    crowd = models["averaging"](network="ring(n=51)", rng=1)
+    assert opinions.write_caption(crowd).startswith("Colours show how many parties have each value.")
 
 
 def test_many_parties_are_counted_by_opinion() -> None:
