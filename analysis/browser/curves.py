@@ -10,7 +10,9 @@ from math import ceil, floor, isfinite, log10
 from textwrap import wrap
 from typing import Any, NamedTuple
 
+from ...models.records import Column
 from ..styles.style import GREY
+from ..vocabulary.results import _name_column
 
 __all__ = [
     "LINE_LEGEND",
@@ -20,6 +22,7 @@ __all__ = [
     "chart",
     "curve",
     "mark",
+    "meaning",
     "named_axis",
     "rounded",
     "span",
@@ -42,6 +45,16 @@ _FOOT_HEIGHT = 20  # pixels below each panel
 _LEFT_MARGIN = 64  # pixels for the numbers at the vertical axis
 _COLUMN_GAP = 16  # space between columns of panels, in percent of the width
 _LETTERS_PER_LINE = 66  # letters in one line of an axis name
+
+
+def meaning(column: Column) -> str:
+    """Return the axis name for a column: its title, or else its description up to the first semicolon, with the unit.
+
+    >>> meaning(Column("float64", "money", "mean price of the deals; missing without deals"))
+    'Mean price of the deals (monetary units)'
+    """
+    name = column.meaning.partition(";")[0]
+    return column.title or str(_name_column("", column)._replace(words=name[:1].upper() + name[1:]))
 
 
 def named_axis(name: str, gap: int) -> dict[str, Any]:

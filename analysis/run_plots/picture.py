@@ -156,7 +156,7 @@ def _draw_diagram(plot: Plot, ax: Axes, model: "mesa.Model") -> None:
 
 
 def _rename_steps(plot: Plot, noun: str) -> Plot:
-    """Return a plot with the model's word for a step, such as "round". The browser keeps the word of its button."""
+    """Return a plot with the model's word for a step, such as "round". In the browser, titles keep "step"."""
 
     def rename(text: str) -> str:
         return _STEP.sub(lambda step: noun if step[0].islower() else noun.capitalize(), text)

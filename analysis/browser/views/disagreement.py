@@ -1,5 +1,6 @@
 """The disagreement of the parties by step, with theoretical predictions."""
 
+from dataclasses import replace
 from math import floor, isfinite, log10
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -20,8 +21,7 @@ from ...subjects.bargaining import proposer_share
 from ...subjects.model_types import has_coalition_theory, has_mesa_model, has_protocol_theory, has_spectrum
 from ...subjects.opinions import Decay, decay
 from ...theory.message_cost import delays
-from ...vocabulary.results import _name_column
-from ..curves import Panel, chart, curve, mark, rounded, span, upto
+from ..curves import Panel, chart, curve, mark, meaning, rounded, span, upto
 from ..playback import Playback
 from . import HEIGHT, Chart, view
 
@@ -81,18 +81,14 @@ def disagreement(playback: Playback) -> Chart:
 
 
 def _name_axis(model: AgreementModel, column: Column) -> str:
-    """Return a column's title, or else the part of its description that applies to the settings of the run."""
-    title = _name_column("disagreement", column)
-    if column.title:
-        return str(title)
+    """Return the part of a column's description that applies to the run. Some descriptions cover several settings."""
     text, _, _ = column.meaning.partition(":")
     if isinstance(model, Matching):
         # the description has the form "if parties are replaced ..., A; otherwise, B; ...", and the axis shows A or B
         with_replacement, otherwise, *_ = text.split("; ")
         clause = with_replacement if isinstance(model.scenario.matching, Replacement) else otherwise
         _, _, text = clause.partition(", ")
-    text, _, _ = text.partition(";")
-    return str(title._replace(words=text[:1].upper() + text[1:]))
+    return meaning(replace(column, meaning=text))
 
 
 def _build_log_axis(lowest: float, highest: float) -> dict[str, Any]:
