@@ -1,7 +1,7 @@
 <template>
   <fieldset class="accord-boxes">
     <legend>{{ label }}</legend>
-    <label v-for="(each, place) in choices" :key="each">
+    <label v-for="(each, place) in choices" :key="each" :title="each">
       <input type="checkbox" :value="each" :checked="value.includes(each)" @change="change(each, $event.target.checked)"> {{ texts[place] }}
     </label>
   </fieldset>

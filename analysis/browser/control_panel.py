@@ -18,13 +18,14 @@ from .choice import Choice
 from .controls import Control, controls, with_needs
 from .error_messages import message_of
 from .inputs import use_input
+from .menus import list_main_settings, name_controls
 from .playback import Playback
 from .state import use_state_of
 
 __all__ = ["ControlPanel"]
 
-# The controls of these fields come first, unless a scene chooses others. The remaining ones are under "More".
-_FIRST_FIELDS = ("traitors", "conduct", "network", "escrow", "reputation")
+# Unless a scene chooses others, the controls of these fields are shown with the main settings, and not under "More".
+_FIRST_FIELDS = ("network", "conduct", "escrow", "reputation")
 _UNSET = "not set"
 # A change by the user can need other settings to change too. For each run that a change has opened, this has a text
 # with those settings, such as "network.n=4".
@@ -43,8 +44,8 @@ def ControlPanel(
     """Show the settings. A change opens a new run if all changed settings are valid. Otherwise, an error appears.
 
     Settings that differ from those of the `other` run are highlighted. A closed panel shows only the seed. The
-    parameters of the user's classes come first, and then the controls whose paths a scene lists in `telling`. `show`
-    opens a new run. `get_latest` returns the run that the user has asked for last, which may not be shown yet.
+    parameters of the user's classes come first, then the main settings, and then those that a scene lists in `telling`.
+    `show` opens a new run. `get_latest` returns the run that the user has asked for last, which may not be shown yet.
     """
     # `edits` has the typed texts that have not given a valid scenario yet, by the path of their control.
     # `path_and_error` has the path of the control that shows the error, and the message.
@@ -52,7 +53,9 @@ def ControlPanel(
     path_and_error, set_error = use_state_of(playback, ("", ""))
     error_path, _ = path_and_error
     address = playback.address
-    offered = _list_offered_controls(playback) if is_open else []
+    offered = solara.use_memo(
+        lambda: _list_offered_controls(playback) if is_open else [], [playback, is_open]
+    )
     other_controls = [] if other is None else controls(other.scenario)
     other_values = {control.path: control.value for control in other_controls}
     first_controls = _choose_first_controls(playback, offered, telling)
@@ -106,7 +109,9 @@ def ControlPanel(
         show_controls(first_controls or more_controls)
         with solara.Row(classes=["accord-seed"], gap="4px", style="align-items: center").key("seed row"):
             seed = str(address.seed)
-            seed_control = Control("seed", "whole", seed, "seed of all random numbers (at least 0)")
+            seed_control = Control(
+                "seed", "whole", seed, "seed of all random numbers (at least 0)", label="Seed"
+            )
             other_seed = str(other.address.seed) if other else seed
             Typed(seed_control, edits, path_and_error, edit, "" if other_seed == seed else other_seed)
             solara.Button(
@@ -137,7 +142,7 @@ def ControlPanel(
 
 def _list_offered_controls(playback: Playback) -> list[Control]:
     """Return the controls of a run. In a game, omit those of the domain, which can reveal the rivals' preferences."""
-    offered = controls(playback.scenario)
+    offered = list(name_controls(playback).values())
     if playback.is_secret:
         return [control for control in offered if control.owner != "domain"]
     return offered
@@ -146,12 +151,14 @@ def _list_offered_controls(playback: Playback) -> list[Control]:
 def _choose_first_controls(
     playback: Playback, offered: Sequence[Control], telling: Sequence[str]
 ) -> list[Control]:
-    """Return the controls above "More": those of the user's classes, and then the scene's or the usual ones."""
+    """Return the controls above "More": those of the user's classes, the main ones, and the scene's or usual ones."""
+    by_path = {control.path: control for control in offered}
+    of_scene = [by_path[path] for path in telling if path in by_path]
+    further = of_scene or _select_controls(offered, _FIRST_FIELDS)
     first: list[Control] = []
-    for path in telling:
-        first += [control for control in offered if control.path == path]
-    if not first:
-        first = _select_controls(offered, _FIRST_FIELDS)
+    for path in list_main_settings(by_path):  # the parameters of a part stay below it
+        first += [by_path[path], *(control for control in further if control.owner == path)]
+    first += [control for control in further if control not in first]
 
     of_user = _select_controls(offered, _list_user_fields(playback))
     return of_user + [control for control in first if control not in of_user]
@@ -226,13 +233,21 @@ def Typed(
         if text != value:
             edit(control.path, text or "None")
 
+    def on_part(new: str | None) -> None:
+        # The menu shows the words for a part, and the user can add parameters to them, as in "Ring(n=9)".
+        words, bracket, parameters = (new or "").partition("(")
+        name_by_words = {text: name for name, text in control.words.items()}
+        on_value(name_by_words.get(words.strip(), words) + bracket + parameters)
+
     classes = []
     if control.owner:
         classes.append("accord-part")
     if before:
         classes.append("accord-changed")
 
-    other_hint = f"Other run: {_format_value(before) or _UNSET}" if before else ""
+    other_value = control.words.get(before) or _format_value(before) or _UNSET
+    other_hint = f"Other run: {other_value}" if before else ""
+    tooltip = f"{control.label}: {control.path}={value or 'none'}"
     field_options: dict[str, Any] = {
         "label": control.label,
         "hint": ". ".join(filter(None, [control.help, control.about, other_hint])),
@@ -240,15 +255,15 @@ def Typed(
         "error_messages": errors,
         "dense": True,
         "class_": " ".join(classes),
-        "attributes": {"data-control": control.path},
+        "attributes": {"data-control": control.path, "title": tooltip},
     }
     if control.kind == "switch":
         rv.Switch(v_model=value == "True", on_v_model=on_value, **field_options)
     elif control.kind == "part":
         rv.Combobox(
-            v_model=value,
-            on_v_model=on_value,
-            items=list(control.choices),
+            v_model=control.words.get(value, value),
+            on_v_model=on_part,
+            items=list(control.words.values()),
             placeholder=_UNSET,
             **field_options,
         )
@@ -256,7 +271,7 @@ def Typed(
         error_classes = ["error--text"] if errors else []
         with solara.Div(classes=["v-input", "accord-chosen", *error_classes, *classes]):
             choices = [*control.choices] if value else [*control.choices, _UNSET]
-            Choice(control.label, value or _UNSET, choices, on_value, field_options["hint"], control.path)
+            Choice(control.label, value or _UNSET, choices, on_value, tooltip, control.path, control.words)
             solara.HTML(tag="small", unsafe_innerHTML=escape(" ".join([*errors, field_options["hint"]])))
     else:
         use_input(rv.TextField(placeholder=_UNSET, **field_options), value, on_value)

@@ -1,13 +1,13 @@
 """Controls: the inputs on a model's page, derived from the fields of its Scenario.
 
 Some fields contain a part, which is an object with its own parameters, such as the network. A control sets a field of
-the scenario or a parameter of a part (`network.n`). The definition of this field or parameter gives the label, the
+the scenario or a parameter of a part (`network.n`). The definition of this field or parameter gives the
 bounds, the choices and the help text. It also validates the input.
 """
 
+import dataclasses
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from itertools import islice
 from types import NoneType
 from typing import Any, Literal, get_args, get_origin
@@ -48,7 +48,7 @@ _KIND_BY_ANNOTATION = {
 }
 
 
-@dataclass(frozen=True)
+@dataclasses.dataclass(frozen=True)
 class Control:
     """An input for one parameter.
 
@@ -70,6 +70,8 @@ class Control:
         The smallest and the largest value of a number, if it has both and the range is short enough for a slider.
     about
         What the chosen part does, in one sentence.
+    label, words
+        The title of the setting, and the words for each of its choices. `menus.name_controls` adds them.
     """
 
     path: str
@@ -79,11 +81,8 @@ class Control:
     choices: tuple[str, ...] = ()
     ends: tuple[float, float] | None = None
     about: str = ""
-
-    @property
-    def label(self) -> str:
-        """The name of the field or parameter in words."""
-        return self.path.rpartition(".")[2].replace("_", " ")
+    label: str = ""
+    words: Mapping[str, str] = dataclasses.field(default_factory=dict)
 
     @property
     def owner(self) -> str:

@@ -12,15 +12,15 @@ from ...core.errors import InputError
 from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.cautions import format_caution
-from ..vocabulary.factors import name_factor
 from .choice import Choice
-from .controls import Control, controls
+from .controls import Control
 from .drawing import Drawing
 from .error_messages import message_of
 from .held_settings import varies_parameter_of
 from .inputs import use_input
+from .menus import name_controls, order_settings
 from .playback import Playback
-from .small_sweep import SmallSweep, tabulate_parts
+from .small_sweep import SmallSweep
 from .state import use_state_of
 from .suggested_levels import suggest_levels
 from .sweep_results import results_of
@@ -51,22 +51,19 @@ def ManyRuns(
     fits_open_run = solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback])
     if not fits_open_run:
         sweep = None
-    offered = {control.path: control for control in controls(playback.scenario)}
-    offered.pop("max_steps", None)
-    names = solara.use_memo(lambda: _name_settings(playback, offered), [playback])
+    named = solara.use_memo(lambda: name_controls(playback), [playback])
+    offered = {path: named[path] for path in order_settings(named) if path != "max_steps"}
+    names = {_NO_ROWS: "None"} | {path: control.label for path, control in offered.items()}
 
-    # `columns` and `rows` are the paths of the varied settings.
     default_columns = solara.use_memo(
         lambda: _choose_default_columns(offered, playback.scenario), [list(offered)]
     )
-    columns, set_columns = solara.use_state(default_columns)
-    rows, set_rows = solara.use_state(_NO_ROWS)
-    # A chosen setting can disappear, because another mechanism or network has other parameters.
-    columns = columns if columns in offered else default_columns
-    rows = rows if rows in offered and rows != columns else _NO_ROWS
-
-    typed_levels, set_typed_levels = solara.use_state({})  # by the path of their setting
-    runs_text, set_runs_text = solara.use_state("10")
+    # While another thread draws the page, a change of the form is drawn only later. A click on Run can come in
+    # between, so it must read the present values of the form, and not those of the last drawing.
+    chosen_columns = solara.use_reactive(solara.use_memo(lambda: default_columns, []))
+    chosen_rows = solara.use_reactive(_NO_ROWS)
+    typed_levels = solara.use_reactive(dict[str, str]())  # by the path of their setting
+    runs_text = solara.use_reactive("10")
     shown_result, set_shown_result = solara.use_state("")  # empty until the user chooses one
     input_error, set_input_error = use_state_of(playback, "")
     run_error, set_run_error = use_state_of(sweep, "")
@@ -74,29 +71,37 @@ def ManyRuns(
     has_started, set_has_started = solara.use_state(False)
     cell, set_cell = solara.use_state(None)  # the indices of the clicked cell's levels
 
+    def get_axes() -> tuple[str, str]:
+        """Return the paths of the settings of the columns and of the rows."""
+        # A chosen setting can disappear, because another mechanism or network has other parameters.
+        columns = chosen_columns.value if chosen_columns.value in offered else default_columns
+        has_rows = chosen_rows.value in offered and chosen_rows.value != columns
+        return columns, chosen_rows.value if has_rows else _NO_ROWS
+
     def get_levels(path: str) -> str:
-        only_names = varies_parameter_of(path, (columns, rows))
+        only_names = varies_parameter_of(path, get_axes())
         if (path, only_names) not in proposed:
             control = offered[path]
             proposed[path, only_names] = suggest_levels(control, playback.scenario, only_names=only_names)
-        return str(typed_levels.get(path, proposed[path, only_names]))
+        return typed_levels.value.get(path, proposed[path, only_names])
 
-    def show_levels_field(path: str) -> None:
+    def show_levels_field(axis: str, path: str) -> None:
         def edit_levels(text: str) -> None:
-            set_typed_levels({**typed_levels, path: text})
+            typed_levels.set({**typed_levels.value, path: text})
 
         if path != _NO_ROWS:
-            _TextField(f"levels of {path}", get_levels(path), edit_levels)
+            field = _WideField if offered[path].choices else _TextField
+            field(f"Levels of the {axis}", get_levels(path), edit_levels).key(f"levels of {path}")
 
     def start() -> None:
-        varied = {path: get_levels(path) for path in (columns, rows) if path != _NO_ROWS}
+        varied = {path: get_levels(path) for path in get_axes() if path != _NO_ROWS}
         set_has_started(True)
         set_input_error("")
         set_cell(None)
         try:
-            if not runs_text.isdigit():
-                raise InputError(f"runs={runs_text!r} must be a whole number, such as 10")
-            set_sweep(SmallSweep(playback, varied, int(runs_text)))
+            if not runs_text.value.isdigit():
+                raise InputError(f"runs={runs_text.value!r} must be a whole number, such as 10")
+            set_sweep(SmallSweep(playback, varied, int(runs_text.value)))
         except Exception as error:  # invalid input, or a bug in the model
             set_sweep(None)
             set_input_error(message_of(error))
@@ -122,25 +127,29 @@ def ManyRuns(
     if not (offered and results_of(playback.kind)):
         return
 
+    columns, rows = get_axes()
     # A comparison of conducts or placements needs traitors, and `refusal` says so if there are none. Conducts that the
     # user has typed can name their own traitors, so they are not refused.
-    refusal = "" if "conduct" in typed_levels else explain_idle_comparison(playback.scenario, (columns, rows))
+    refusal = (
+        "" if "conduct" in typed_levels.value else explain_idle_comparison(playback.scenario, (columns, rows))
+    )
     open_attribute = {"open": True} if has_started or sweep else {}
     with rv.Html(tag="details", class_="accord-many accord-view", attributes=open_attribute):
         solara.HTML(tag="summary", unsafe_innerHTML="Compare many runs")
         with solara.Div(classes=["accord-choices"]):
             column_choices = [path for path in offered if path != rows]
-            Choice("columns", columns, column_choices, set_columns, hint=columns, names=names)
-            show_levels_field(columns)
+            Choice("Columns", columns, column_choices, chosen_columns.set, hint=columns, names=names)
+            show_levels_field("columns", columns)
 
             row_choices = [path for path in offered if path != columns]
-            Choice("rows", rows, [_NO_ROWS, *row_choices], set_rows, hint=rows, names=names)
-            show_levels_field(rows)
+            Choice("Rows", rows, [_NO_ROWS, *row_choices], chosen_rows.set, hint=rows, names=names)
+            show_levels_field("rows", rows)
 
-            _TextField("runs for each cell", runs_text, set_runs_text)
+            # Without keys, these widgets would be replaced when a field appears before them, and lose their input.
+            _TextField("Runs for each cell", runs_text.value, runs_text.set).key("runs")
             solara.Button(
                 "Run", icon_name="mdi-play", on_click=start, color="primary", disabled=bool(refusal)
-            )
+            ).key("start")
         if refusal:
             solara.Info(refusal, dense=True)
         if input_error or run_error:
@@ -152,11 +161,6 @@ def ManyRuns(
             _SweepChart(sweep, results, shown_result, set_shown_result, finished, set_cell).key("map")
             if cell is not None:
                 _CellRuns(sweep, cell, shown_result)
-
-
-def _name_settings(playback: Playback, offered: Mapping[str, Control]) -> dict[str, str]:
-    parts = tabulate_parts(playback.kind, [playback.scenario])
-    return {path: str(name_factor(parts, path)) for path in offered}
 
 
 def _recall_levels(sweep: SmallSweep | None, playback: Playback) -> dict[tuple[str, bool], str]:
@@ -177,6 +181,20 @@ def _choose_default_columns(offered: Mapping[str, Control], scenario: Scenario) 
 @solara.component
 def _TextField(label: str, value: str, on_value: Callable[[str], None]) -> None:
     use_input(rv.TextField(label=label, dense=True, hide_details=True), value, on_value)
+
+
+@solara.component
+def _WideField(label: str, value: str, on_value: Callable[[str], None]) -> None:
+    """Show a field that grows with its text, because named levels such as networks can fill several lines."""
+    field = rv.Textarea(
+        label=label,
+        rows=1,
+        auto_grow=True,
+        dense=True,
+        hide_details=True,
+        style_="flex: 1 1 60%; margin-top: 12px",
+    )
+    use_input(field, value, lambda text: on_value(text.replace("\n", "")))
 
 
 @solara.component
@@ -201,7 +219,7 @@ def _SweepChart(
         [sweep, shown_result, finished],
     )
     with solara.Row(gap="12px", style="align-items: center"):
-        Choice("result", shown_result, results, set_shown_result, hint=shown_result, names=titles)
+        Choice("Result", shown_result, results, set_shown_result, hint=shown_result, names=titles)
         progress = f"{finished:,} of {plural(sweep.total, 'run')}"
         solara.Text("All runs are finished." if finished == sweep.total else progress)
     title = titles[shown_result]
@@ -227,7 +245,10 @@ def _SweepChart(
         if is_heat_map
         else f"{_INTERVALS_NOTE} Click a point to list its runs."
     )
-    solara.HTML(tag="p", unsafe_innerHTML=f"{hint} This command computes the same runs:")
+    solara.HTML(
+        tag="p",
+        unsafe_innerHTML=f"{hint} This command computes the same runs, and saves their data if you add --out FOLDER:",
+    )
     solara.HTML(tag="code", unsafe_innerHTML=escape(sweep.command))
 
 
@@ -235,9 +256,10 @@ def _SweepChart(
 def _CellRuns(sweep: SmallSweep, cell: tuple[int, ...], shown_result: str) -> None:
     """List the runs of a cell. A click opens a run."""
     solara.HTML(tag="h3", unsafe_innerHTML=escape(f"Runs with {sweep.where(cell)}"))
+    solara.HTML(tag="div", unsafe_innerHTML=escape(f"{sweep.name_result_of_run(shown_result)}:"))
     with rv.Html(tag="ul", class_="accord-links"):
         texts = sweep.texts(cell, shown_result)
         for number, (result, run) in enumerate(zip(texts, sweep.runs(cell), strict=False), start=1):
             with rv.Html(tag="li"), solara.Link(str(run.address)):
-                text = f"run {number}: {shown_result} {result}"
+                text = f"Run {number}: {result}"
                 solara.HTML(tag="span", unsafe_innerHTML=escape(text))

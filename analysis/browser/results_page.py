@@ -23,6 +23,7 @@ from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
 from .drawing import Drawing
+from .menus import order_settings
 from .picture import offered, picture
 from .reopening import changed_since
 from .selection import Selection, describe_level, level_texts, mixed, outcomes, worst
@@ -124,7 +125,8 @@ def About(result: Result, reload: Callable[[], None]) -> None:
 @solara.component
 def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[Selection], None]) -> None:
     """Show the controls for the outcome, the factors of the map, and the filters."""
-    varied = {factor: list(map(str, levels)) for factor, levels in result.factors.items() if len(levels) > 1}
+    factors = [factor for factor in order_settings(result.factors) if len(result.factors[factor]) > 1]
+    varied = {factor: list(map(str, result.factors[factor])) for factor in factors}
     label_by_outcome = outcomes(result)
     titles = {factor: name_factor(result.runs, factor) for factor in varied}
     names = {factor: str(title) for factor, title in titles.items()}
@@ -152,7 +154,7 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
 
     with solara.Div():
         Choice(
-            "outcome",
+            "Result",
             fitted.shown,
             list(label_by_outcome),
             lambda shown: go_to(chosen.but(shown=shown)),
@@ -161,12 +163,14 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
         )
         for axis, factor in (("rows", fitted.rows), ("columns", fitted.columns)):
             if factor:
-                Choice(axis, factor, list(varied), partial(set_axis, axis), hint=factor, names=names)
+                Choice(
+                    axis.capitalize(), factor, list(varied), partial(set_axis, axis), hint=factor, names=names
+                )
         for factor, levels in varied.items():
             # A factor that is on no axis and has no filter shows the level that the page has chosen for the map.
             is_filter = factor in fitted.axes or factor in chosen.kept
             Boxes(
-                f"filter by {titles[factor].phrase}" if is_filter else f"{titles[factor].phrase} on the map",
+                f"Filter by {titles[factor].phrase}" if is_filter else f"{titles[factor].words} on the map",
                 list(fitted.kept.get(factor, ())),
                 levels,
                 lambda levels, factor=factor: set_filter(factor, levels),
@@ -273,10 +277,12 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
                     color="primary" if figure == selected else None,
                 ).key(figure)
             Choice(
-                "choose a figure",
+                "Choose a figure",
                 selected if selected in other_figures else _NO_FIGURE,
                 [_NO_FIGURE, *other_figures],
                 choose,
+                hint=selected,
+                names={figure: heading(figure) for figure in (_NO_FIGURE, *other_figures)},
             )
         if figure_search.value is None:
             solara.Text("Looking for the figures that fit these runs ...")

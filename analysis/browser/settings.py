@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 import solara
 
+from ..labels import heading
 from .address import Address
 from .choice import Choice
 from .control_panel import ControlPanel
@@ -70,9 +71,9 @@ def Settings(
             attributes={"aria-expanded": str(is_open).lower()},
         )
         if is_open:
-            Choice(
-                "model", playback.address.model, [*SITE.models], lambda name: open_path(str(Address(name)))
-            )
+            model = playback.address.model
+            titles = {name: heading(name) for name in SITE.models}
+            Choice("Model", model, [*titles], lambda name: open_path(str(Address(name))), model, names=titles)
             label = f"{'Hide' if is_described else 'Show'} descriptions"
             solara.Button(label, on_click=describe, text=True, small=True, color="primary")
         if has_panel:

@@ -3,7 +3,7 @@
 They are the same runs as those of the command ``accord sweep``, which the page shows.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -12,7 +12,6 @@ import pandas as pd
 from ...core.calls import enter_call, identify_call
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
-from ...core.fields import list_entry_names
 from ...core.parameters import Parameters
 from ...core.shell import format_shell_command
 from ...core.text_form import written
@@ -47,23 +46,25 @@ from ..statistics.missing_values import (
     read_incomplete_outcomes,
 )
 from ..statistics.population_notes import describe_population
-from ..vocabulary.factors import find_built_in_fields, name_factor
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import write_value
 from ..vocabulary.results import name_result
-from ..vocabulary.text_forms import write_text_form
 from .address import Address
 from .allowance import without_answers
-from .cell_texts import describe_tally_of_cells, run_texts
+from .cell_texts import describe_tally_of_cells, name_result_of_run, run_texts
 from .held_settings import list_held_settings, varies_parameter_of
+from .menus import tabulate_parts
 from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
 from .sweep_drawing import Cell, draw_sweep
 from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
-from .switch_values import name_networks
+from .switch_values import shorten_networks
 
-__all__ = ["SmallSweep", "Watched", "results_of", "tabulate_parts"]
+__all__ = ["SmallSweep", "Watched", "results_of"]
 
 _MOST = 2_000  # largest number of runs in a page
+_TRUTH_VALUES = {"True": True, "False": False}
 
 
 class Watched(NamedTuple):
@@ -78,19 +79,10 @@ def _label_level(level: object) -> str:
     return level if isinstance(level, str) else written(level)
 
 
-def tabulate_parts(model: type[AgreementModel], scenarios: Iterable[Scenario]) -> pd.DataFrame:
-    """Return the model and the parts of some scenarios as a frame of runs has them. They decide the factors' titles."""
-    return pd.DataFrame([*map(_write_parts, scenarios)]).assign(model=get_model_address(model))
-
-
-def _write_parts(scenario: Scenario) -> dict[str, str]:
-    return {name: written(part) for name, part in scenario if isinstance(part, Parameters)}
-
-
-def _name_axis(parts: pd.DataFrame, factor: str, labels: Sequence[str]) -> tuple[str, list[str]]:
-    """Return the title of a varied setting, and the words for its levels."""
-    built_in = [name for field in find_built_in_fields(parts, factor) for name in list_entry_names(field)]
-    return str(name_factor(parts, factor)), [write_text_form(label, built_in) for label in labels]
+def _name_levels(parts: pd.DataFrame, factor: str, labels: Sequence[str]) -> list[str]:
+    """Return the words for the levels of a varied setting. Numbers keep all their digits."""
+    words = [write_value(parts, factor, _TRUTH_VALUES.get(label, label)) for label in labels]
+    return words if len(set(words)) == len(words) else list(labels)
 
 
 def _count_runs(levels: Mapping[str, Sequence[object]], replicates: int) -> int:
@@ -159,9 +151,9 @@ class SmallSweep:
         self.total = _count_runs(levels, replicates)
         self.command = _format_command(playback.kind, held, varied, replicates, address.seed)
         self.levels = {name: [*map(written, values)] for name, values in levels.items()}
-        self._labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
+        labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
         if "network" in varied and not varies_parameter_of("network", varied):
-            self._labels["network"] = name_networks(playback.scenario, self._labels["network"])
+            labels["network"] = shorten_networks(playback.scenario, labels["network"])
 
         held_levels = {name: list(read_levels(text, name)) for name, text in held.items()}
         factors: dict[str, Any] = {**held_levels, **levels}
@@ -179,7 +171,7 @@ class SmallSweep:
             self._ledger_code = self._plan.read_values().code if is_ledger else None
 
         parts = tabulate_parts(playback.kind, map(self._get_scenario, range(len(self._plan.design))))
-        self._axes = [_name_axis(parts, factor, labels) for factor, labels in self._labels.items()]
+        self._axes = [(name_factor(parts, name), _name_levels(parts, name, labels[name])) for name in labels]
         self._model_name = address.model
         self._seed = address.seed
         self._varied = dict(varied)
@@ -336,9 +328,9 @@ class SmallSweep:
         return [*self._runs_by_cell.get(cell, ())]
 
     def where(self, cell: tuple[int, ...]) -> str:
-        """Return the levels of a cell in words, such as "traitors 2, rule w-msr"."""
-        axes = zip(self._labels.items(), cell, strict=True)
-        return ", ".join(f"{name} {labels[index]}" for (name, labels), index in axes)
+        """Return the levels of a cell in words, such as "number of traitors = 2, update rule = W-MSR"."""
+        axes = zip(self._axes, cell, strict=True)
+        return ", ".join(f"{title.phrase} = {words[index]}" for (title, words), index in axes)
 
     def title(self, shown: str) -> str:
         """Return the title of the map of a result."""
@@ -346,6 +338,11 @@ class SmallSweep:
         if runs.empty:  # the model's declarations suffice for most titles
             runs = pd.DataFrame(index=[0])
         return str(name_result(runs.assign(model=get_model_address(self._plan.model)), shown))
+
+    def name_result_of_run(self, shown: str) -> str:
+        """Return the title of a result in the list of single runs."""
+        runs, _ = self._tabulate_runs()
+        return name_result_of_run(runs.assign(model=get_model_address(self._plan.model)), shown)
 
     def texts(self, cell: tuple[int, ...], shown: str) -> list[str]:
         """Return a result of each finished run of a cell, as text."""
@@ -388,7 +385,8 @@ class SmallSweep:
         The chart is a curve with confidence intervals if one setting varies, and a heat map if two do.
         """
         runs, rows_by_cell = self._tabulate_runs()
-        return draw_sweep(runs, rows_by_cell, judged, self._axes, self.where)
+        axes = [(str(title), words) for title, words in self._axes]
+        return draw_sweep(runs, rows_by_cell, judged, axes, self.where)
 
     def _build_frame_with_settings(self) -> pd.DataFrame:
         """Return the finished runs with their factors, on which headlines and cautions can depend."""

@@ -57,7 +57,7 @@ def _propose_button_networks(scenario: Scenario) -> list[str]:
     present = getattr(scenario, "network", None)
     if not isinstance(present, Topology):
         return []
-    offered = list_button_networks(scenario, _count_nodes(present)).values()
+    offered = list_button_networks(scenario, _count_nodes(present))
     networks = [network for network in offered if _fits(scenario, "network", written(network))]
     if networks and present not in networks:
         networks.insert(0, present)

@@ -1,9 +1,10 @@
 """Switches: rows of buttons above a run, which change its main settings with one click."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cache, partial
+from typing import NamedTuple
 
 import solara
 from solara.alias import rv
@@ -14,21 +15,28 @@ from ...core.text_form import text_to_value
 from ...experiments.user_code.model_types import has_network
 from ...models.catalogue import models
 from ...models.scenario import Scenario
-from ..labels import heading
+from ..vocabulary.factors import name_factor
+from ..vocabulary.levels import write_setting, write_value
 from .address import Address
 from .controls import changed
 from .error_messages import message_of
 from .game import has_person
+from .menus import tabulate_parts
 from .playback import Playback
 from .scenes import Scene, scenes_of
 from .state import use_state_of
-from .switch_values import MIN_NODES, SWITCHES, Switch
+from .switch_values import MIN_NODES, SWITCHES
 from .traitor_settings import explain_idle_conduct
 
 __all__ = ["SWITCHES", "Switch", "Switches", "find_switched_scene", "list_switches"]
 
 
-_LABELS = {"merkle": "Merkle (trusted root)"}  # the name alone would hide the decisive assumption
+class Switch(NamedTuple):
+    """A row of buttons for one field of a scenario. `values` has the value of each button, by its text."""
+
+    label: str
+    field: str
+    values: Mapping[str, str]
 
 
 def list_switches(playback: Playback) -> list[Switch]:
@@ -40,11 +48,14 @@ def list_switches(playback: Playback) -> list[Switch]:
     if getattr(scenario, "network", None) is None or not has_network(model) or model.network.n < MIN_NODES:
         return []
 
+    parts = tabulate_parts(playback.kind, [scenario])
     switches = []
-    for label, field, values in SWITCHES[name]:
-        offered = values or {_LABELS.get(entry, heading(entry)): entry for entry in scenario.choices(field)}
-        sized = {text: value.format(n=model.network.n) for text, value in offered.items()}
-        switches.append(Switch(label, field, sized))
+    for field, values in SWITCHES[name].items():
+        sized = [value.format(n=model.network.n) for value in values or scenario.choices(field)]
+        by_text = {write_value(parts, field, value.partition("(")[0]): value for value in sized}
+        # The title of a figure's panel has the short form, such as "Traitors: 3", with which all rows fit in one line.
+        label = write_setting(name_factor(parts, field), "").removesuffix(": ")
+        switches.append(Switch(label, field, by_text))
     return switches
 
 
@@ -106,11 +117,16 @@ def Switches(
                 rv.Html(tag="span", children=[label])
                 if field in own:
                     is_own = is_chosen(field, own[field])
-                    _Button(_name_classes(own[field]), is_own, partial(choose, field, own[field]))
+                    _Button(
+                        _name_classes(own[field]),
+                        f"{field}={own[field]}",
+                        is_own,
+                        partial(choose, field, own[field]),
+                    )
                 for text, value in values.items():
                     refusal = explain(field, value)
                     press = partial(set_reason, refusal) if refusal else partial(choose, field, value)
-                    _Button(text, is_chosen(field, value), press, refusal)
+                    _Button(text, f"{field}={value}", is_chosen(field, value), press, refusal)
         if reason:  # a touch screen shows no tooltips
             solara.Info(reason, dense=True)
         if wrong:
@@ -145,10 +161,10 @@ def _canonical(model: str, field: str, value: str) -> str:
 
 
 @solara.component
-def _Button(text: str, is_chosen: bool, choose: Callable[[], None], refusal: str = "") -> None:
-    attributes = {"aria-pressed": str(is_chosen).lower()}
+def _Button(text: str, setting: str, is_chosen: bool, choose: Callable[[], None], refusal: str = "") -> None:
+    attributes = {"aria-pressed": str(is_chosen).lower(), "title": refusal or setting}
     if refusal:
-        attributes |= {"aria-disabled": "true", "title": refusal}
+        attributes["aria-disabled"] = "true"
     style = "opacity: 0.45; cursor: not-allowed" if refusal else ""
     button = rv.Html(tag="button", attributes=attributes, style_=style, children=[text])
     rv.use_event(button, "click", lambda *_: choose())

@@ -91,7 +91,7 @@ def Tools(playback: Playback, frame: int, is_pinned: bool, pin: Callable[[], Non
             Saved(
                 "Data",
                 "mdi-table",
-                "Save all values as CSV files",
+                "Save the values of this single run as CSV files",
                 f"{name}.zip",
                 lambda: frames_of(playback),
             )

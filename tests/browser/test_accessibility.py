@@ -89,7 +89,7 @@ def test_the_page_of_results_is_accessible(visitor: Visitor) -> None:
     visitor.goto("/?results")
     visitor.wait("() => document.querySelector('.accord-chart canvas')")
     assert violations(visitor) == {}
-    visitor.page.get_by_label("outcome").select_option("Validity held (share of runs)")
+    visitor.page.get_by_label("Result").select_option("Validity held (share of runs)")
     visitor.page.get_by_role("heading", name="Validity held (share of runs)").wait_for()
 
 

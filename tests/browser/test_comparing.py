@@ -32,10 +32,10 @@ def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
 def test_a_heat_map_of_many_runs_opens_a_run(visitor: Visitor) -> None:
     visitor.switch_to(f"{RUN}&max_steps=40")
     visitor.page.get_by_text("Compare many runs").click()
-    visitor.page.get_by_label("levels of traitors").fill("0,1")
-    visitor.page.get_by_label("levels of traitors").press("Enter")
+    visitor.page.get_by_label("Levels of the columns").fill("0,1")
+    visitor.page.get_by_label("Levels of the columns").press("Enter")
     visitor.page.get_by_label("rows").select_option("conduct.value")
-    visitor.page.get_by_label("levels of conduct.value").wait_for()
+    visitor.page.get_by_label("Levels of the rows").wait_for()
     visitor.page.get_by_label("runs for each cell").fill("2")
     visitor.page.get_by_label("runs for each cell").press("Enter")
     visitor.button("Run").click()
@@ -46,7 +46,7 @@ def test_a_heat_map_of_many_runs_opens_a_run(visitor: Visitor) -> None:
     chart.scroll_into_view_if_needed()
     box = chart.bounding_box()
     visitor.page.mouse.click(box["x"] + box["width"] * 0.3, box["y"] + 40)
-    visitor.page.get_by_text("Runs with traitors 0").wait_for()
+    visitor.page.get_by_text("Runs with number of traitors = 0").wait_for()
     visitor.page.get_by_role("link", name="run 2:").click()
     visitor.page.wait_for_url("**replicate=1**")
     assert "traitors=" not in visitor.page.url
@@ -58,7 +58,7 @@ def test_another_mechanism_drops_the_chart_and_keeps_the_form(visitor: Visitor) 
     visitor.switch_to("/?scene=true-and-false-price&step=0")
     page = visitor.page
     page.get_by_text("Compare many runs").click()
-    form = {"levels of traitors": "3,9", "runs for each cell": "2"}
+    form = {"Levels of the columns": "3,9", "runs for each cell": "2"}
     for label, text in form.items():
         page.get_by_label(label).fill(text)
         page.get_by_label(label).press("Enter")
@@ -66,7 +66,7 @@ def test_another_mechanism_drops_the_chart_and_keeps_the_form(visitor: Visitor) 
     page.get_by_text("All runs are finished.").wait_for()
     chart = page.locator(".accord-many .accord-chart")
 
-    visitor.button("Merkle (trusted root)").click()
+    visitor.button("Merkle proofs").click()
     chart.wait_for(state="detached")
     assert {label: page.get_by_label(label).input_value() for label in form} == form
 

@@ -77,7 +77,7 @@ def test_the_first_scene_offers_its_three_settings_without_a_menu(visitor: Visit
     visitor.wait_until_past(2)
     assert "False price" in visitor.charts["Spreading prices"]
     visitor.wait_until_inside(".accord-switches button", 1280, 400)
-    for text in ("Merkle (trusted root)", "Scale-free", "3"):
+    for text in ("Merkle proofs", "Barabási-Albert", "3"):
         visitor.button(text).click()
         visitor.page.get_by_role("button", name=text, exact=True, pressed=True).wait_for()
     visitor.wait_until_past(2)  # the changed run plays at once

@@ -57,11 +57,11 @@ def test_a_visitor_types_while_a_scene_plays_and_the_new_run_plays_too(visitor: 
 @pytest.mark.heavy
 def test_no_click_is_lost_while_the_page_changes(visitor: Visitor) -> None:
     visitor.switch_to("/?scene=true-and-false-price&step=0")
-    names = ("9", "Scale-free", "Make a traitor", "New")
+    names = ("9", "Barabási-Albert", "Make a traitor", "New")
     buttons = [visitor.button(name).element_handle() for name in names]
     # one script makes all clicks, so that no answer of the server comes between them on any machine
     visitor.page.evaluate("buttons => buttons.forEach(button => button.click())", buttons)
     visitor.wait("() => /barabasi.*traitors=10|traitors=10.*barabasi/.test(location.search)")
-    visitor.page.get_by_role("button", name="Scale-free", pressed=True).wait_for()
+    visitor.page.get_by_role("button", name="Barabási-Albert", pressed=True).wait_for()
     first_seed = named("true-and-false-price").side.address.seed
     visitor.wait("first => new URLSearchParams(location.search).get('seed') != first", first_seed)

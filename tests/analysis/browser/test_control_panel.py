@@ -51,6 +51,8 @@ def panel(rendered: Callable[..., Any], request: pytest.FixtureRequest) -> Panel
         ("traitors", "2", "traitors=2"),
         ("network", "ring", "network=ring"),
         ("network", "ring(n=30)", "network=ring(n=30)"),
+        ("network", "Barabási-Albert", "network=barabasi-albert"),
+        ("network", "Ring (n=30)", "network=ring(n=30)"),
         ("weights.plus_one", False, "weights=metropolis(plus_one=False)"),
     ],
 )
@@ -107,35 +109,46 @@ def test_an_error_appears_next_to_the_field_that_it_names(panel: Panel) -> None:
     assert not panel.field("network.n").error_messages
 
 
-def test_traitors_conduct_and_network_come_first(rendered: Callable[..., Any]) -> None:
+def test_the_rule_network_traitors_and_conduct_come_first(rendered: Callable[..., Any]) -> None:
     playback = Playback(models["averaging"], Address("averaging"))
     every = rendered(ControlPanel(playback, lambda other: None))()
     (more,) = (each for each in every if getattr(each, "class_", "") == "accord-more")
     labels = [
         each.label for each in every[: every.index(more)] if isinstance(getattr(each, "label", None), str)
     ]
-    assert [each for each in labels if each in models["averaging"].Scenario.model_fields] == [
-        "traitors",
-        "conduct",
-        "network",
+    assert labels[:5] == [
+        "Update rule",
+        "Network",
+        "Weighted links",
+        "Number of traitors",
+        "Conduct of traitors",
     ]
+
+
+def test_a_menu_shows_words_and_its_tooltip_what_can_be_typed(panel: Panel) -> None:
+    field = panel.field("network")
+    assert (field.v_model, field.attributes["title"]) == ("Karate club", "Network: network=karate")
+    assert "Barabási-Albert" in field.items
 
 
 def test_settings_that_differ_from_the_other_run_are_highlighted(rendered: Callable[..., Any]) -> None:
     one, other = (Playback(models["averaging"], Address("averaging", {"traitors": each})) for each in "12")
     every = rendered(ControlPanel(one, lambda other: None, other))()
     marked = [each for each in every if "accord-changed" in (getattr(each, "class_", None) or "")]
-    assert [each.label for each in marked] == ["traitors"]
+    assert [each.label for each in marked] == ["Number of traitors"]
     assert marked[0].hint.endswith("Other run: 2")
 
 
-def test_a_scene_offers_its_settings_first_and_names_a_needed_setting(rendered: Callable[..., Any]) -> None:
+def test_a_scene_offers_its_settings_after_the_main_ones_and_names_a_needed_setting(
+    rendered: Callable[..., Any],
+) -> None:
     shown: list[Playback] = []
     telling = ("reputation", "periods", "traitors")
     playback = Playback(models["market"], Address("market", {"traitors": "2", "conduct": "breach"}))
     every = rendered(ControlPanel(playback, shown.append, telling=telling))()
     fields = [widget for widget in every if "data-control" in (getattr(widget, "attributes", None) or {})]
-    assert [field.label for field in fields[:4]] == [*telling, "seed"]
-    fields[0].v_model = "accusers"
+    paths = [field.attributes["data-control"] for field in fields]
+    assert paths[:7] == ["institution", "network", "traitors", "conduct", "reputation", "periods", "seed"]
+    fields[4].v_model = "Bans after accusations"
     texts = [getattr(widget, "children", ()) for widget in rendered(ControlPanel(shown[0], shown.append))()]
     assert ["Your change needs network=complete(n=22), so the page has set this too."] in texts

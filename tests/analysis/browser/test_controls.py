@@ -47,7 +47,7 @@ def test_the_controls_follow_from_the_scenario() -> None:
     assert "karate" in told["network"].choices
     assert told["network.n"].kind == "whole"
     assert told["network.n"].help == "number of nodes (at least 3)"
-    assert (told["network.n"].owner, told["network.n"].label) == ("network", "n")
+    assert told["network.n"].owner == "network"
     assert (told["backup"].value, told["backup"].choices[0]) == ("None", "none")
     assert told["share"].help == "how much, in parts of one (greater than 0, at most 1)"
     assert told["order"].choices == ("first", "last")
@@ -56,7 +56,6 @@ def test_the_controls_follow_from_the_scenario() -> None:
     assert (told["who"].kind, told["who"].value) == ("text", "[0]")
     assert (told["colour"].kind, told["colour"].choices) == ("choice", ("red", "blue", "None"))
     assert (told["quota"].kind, told["quota"].value) == ("text", "all")
-    assert told["max_steps"].label == "max steps"
 
 
 @pytest.mark.parametrize(
@@ -207,4 +206,6 @@ def test_a_field_without_a_description_shows_only_its_bounds() -> None:
 @pytest.mark.parametrize(("conduct", "offered"), [("forging", set()), ("crash", {"at", "stagger"})])
 def test_a_price_ledger_offers_only_the_parameters_that_it_accepts(conduct: str, offered: set[str]) -> None:
     scenario = models["price-ledger"].Scenario(traitors=1, conduct=conduct)
-    assert {control.label for control in controls(scenario) if control.owner == "conduct"} == offered
+    assert {
+        control.path.removeprefix("conduct.") for control in controls(scenario) if control.owner == "conduct"
+    } == offered

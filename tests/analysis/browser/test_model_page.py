@@ -44,7 +44,7 @@ def test_the_settings_follow_the_first_frame(rendered: Callable[..., Any]) -> No
     (beat,) = (each for each in every() if hasattr(each, "vue_event_drawn"))
     beat.vue_event_drawn(0)
     labels = {each.label for each in every() if isinstance(each, vw.TextField)}
-    assert labels >= {"traitors", "seed", "runs for each cell"}
+    assert labels >= {"Number of traitors", "Seed", "Runs for each cell"}
 
 
 def test_the_network_of_a_file_is_described(rendered: Callable[..., Any], tmp_path: Path) -> None:

@@ -45,8 +45,8 @@ def test_own_parameters_come_first(rendered):
         widgets = rendered(ControlPanel(playback, print))()
         return [widget.label for widget in widgets if getattr(widget, "label", None)]
 
-    assert list_labels(open_own_mechanism())[:2] == ["mechanism", "share"]
-    assert list_labels(Playback(load_model(f"{FILE}:Town"), TOWN))[:2] == ["price", "traitors"]
+    assert list_labels(open_own_mechanism())[:2] == ["Mechanism", "Share"]
+    assert list_labels(Playback(load_model(f"{FILE}:Town"), TOWN))[:2] == ["Price", "Network"]
 
 
 def test_the_network_of_a_society_shows_its_latest_ledger():

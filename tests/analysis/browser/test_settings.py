@@ -18,6 +18,6 @@ def test_closed_settings_have_only_the_seed_and_stay_open_once_opened(rendered: 
         return {each.label for each in every() if isinstance(each, vw.TextField)}
 
     first = page()
-    assert fields(first) == {"seed"}
+    assert fields(first) == {"Seed"}
     next(each for each in first() if isinstance(each, vw.Btn) and "Settings" in each.children).click()
-    assert fields(first) == fields(page()) > {"seed", "traitors"}
+    assert fields(first) == fields(page()) > {"Seed", "Number of traitors"}

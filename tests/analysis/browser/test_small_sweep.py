@@ -78,7 +78,7 @@ def test_the_map_shows_the_share_of_runs(playback: Playback) -> None:
     data = sweep.option("validity")["series"][0]["data"]
     assert [each["value"] for each in data] == [[0, 0, 1.0], [1, 0, 0.0]]
     assert [each["label"]["formatter"] for each in data] == ["100%", "0%"]
-    assert data[1]["name"] == "traitors 2, rule linear: 0% of 2 runs"
+    assert data[1]["name"] == "number of traitors = 2, update rule = Linear: 0% of 2 runs"
 
 
 def test_one_factor_gives_a_curve_with_intervals() -> None:

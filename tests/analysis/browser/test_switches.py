@@ -20,7 +20,8 @@ def test_every_button_of_the_first_scene_opens_a_run_with_36_servers(rendered: C
     offered = buttons(rendered(Switches(Playback(PriceLedger, scene.side.address), shown.append)))
     pressed = [text for text, button in offered.items() if button.attributes["aria-pressed"] == "true"]
     assert pressed == ["Quorum", "Grid", "6"]
-    assert tuple(switch.field for switch in SWITCHES["price-ledger"]) == scene.settings
+    assert offered["Barabási-Albert"].attributes["title"] == "network=barabasi-albert(n=36, m=2)"
+    assert tuple(SWITCHES["price-ledger"]) == scene.settings
     for button in offered.values():
         button.fire_event("click", {})
     assert len({str(run.address) for run in shown}) == len(offered) - len(pressed)
@@ -65,7 +66,7 @@ def test_a_number_of_traitors_replaces_the_clicked_nodes(rendered: Callable[...,
 def test_a_click_changes_the_latest_run_even_before_the_page_shows_it(rendered: Callable[..., Any]) -> None:
     runs = [Playback(PriceLedger, named(FIRST[0]).side.address)]
     offered = buttons(rendered(Switches(runs[0], runs.append, get_latest=lambda: runs[-1])))
-    for text in ("9", "Scale-free", "6"):
+    for text in ("9", "Barabási-Albert", "6"):
         offered[text].fire_event("click", {})
     assert [(run.scenario.traitors, run.model.network.m) for run in runs[1:]] == [(9, 60), (9, 68), (6, 68)]
 
