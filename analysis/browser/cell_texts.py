@@ -1,13 +1,14 @@
 """The texts in the cells of heat maps, and in the lists of their runs. They show which runs did not end normally."""
 
 import math
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import partial
 
 import pandas as pd
 
 from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import find_quantity
-from ..labels import number
+from ..labels import number, share
 from ..questions.tally import describe_tally
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
@@ -17,6 +18,7 @@ __all__ = [
     "AT_LEAST",
     "NO_VALUE",
     "cell_label",
+    "choose_format",
     "describe_tally_of_cells",
     "format_estimate",
     "format_mean",
@@ -59,6 +61,18 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     return value
 
 
+def choose_format(interval: tuple[float, float] | None, *, is_a_share: bool) -> Callable[[float], str]:
+    """Return the format of a mean and of the ends of its interval. It omits digits that are due to chance."""
+    if is_a_share:
+        return partial(share, short=True)
+    low, high = interval or (0.0, 0.0)
+    if high > low:
+        return partial(
+            format_estimate, margin_of_error=(high - low) / 2, could_be_share=low >= 0 and high <= 1
+        )
+    return partial(number, short=True)
+
+
 def format_mean(value: float) -> str:
     """Return the mean in a cell with two decimals. Large means have none, and tiny ones do not become 0.
 
@@ -73,7 +87,8 @@ def format_mean(value: float) -> str:
 def format_estimate(value: float, margin_of_error: float, *, could_be_share: bool = False) -> str:
     """Return a value rounded to the first digit of its margin of error, or to the second if the first is 1 or 2.
 
-    A value that could be a share does not become 0 or 1, because this would hide a rare failure.
+    A value of 1 or more keeps its first digit, however wide its interval is. A value that could be a share does not
+    become 0 or 1, because this would hide a rare failure.
 
     >>> format_estimate(-11.01, 5.4), format_estimate(0.8432, 0.07), format_estimate(47_312.5, 1_600)
     ('-11', '0.84', '47,300')
@@ -81,6 +96,8 @@ def format_estimate(value: float, margin_of_error: float, *, could_be_share: boo
     ('0.998', '0.00', '0')
     """
     decimals = -math.floor(math.log10(margin_of_error / 3))
+    if abs(value) >= 1:
+        decimals = max(decimals, -math.floor(math.log10(abs(value))))
     could_hide_failure = could_be_share and 0 < round(value, _MAX_DECIMALS) < 1
     while could_hide_failure and round(value, decimals) in (0, 1):
         decimals += 1

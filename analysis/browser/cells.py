@@ -13,7 +13,6 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 from matplotlib import colormaps
-from matplotlib.colors import to_hex
 
 from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
@@ -28,8 +27,9 @@ from ..statistics.summary import summarise
 from ..statistics.tallies import negate_share
 from ..styles.style import VALUES, VERMILION, ink
 from ..vocabulary.factors import name_factor
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, describe_tally_of_cells, is_share
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, choose_format, describe_tally_of_cells, is_share
 from .selection import Selection, describe_level, level_texts, outcomes, places, worst
+from .sweep_charts import draw_colour_bar
 from .views import Chart
 
 __all__ = ["Cell", "Cells"]
@@ -73,6 +73,8 @@ class Cell(NamedTuple):
         The number of runs with other harmful settings, if none of the runs with these settings has a result.
     upper
         The value if inconclusive runs count as successes; None if this changes nothing.
+    interval
+        The ends of the 95 % interval of the share or the mean; None if it has none.
     """
 
     row: int
@@ -89,6 +91,7 @@ class Cell(NamedTuple):
     counts: Mapping[str, int] = {}
     open: int = 0
     upper: float | None = None
+    interval: tuple[float, float] | None = None
 
 
 class Cells:
@@ -149,6 +152,7 @@ class Cells:
         """The chart. A click on a cell reports its row and column."""
         values = [cell.value for cell in self.cells if cell.value is not None]
         least, most = (0.0, 1.0) if self.shares else (min(values, default=0.0), max(values, default=0.0))
+        ends = self._format_end_of_scale(least), self._format_end_of_scale(most)
 
         x_axis = _draw_axis(
             self._titles.get(self._selection.columns, ""), self._columns, width=_WIDTH // len(self._columns)
@@ -163,21 +167,14 @@ class Cells:
             "grid": {"left": 16, "right": 100, "top": 28, "bottom": 40, "containLabel": True},
             "xAxis": x_axis,
             "yAxis": y_axis,
-            "visualMap": self._draw_colour_bar(least, most),
+            "visualMap": draw_colour_bar(least, most, ends),
             "series": [self._draw_heat_map(least, most)],
         }
 
-    def _draw_colour_bar(self, least: float, most: float) -> dict[str, Any]:
-        return {
-            "min": least,
-            "max": most if most > least else least + 1,
-            "dimension": 2,
-            "calculable": False,
-            "right": 0,
-            "top": "center",
-            "text": [self._format_value(most), self._format_value(least)],
-            "inRange": {"color": [to_hex(colormaps[VALUES](shade)) for shade in np.linspace(0, 1, 9)]},
-        }
+    def _format_end_of_scale(self, value: float) -> str:
+        """Return the smallest or the largest value of the map as its cell shows it."""
+        interval = next((cell.interval for cell in self.cells if cell.value == value), None)
+        return choose_format(interval, is_a_share=self.shares)(value)
 
     def _draw_heat_map(self, least: float, most: float) -> dict[str, Any]:
         return {
@@ -216,7 +213,7 @@ class Cells:
 
         colour = colormaps[VALUES]((cell.value - least) / ((most - least) or 1))
         item["value"] = [cell.column, cell.row, cell.value]
-        text = self._format_span(cell.value, cell.upper)
+        text = self._format_value(cell)
         if cell.unanswered:
             text += "*"
         if cell.open:
@@ -243,17 +240,14 @@ class Cells:
         if cell.value is None:
             lines.append(f"{self.title}: no run has a value")
         elif self.shares:
-            lines.append(
-                f"{self.title}: {cell.successes:,} of {runs}, {self._format_span(cell.value, cell.upper)}"
-            )
-            if not np.isnan(cell.low):
-                lines.append(
-                    f"95 % interval {self._format_value(cell.low)} to {self._format_value(cell.high)}"
-                )
+            lines.append(f"{self.title}: {cell.successes:,} of {runs}, {self._format_value(cell)}")
         else:
             bound = AT_LEAST if cell.counts["unfinished"] else ""
-            lines.append(f"{self.title}, mean of {runs}: {bound}{self._format_span(cell.value, cell.upper)}")
-            lines.append(f"smallest {self._format_value(cell.low)}, largest {self._format_value(cell.high)}")
+            lines.append(f"{self.title}, mean of {runs}: {bound}{self._format_value(cell)}")
+            lines.append(f"smallest {number(cell.low)}, largest {number(cell.high)}")
+        if cell.interval:
+            low, high = map(choose_format(cell.interval, is_a_share=self.shares), cell.interval)
+            lines.append(f"95 % interval {low} to {high}")
 
         if cell.unanswered:
             lines.append(f"{share(cell.unanswered)} of the commands got no answer")
@@ -267,11 +261,11 @@ class Cells:
             lines.append(f"{plural(cell.unfinished, 'run')} did not finish")
         return lines
 
-    def _format_span(self, lower: float, upper: float | None) -> str:
-        return span(self._format_value(lower), self._format_value(lower if upper is None else upper))
-
-    def _format_value(self, value: float) -> str:
-        return share(value) if self.shares else number(value)
+    def _format_value(self, cell: Cell) -> str:
+        """Return the share or the mean of a cell, with only the digits that its interval supports."""
+        format_number = choose_format(cell.interval, is_a_share=self.shares)
+        ends = [format_number(value) for value in (cell.value, cell.upper) if value is not None]
+        return span(ends[0], ends[-1])
 
 
 def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]:
@@ -288,7 +282,9 @@ def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iter
     upper_values = table.groupby(_SETTING)["upper"].mean().groupby(_CELL).min()
 
     table = table[_mark_most_harmful(table)]
-    intervals = _estimate_intervals(runs.loc[table.index], table) if shares else {}
+    if shares:
+        outcome = Outcome(table["value"], True, {"inconclusive": table["inconclusive"]}, (0, 1))
+    intervals = _estimate_intervals(runs.loc[table.index], table, outcome)
     ending_counts = table.groupby(_CELL)[list(marks.columns)].sum().to_dict("index")
 
     place: Any
@@ -316,6 +312,7 @@ def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iter
             counts=counts,
             open=open_runs.get(place, 0) if value else 0,  # no other settings can be worse than 0
             upper=float(upper_values[place]) if counts["inconclusive"] and value is not None else None,
+            interval=intervals.get(place),
         )
 
 
@@ -352,21 +349,18 @@ def _mark_most_harmful(table: pd.DataFrame) -> Any:
 
 
 def _estimate_intervals(
-    runs: pd.DataFrame, table: pd.DataFrame
+    runs: pd.DataFrame, table: pd.DataFrame, outcome: Outcome
 ) -> dict[tuple[int, int], tuple[float, float]]:
-    """Return the interval of the share in each cell that has runs with a value."""
+    """Return the interval of the share or the mean in each cell that has one."""
     if table["value"].isna().all():
         return {}
     # no factor has such a name
     position = {"row of the map": table["row"], "column of the map": table["column"]}
     axes = list(position)
     placed = runs.assign(**position)
-    outcome = Outcome(table["value"], True, {"inconclusive": table["inconclusive"]}, (0, 1))
-    found = summarise(placed, axes, outcomes={"share": outcome})
-    return {
-        (row, column): (low, high)
-        for row, column, low, high in found[[*axes, "share_low", "share_high"]].to_numpy()
-    }
+    found = summarise(placed, axes, outcomes={"result": outcome})
+    ends = found[[*axes, "result_low", "result_high"]].to_numpy()
+    return {(row, column): (low, high) for row, column, low, high in ends if np.isfinite(high - low)}
 
 
 def _strip_verdict(result: Result, shown: str) -> str:

@@ -2,14 +2,13 @@
 
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
-from functools import partial
 from html import escape
 from typing import Any
 
 import numpy as np
 import pandas as pd
 
-from ..labels import number, plural, share, span
+from ..labels import plural, span
 from ..questions.tally import has_gaps, marks_of, tally_of
 from ..statistics.endings import read_outcome
 from ..statistics.summary import summarise
@@ -17,8 +16,8 @@ from .cell_texts import (
     AT_LEAST,
     NO_VALUE,
     cell_label,
+    choose_format,
     describe_tally_of_cells,
-    format_estimate,
     format_mean,
     is_fraction,
     is_share,
@@ -114,7 +113,7 @@ def _draw_cell(
 ) -> dict[str, Any]:
     """Return a cell as a data item of ECharts. `tally` has the number of its runs with each kind of ending."""
     is_in_map = len(cell) > 1
-    format_value = _choose_format(interval, is_a_share=is_a_share)
+    format_value = choose_format(interval, is_a_share=is_a_share)
     value_text = span(*(format_value(end).replace(" ", "") for end in mean_range))
     label_text = value_text
     if is_in_map and not is_a_share:  # a cell has room for only two decimals
@@ -122,8 +121,9 @@ def _draw_cell(
         label_text = min(value_text, short_text, key=len) if interval else short_text
 
     prefix = AT_LEAST if tally["unfinished"] else ""
-    summary = f"{prefix}{value_text} of {plural(run_count, 'run')}" if run_count else "no result"
-    lines = [f"{name}: {summary}"]
+    runs_text = plural(run_count, "run")
+    summary = f"{value_text} of {runs_text}" if is_a_share else f"{value_text}, the mean of {runs_text}"
+    lines = [f"{name}: {prefix}{summary}" if run_count else f"{name}: no result"]
     tally_text = describe_tally_of_cells(tally, advice=False)
     if tally_text:
         lines.append(tally_text)
@@ -144,15 +144,3 @@ def _draw_cell(
     if not run_count:
         item |= {"visualMap": False, "itemStyle": {"color": NO_VALUE}}
     return item
-
-
-def _choose_format(interval: tuple[float, float] | None, *, is_a_share: bool) -> Callable[[float], str]:
-    """Return the format of a mean and of the ends of its interval. It omits digits that are due to chance."""
-    if is_a_share:
-        return partial(share, short=True)
-    low, high = interval or (0.0, 0.0)
-    if high > low:
-        return partial(
-            format_estimate, margin_of_error=(high - low) / 2, could_be_share=low >= 0 and high <= 1
-        )
-    return partial(number, short=True)

@@ -2,7 +2,7 @@
 
 import pandas as pd
 import pytest
-from accord.analysis.browser.cell_texts import cell_label, is_share, run_texts
+from accord.analysis.browser.cell_texts import cell_label, format_estimate, is_share, run_texts
 
 
 @pytest.mark.parametrize(
@@ -39,3 +39,7 @@ def test_each_kind_of_result_has_its_words() -> None:
         "deals": ["1", "0", ""],
     }
     assert not is_share(runs, "deals")
+
+
+def test_a_wide_interval_does_not_round_a_large_mean_to_zero() -> None:
+    assert format_estimate(47, 318) == "50"

@@ -10,6 +10,7 @@ from accord.analysis.browser.selection import Selection
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
 from accord.analysis.statistics.intervals import share_interval
+from accord.analysis.statistics.summary import summarise
 from accord.experiments import Result
 from accord.experiments.designs.design import grid
 from accord.experiments.studies import studies
@@ -153,9 +154,28 @@ def test_the_map_is_plain_data_with_counts_and_intervals(result: Result) -> None
     assert drawn["yAxis"]["data"] == ["Petersen", "Ring (n = 5)"]
     first = drawn["series"][0]["data"][0]
     assert first["go"] == [0, 0]
-    assert ": 3 of 6 runs, 50 %<br>95 % interval 3.87 % to 96.1 %" in first["tooltip"]["formatter"]
+    assert ": 3 of 6 runs, 50 %<br>95 % interval 3.9 % to 96 %" in first["tooltip"]["formatter"]
     marked = [each["go"] for each in drawn["series"][0]["data"] if each["itemStyle"].get("borderWidth") == 3]
     assert marked == [[1, 0]]
+
+
+def test_a_mean_has_only_the_digits_that_its_interval_supports() -> None:
+    found = sweep(
+        "price-ledger",
+        network="grid(rows=6, columns=6)",
+        mechanism="averaging",
+        traitors=[3, 9],
+        replicates=5,
+    )
+    shown = cells(found, shown="true_share")
+    summary = summarise(found.runs, ["traitors"], outcomes=["true_share"])
+    assert [list(cell.interval) for cell in shown.cells] == summary[
+        ["true_share_low", "true_share_high"]
+    ].values.tolist()
+    assert [cell.value for cell in shown.cells] == pytest.approx([0.358, 0.193], abs=0.005)
+    assert labels(shown) == shown.option["visualMap"]["text"] == ["0.36", "0.2"]
+    assert shown.option["series"][0]["data"][1]["name"].endswith("largest 0.5882; 95 % interval 0.0 to 0.6")
+    assert shown.option["visualMap"]["hoverLink"] is False
 
 
 def test_labels_are_escaped() -> None:
@@ -182,7 +202,7 @@ def labels(shown: Cells) -> list[str]:
 def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     # with 30 liars, no voter decides
     found = sweep("sampling", {"voters": 100, "traitors": [0, 30], "max_steps": 60}, replicates=2)
-    assert labels(cells(found)) == ["1", "0"]  # the share of voters that decided
+    assert labels(cells(found)) == ["1.0", "0.0"]  # the share of voters that decided
     agreed = cells(found, shown="agreement held")
     assert labels(agreed) == ["100 %", "not tested"]
     assert labels(cells(found, shown="agreement violated")) == ["0 %", "not tested"]

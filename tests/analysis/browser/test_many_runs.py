@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Callable
-from threading import Event
+from threading import Event, Thread
 from typing import Any
 
 import ipyvuetify as vw
@@ -42,7 +42,7 @@ def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
     wait_until(lambda: any("All runs are finished." in getattr(widget, "children", ()) for widget in every()))
     (chart,) = (each for each in every() if hasattr(each, "option"))
     assert chart.name == "Distance from the initial honest mean"
-    assert len(json.loads(chart.option)["series"][0]["data"]) == 5
+    assert [point["value"][0] for point in json.loads(chart.option)["series"][0]["data"]] == [0, 1, 2, 4]
 
 
 @pytest.mark.parametrize(("traitors", "levels"), [(1, "0,1,2,3,4"), (8, "0,2,4,6,8"), (15, "0,4,8,11,15")])
@@ -61,6 +61,56 @@ def test_a_negotiation_gets_the_traitors_of_its_buttons_if_they_fit(
     scenario = models["negotiation"].Scenario(network=f"wheel(n={nodes})", traitors=traitors, conduct="bluff")
     (control,) = (control for control in controls(scenario) if control.path == "traitors")
     assert suggest_levels(control, scenario) == levels
+
+
+def test_a_price_ledger_gets_the_traitors_of_its_buttons() -> None:
+    scenario = models["price-ledger"].Scenario(network="grid(rows=6, columns=6)", traitors=6)
+    (control,) = (control for control in controls(scenario) if control.path == "traitors")
+    assert suggest_levels(control, scenario) == "0,1,3,6,9,12,18"
+
+
+def test_run_reads_what_was_typed_while_another_thread_draws_the_page(rendered: Callable[..., Any]) -> None:
+    playback = Playback(models["averaging"], Address("averaging", {"network": "petersen"}))
+    frame, sweeps = solara.reactive(0), list[SmallSweep]()
+    is_drawing, has_clicked = Event(), Event()
+
+    @solara.component
+    def SlowChart() -> None:
+        if frame.value:
+            is_drawing.set()
+            has_clicked.wait()
+
+    widgets = rendered(solara.Div(children=[ManyRuns(playback, None, sweeps.append), SlowChart()]))()
+    fields = {widget.label: widget for widget in widgets if isinstance(widget, vw.TextField)}
+    (button,) = (widget for widget in widgets if isinstance(widget, vw.Btn))
+    player = Thread(target=frame.set, args=[1], daemon=True)
+    player.start()
+    wait_until(is_drawing.is_set)
+    fields["Levels of the columns"].fire_event("change", "0,2")
+    fields["Runs for each cell"].fire_event("change", "3")
+    button.click()
+    has_clicked.set()
+    player.join()
+    assert "traitors=0,2 --replicates 3 " in sweeps[0].command
+
+
+def test_a_second_setting_keeps_the_field_of_the_runs(rendered: Callable[..., Any]) -> None:
+    widgets = rendered(ManyRuns(Playback(models["averaging"], Address("averaging")), None, print))
+
+    def find(label: str) -> Any:
+        return next(widget for widget in widgets() if getattr(widget, "label", "") == label)
+
+    field = find("Runs for each cell")
+    find("Rows").vue_event_chosen("network")
+    assert isinstance(find("Levels of the rows"), vw.Textarea)
+    assert find("Runs for each cell") is field
+
+
+def test_the_levels_of_a_chart_have_the_words_of_the_figures() -> None:
+    playback = Playback(models["market"], Address("market"))
+    sweep = SmallSweep(playback, {"escrow": "true,false", "mix_side": "both,buyers"}, 1)
+    chart = sweep.option("efficiency")
+    assert (chart["xAxis"]["data"], chart["yAxis"]["data"]) == (["Yes", "No"], ["Both", "Buyers"])
 
 
 def suggest_networks(model: str, network: str) -> str:
@@ -86,8 +136,9 @@ def test_a_map_has_the_networks_of_the_buttons_with_their_names() -> None:
     assert links == [72, 60, 72, 72, 68]
 
     chart = sweep.option("true_share")
-    assert chart["yAxis"]["data"] == ["Ring lattice", "Grid", "Torus", "Small world", "Scale-free"]
+    assert chart["yAxis"]["data"] == ["Circulant", "Grid", "Torus", "Watts-Strogatz", "Barabási-Albert"]
     assert (chart["visualMap"]["min"], chart["visualMap"]["max"]) == (0, 1)
+    assert chart["visualMap"]["hoverLink"] is False  # or else the bar would say "1" for the cell with 0.65
     assert chart["series"][0]["data"][1]["label"] == {"formatter": "0.65", "color": "#000000"}
 
 
@@ -139,7 +190,10 @@ def test_the_comparisons_of_an_opening_scene_have_deals_and_no_warning(model: st
     sweep = SmallSweep(playback, {path: suggest_levels(control, playback.scenario)}, 1)
     list(sweep.compute())
     assert sweep.warnings == []
-    assert all(point["value"][1] > 0 for point in sweep.option("honest_gain")["series"][0]["data"])
+    gains = dict(point["value"] for point in sweep.option("honest_gain")["series"][0]["data"])
+    if (model, path) == ("market", "traitors"):  # eight thieves take more than the honest traders gain
+        assert gains.pop(8) == pytest.approx(-73.67, abs=0.01)
+    assert all(gain > 0 for gain in gains.values())
 
 
 @pytest.mark.parametrize("rows", [{}, {"periods": "10"}])
@@ -152,4 +206,4 @@ def test_a_mean_has_only_the_digits_that_its_interval_supports(rows: dict[str, s
     (item,) = sweep.option("honest_gain")["series"][0]["data"]
     assert item["value"][-1] == pytest.approx(31.63, abs=0.01)
     assert item["label"]["formatter"] == "32"
-    assert item["name"].endswith("32 of 10 runs" if rows else "32 of 10 runs (95 % interval 12 to 52)")
+    assert item["name"].endswith("32, the mean of 10 runs" + ("" if rows else " (95 % interval 12 to 52)"))
