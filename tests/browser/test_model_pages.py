@@ -71,7 +71,7 @@ def test_settings_can_be_changed(visitor: Visitor) -> None:
     labels = visitor.page.locator(
         ".accord-controls .v-input:not(.accord-part) label:visible"
     ).all_inner_texts()
-    assert labels == ["traitors", "conduct", "network", "seed"]
+    assert labels == ["Update rule", "Network", "Number of traitors", "Conduct of traitors", "Seed"]
     visitor.press("Step")
     reached = visitor.step
     visitor.type("max_steps", "0")

@@ -22,7 +22,7 @@ def start_run(traitors: int) -> Playback:
 def test_restoring_a_value_removes_the_error(rendered: Callable[..., Any]) -> None:
     widgets = rendered(ControlPanel(start_run(1), lambda playback: None))
     for text, has_error in (("99", True), ("1", False)):
-        (field,) = (widget for widget in widgets() if getattr(widget, "label", "") == "traitors")
+        (field,) = (widget for widget in widgets() if getattr(widget, "label", "") == "Number of traitors")
         field.fire_event("change", text)
         assert any(isinstance(widget, vw.Alert) for widget in widgets()) is has_error
 
