@@ -59,7 +59,7 @@ from .playback import Playback
 from .site import SITE
 from .sweep_drawing import Cell, draw_sweep
 from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
-from .switch_values import shorten_networks
+from .switch_values import name_networks
 
 __all__ = ["SmallSweep", "Watched", "results_of"]
 
@@ -153,7 +153,7 @@ class SmallSweep:
         self.levels = {name: [*map(written, values)] for name, values in levels.items()}
         labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
         if "network" in varied and not varies_parameter_of("network", varied):
-            labels["network"] = shorten_networks(playback.scenario, labels["network"])
+            labels["network"] = name_networks(playback.scenario, labels["network"])
 
         held_levels = {name: list(read_levels(text, name)) for name, text in held.items()}
         factors: dict[str, Any] = {**held_levels, **levels}

@@ -1,6 +1,8 @@
 """The values of the buttons above a run. Comparisons propose the same networks and numbers of traitors."""
 
+from collections.abc import Mapping
 from contextlib import suppress
+from typing import NamedTuple
 
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
@@ -11,11 +13,21 @@ from ...models.scenario import Scenario
 __all__ = [
     "MIN_NODES",
     "SWITCHES",
+    "Switch",
     "list_button_mechanisms",
     "list_button_networks",
     "list_button_traitors",
-    "shorten_networks",
+    "name_networks",
 ]
+
+
+class Switch(NamedTuple):
+    """A row of buttons for one field of a scenario. `values` has the value of each button, by its text."""
+
+    label: str
+    field: str
+    values: Mapping[str, str]
+
 
 MIN_NODES = 7  # on fewer nodes, the topologies hardly differ
 _SMALL_WORLD = "watts-strogatz(n={n}, k=4, p=0.2)"
@@ -101,10 +113,10 @@ def list_button_networks(scenario: Scenario, nodes: int) -> list[Topology]:
     return networks
 
 
-def shorten_networks(scenario: Scenario, levels: list[str]) -> list[str]:
+def name_networks(scenario: Scenario, levels: list[str]) -> list[str]:
     """Return the networks of a comparison. Those of buttons have no parameters, unless this would hide a difference.
 
-    >>> shorten_networks(models["price-ledger"].Scenario(), ["barabasi-albert(n=36, m=2)", "ring(n=36)"])
+    >>> name_networks(models["price-ledger"].Scenario(), ["barabasi-albert(n=36, m=2)", "ring(n=36)"])
     ['barabasi-albert', 'ring(n=36)']
     """
     networks = {}

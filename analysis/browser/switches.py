@@ -1,10 +1,9 @@
 """Switches: rows of buttons above a run, which change its main settings with one click."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from contextlib import suppress
 from functools import cache, partial
-from typing import NamedTuple
 
 import solara
 from solara.alias import rv
@@ -25,18 +24,10 @@ from .menus import tabulate_parts
 from .playback import Playback
 from .scenes import Scene, scenes_of
 from .state import use_state_of
-from .switch_values import MIN_NODES, SWITCHES
+from .switch_values import MIN_NODES, SWITCHES, Switch
 from .traitor_settings import explain_idle_conduct
 
 __all__ = ["SWITCHES", "Switch", "Switches", "find_switched_scene", "list_switches"]
-
-
-class Switch(NamedTuple):
-    """A row of buttons for one field of a scenario. `values` has the value of each button, by its text."""
-
-    label: str
-    field: str
-    values: Mapping[str, str]
 
 
 def list_switches(playback: Playback) -> list[Switch]:
