@@ -28,8 +28,8 @@ from ..statistics.tallies import negate_share
 from ..styles.style import VALUES, VERMILION, ink
 from ..vocabulary.factors import name_factor
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, choose_format, describe_tally_of_cells, is_share
+from .scale import gradient
 from .selection import Selection, describe_level, level_texts, outcomes, places, worst
-from .sweep_charts import draw_colour_bar
 from .views import Chart
 
 __all__ = ["Cell", "Cells"]
@@ -167,7 +167,7 @@ class Cells:
             "grid": {"left": 16, "right": 100, "top": 28, "bottom": 40, "containLabel": True},
             "xAxis": x_axis,
             "yAxis": y_axis,
-            "visualMap": draw_colour_bar(least, most, ends),
+            "visualMap": gradient(least, most, dimension=2, ends=ends),
             "series": [self._draw_heat_map(least, most)],
         }
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ...models.records import Column
 from ..styles.style import GREY
-from ..vocabulary.results import _name_column
+from ..vocabulary.results import name_column
 
 __all__ = [
     "LINE_LEGEND",
@@ -54,7 +54,7 @@ def meaning(column: Column) -> str:
     'Mean price of the deals (monetary units)'
     """
     name = column.meaning.partition(";")[0]
-    return column.title or str(_name_column("", column)._replace(words=name[:1].upper() + name[1:]))
+    return column.title or str(name_column("", column)._replace(words=name[:1].upper() + name[1:]))
 
 
 def named_axis(name: str, gap: int) -> dict[str, Any]:

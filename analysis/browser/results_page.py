@@ -19,6 +19,7 @@ from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
 from ..statistics.result_cautions import list_result_captions
 from ..vocabulary.factors import name_factor
+from ..vocabulary.sweeps import name_sweep
 from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
@@ -99,7 +100,7 @@ def About(result: Result, reload: Callable[[], None]) -> None:
     study = result.manifest.get("study") or {}
     counts = ", ".join(f"{count:,} {status}" for status, count in result.counts.items())
     run_count = plural(len(result.design) * result.replicates, "run")
-    title = str(study.get("question") or heading(result.folder.resolve().name))
+    title = str(study.get("question") or name_sweep(result))
     with solara.Div(classes=["accord-about"]):
         solara.HTML(tag="h2", unsafe_innerHTML=escape(title))
         with solara.Row(gap="12px", style="align-items: center"):

@@ -35,6 +35,7 @@ def gradient(
         "max": max(high, low + 1e-9) + slack,  # the two ends differ even if all values are equal
         "text": list(reversed(ends)),  # ECharts expects the upper label first
         "calculable": False,
+        "hoverLink": False,  # ECharts would write the value under the mouse in its own format, so that 0.74 becomes "1"
         "right": 0,
         "top": "middle",
         "inRange": {"color": _SHADES},

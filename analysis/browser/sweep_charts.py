@@ -18,7 +18,7 @@ from .curves import named_axis
 from .curves import span as axis_around
 from .scale import gradient
 
-__all__ = ["draw_colour_bar", "draw_curve", "draw_heat_map"]
+__all__ = ["draw_curve", "draw_heat_map"]
 
 
 def draw_heat_map(
@@ -39,7 +39,7 @@ def draw_heat_map(
         least = min(least, 0)
         most = max(most, 1)
     ends = ("0%", "100%") if are_shares else (number(least, short=True), number(most, short=True))
-    scale = draw_colour_bar(least, most, ends)
+    scale = gradient(least, most, dimension=2, ends=ends)
 
     axis = {"type": "category", "nameLocation": "middle", "axisLabel": {"interval": 0}}
     name_above = {"nameLocation": "end", "nameTextStyle": {"align": "left"}}
@@ -58,12 +58,6 @@ def draw_heat_map(
             }
         ],
     }
-
-
-def draw_colour_bar(least: float, most: float, ends: tuple[str, str]) -> dict[str, Any]:
-    """Return the colour scale of a heat map. `ends` has the labels at its lower and its upper end."""
-    # ECharts would write the value under the mouse beside the bar, in its own format, so that 0.74 becomes "1".
-    return {**gradient(least, most, dimension=2, ends=ends), "hoverLink": False}
 
 
 def _colour_label(item: dict[str, Any], scale: Mapping[str, Any]) -> dict[str, Any]:

@@ -3,8 +3,8 @@
 A setting is a combination of factor levels. The answer counts the settings by the direction of their change, because
 opposite changes would cancel in an average. For example::
 
-    Price with `traitors = 1`, compared with `traitors = 0`: higher in 2 settings (+3 to +5; significant), lower in 1
-    (-2; not significant).
+    Price with 1 traitor, compared with the runs without traitors: higher in 2 settings (+3 to +5; significant), lower
+    in 1 (-2; not significant).
 """
 
 import pandas as pd
@@ -12,7 +12,6 @@ import pandas as pd
 from ..labels import plural
 from .comparison import Comparison
 from .comparison_table import format_cell
-from .escaping import format_code
 
 __all__ = ["describe_comparison"]
 
@@ -49,7 +48,7 @@ def describe_comparison(comparison: Comparison) -> str:
     if comparison.differs:
         line = _describe_changes(comparison, paired)
     else:
-        line = f"{range_of_means} Each paired mean is the same as with {comparison.name_baseline()}."
+        line = f"{range_of_means} Each paired mean is the same as in {comparison.name_baseline()}."
 
     outside_baseline = with_mean[~comparison.is_baseline[with_mean.index]]
     unpaired = outside_baseline[outside_baseline["direction"].isna()]
@@ -59,7 +58,7 @@ def describe_comparison(comparison: Comparison) -> str:
 
 
 def _describe_changes(comparison: Comparison, settings: pd.DataFrame) -> str:
-    """Return a sentence for each compared level, such as `traitors = 1`, or a single one if there are many levels."""
+    """Return a sentence for each compared level, such as 1 traitor, or a single one if there are many levels."""
     title = comparison.title
     baseline = comparison.name_baseline()
     level_of_setting = comparison.name_settings(comparison.compared_factors)
@@ -70,9 +69,12 @@ def _describe_changes(comparison: Comparison, settings: pd.DataFrame) -> str:
     has_one_setting_per_level = len(groups) == len(settings)
     describe = _describe_direction if has_one_setting_per_level else _count_directions
     if len(groups) == 1:
-        level, group = groups[0]
-        return f"{title} with {format_code(level)}, compared with {baseline}: {describe(comparison, group)}."
-    sentences = [f"With {format_code(level)}: {describe(comparison, group)}." for level, group in groups]
+        level = comparison.describe_level(settings.index[0])
+        return f"{title} {level}, compared with {baseline}: {describe(comparison, settings)}."
+    sentences = [
+        f"{comparison.describe_level(group.index[0])}: {describe(comparison, group)}." for _, group in groups
+    ]
+    sentences = [sentence[0].upper() + sentence[1:] for sentence in sentences]
     return f"{title}, compared with {baseline}. {' '.join(sentences)}"
 
 

@@ -20,13 +20,14 @@ from ...models.records import has_traitors
 from ..labels import number, share, span
 from ..runs.replicates import has_shared_seeds
 from ..statistics.by_factor import list_drawn_factors
+from ..statistics.cells import round_to_intervals, round_to_margin
 from ..statistics.directions import compute_directions
 from ..statistics.endings import has_converged, read_outcome
 from ..statistics.pairs import Pairs, list_varied_factors
 from ..vocabulary.factor_labels import run_labels, setting_name
+from ..vocabulary.level_phrases import write_setting_phrase
 from ..vocabulary.results import name_result
 from .column_words import attach_words
-from .escaping import format_code
 
 __all__ = ["Comparison"]
 
@@ -80,6 +81,7 @@ class Comparison:
             zeros = outcome.values.abs() * 0.0  # missing values stay missing
             outcome = outcome._replace(values=zeros)
 
+        self._result = result
         self.name = name
         title = name_result(runs, name)
         self.title = title.words if outcome.is_share else str(title)  # shares are shown as percentages
@@ -88,7 +90,8 @@ class Comparison:
         self.replicates = result.replicates
         self.has_independent_replicates = result.replicates > 1 and not has_shared_seeds(result)
         with watch_padding() as padding:
-            self.settings = compute_directions(result, outcome, pairs).rename(columns=_COLUMN_NAMES)
+            settings = compute_directions(result, outcome, pairs).rename(columns=_COLUMN_NAMES)
+        self.settings = _round_numbers(settings)
         self.interval_note = padding.note  # empty unless intervals were widened to allow for rare outcomes
 
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
@@ -112,11 +115,14 @@ class Comparison:
         levels = self.levels[list(factors)]
         return pd.Series([setting_name(row) for row in levels.to_dict("records")], levels.index)
 
+    def describe_level(self, setting: int) -> str:
+        """Return a setting's levels of the compared factors in words, such as "with 2 traitors"."""
+        levels = {factor: self._result.runs[factor].iloc[setting] for factor in self.compared_factors}
+        return write_setting_phrase(self._result, levels)
+
     def name_baseline(self) -> str:
-        """Return the levels of the baseline, such as "`traitors = 0`"."""
-        first_baseline = self.is_baseline.argmax()
-        levels = self.levels[self.compared_factors].iloc[first_baseline]
-        return format_code(setting_name(levels.to_dict()))
+        """Return the baseline in words, such as "the runs without traitors"."""
+        return f"the runs {self.describe_level(int(self.is_baseline.idxmax()))}"
 
     def format_number(self, value: float) -> str:
         """Return a value of the outcome, as a percentage if it is a share of runs."""
@@ -145,3 +151,17 @@ class Comparison:
         scale = 100 if self.is_share else 1  # shares change by percentage points
         sign = "+" if change > 0 else ""
         return sign + number(scale * change, short=True)
+
+
+def _round_numbers(settings: pd.DataFrame) -> pd.DataFrame:
+    """Return the means and changes with the digits that their intervals support. No change becomes 0."""
+    rounded = round_to_intervals(settings)
+    if "change_low" not in settings:
+        return rounded
+    margins = (settings["change_high"] - settings["change_low"]) / 2
+    for column in ("min_change", "max_change"):
+        pairs = zip(settings[column], margins, strict=True)
+        rounded[column] = [
+            round_to_margin(change, margin) or float(f"{change:.1g}") for change, margin in pairs
+        ]
+    return rounded

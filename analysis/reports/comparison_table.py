@@ -31,7 +31,9 @@ from ..vocabulary.title import Title
 from .comparison import Comparison
 from .first_screen import MAX_ROWS
 
-__all__ = ["TitledTable", "format_cell", "tabulate_comparison"]
+__all__ = ["STARS", "TitledTable", "format_cell", "tabulate_comparison"]
+
+STARS = "A star marks a significant change, which needs more evidence if there are more settings."
 
 _MAX_COLUMNS = 6  # largest number of columns with means
 _MAX_COLUMNS_WITH_INTERVALS = 3
@@ -71,7 +73,7 @@ def tabulate_comparison(comparison: Comparison) -> TitledTable:
 
     title = _explain_cells(comparison, shows_interval=shows_interval)
     if any(map(_has_star, shown_settings)):
-        title += " A star marks a significant change, which needs more evidence if there are more settings."
+        title += f" {STARS}"
     if len(shown_rows) < len(layout.row_labels):
         extreme = "changes" if comparison.differs else "values"
         title += f" Of {len(layout.row_labels):,} rows, these include the lowest and the highest {extreme}."

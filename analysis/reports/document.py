@@ -8,16 +8,21 @@ from pathlib import Path
 from urllib.parse import unquote
 
 from ...core.files_in_use import write_text_file
+from ...experiments.frames.interval_choice import PADDED
 from ...models.files.safe_names import file_name
+from ..statistics.ending_notes import RANGE_NOTE
+from .comparison_table import STARS
 from .first_screen import FirstScreen
 from .line_kinds import Heading, TableLine
 
 __all__ = ["Report", "write_document"]
 
+_METHODS = (PADDED, RANGE_NOTE, STARS)
 _STYLE = """
 body { font: 15px/1.45 system-ui, sans-serif; max-width: 60rem; margin: 1rem auto; padding: 0 1rem; color: #1b1b1b }
 h1 { font-size: 1.5rem; margin: 0.3rem 0 } h2 { font-size: 1.15rem; margin: 1rem 0 0.3rem } p, ul { margin: 0.5rem 0 }
 img { max-width: 100%; max-height: 36rem } p:has(img) + p { font-size: 13px; color: #444 }
+h2:first-of-type + p > img { max-height: 25rem }
 pre { overflow-x: auto } code { overflow-wrap: anywhere }
 table { display: block; overflow-x: auto; border-collapse: collapse; font-size: 13px }
 th, td { padding: 0.1rem 0.6rem; border-bottom: 1px solid #ddd }
@@ -45,6 +50,7 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     report = Report(path)
     report.first_screen = first
     text = "\n".join(_replace_repeated_tables([*first.to_markdown(), *lines]))
+    text = _drop_repeated_methods(text)
     write_text_file(path, text.rstrip() + "\n")
 
     body = _convert_to_html(path)
@@ -57,6 +63,14 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     )
     write_text_file(path.with_suffix(".html"), page)
     return report
+
+
+def _drop_repeated_methods(text: str) -> str:
+    """Keep only the first occurrence of each sentence that explains a method."""
+    for sentence in _METHODS:
+        before, found, after = text.partition(sentence)
+        text = before + found + after.replace(f" {sentence}", "").replace(f"\n{sentence} ", "\n")
+    return text
 
 
 def _replace_repeated_tables(lines: Iterable[str]) -> Iterator[str]:

@@ -26,9 +26,12 @@ class SavedFigure(NamedTuple):
 
     def to_markdown(self) -> list[str]:
         """Return the lines with the picture and its caption."""
+        title = escape_markdown(self.title)
+        begins_with_title = self.caption.startswith((f"{title}, by ", f"{title}. "))
         parts = (
-            f"**{escape_markdown(self.title)}.**",
-            self.caption,
+            f"**{title}**{self.caption.removeprefix(title)}"
+            if begins_with_title
+            else f"**{title}.** {self.caption}".rstrip(),
             escape_markdown(self.note),
             f"({format_link('PDF', self.pdf)})",
         )

@@ -67,6 +67,7 @@ def compute_findings(
             first_screen,
             answer=[authors_answer] if authors_answer else [],  # `_complete_findings` adds the conclusions
             scope="",
+            main_means="",
             answer_stands_alone=not _must_print_table(sections.measures),
         )
     return _complete_findings(result, sections, overview, first_screen, answer_error)

@@ -52,6 +52,12 @@ class FirstScreen:
         The lines with the sizes of the networks and the conduct of the traitors.
     scope
         Which factors an automatic answer compares, and how to choose another.
+    subtitle
+        The line below the title.
+    main_means
+        Sentences with the means of the main result. In the document, they take the place of the answer.
+    sections
+        Lines of Markdown that follow the cautions. They take the place of the table, the scope and the circumstances.
     """
 
     question: str
@@ -65,6 +71,9 @@ class FirstScreen:
     measure_answers: Sequence[str] = ()
     circumstances: Sequence[str] = ()
     scope: str = ""
+    subtitle: str = ""
+    main_means: str = ""
+    sections: Sequence[str] = ()
 
     @property
     def rows(self) -> pd.DataFrame:
@@ -82,25 +91,36 @@ class FirstScreen:
 
     def to_markdown(self) -> list[str]:
         """Return the lines of Markdown, from the question to the notes."""
-        lines = [f"# {escape_markdown(self.question)}", "", Heading("Answer"), ""]
+        lines = [f"# {escape_markdown(self.question)}", ""]
+        if self.subtitle:
+            lines += [escape_markdown(self.subtitle), ""]
+        lines += [Heading("Answer"), ""]
+        answer = [self.main_means] if self.main_means else self.answer
         figure = self.figure.to_markdown() if self.figure else []
-        is_list = len(self.answer) > 1
-        if is_list:  # a figure is quicker to read than a list of comparisons
+        is_list = len(answer) > 1
+        has_figure_first = is_list or bool(self.main_means)  # it is quicker to read than many numbers
+        if has_figure_first:
             lines += figure
         bullet = "- " if is_list else ""
-        lines += [bullet + escape_markdown(line) for line in self.answer]
+        lines += [bullet + escape_markdown(line) for line in answer]
         lines.append("")
-        if self.scope:
+        if self.scope and not self.sections:
             lines += [escape_markdown(self.scope), ""]
 
         cautions = [
             f"**Caution:** {escape_markdown(caution.removesuffix('.'))}." for caution in self.cautions
         ]
-        for paragraph in (*self.measure_answers, *cautions, *map(escape_markdown, self.circumstances)):
+        circumstances = () if self.sections else map(escape_markdown, self.circumstances)
+        for paragraph in (*self.measure_answers, *cautions, *circumstances):
             lines += [paragraph, ""]
 
-        if not is_list:
+        if not has_figure_first:
             lines += figure
+        return [*lines, *(self.sections or self.format_table())]
+
+    def format_table(self) -> list[str]:
+        """Return the lines of Markdown with the table and its notes."""
+        lines = []
         if len(self.table):
             lines += [escape_markdown(self.table_caption), "", *format_markdown_table(self.rows), ""]
         notes = " ".join(map(escape_markdown, [*self.notes, *self.explain_symbols()]))

@@ -56,7 +56,7 @@ class InteractionSection(NamedTuple):
             "",
             caption,
             "",
-            *format_markdown_table(self.table, equal_decimals=True),
+            *format_markdown_table(self.table),
             "",
         ]
 

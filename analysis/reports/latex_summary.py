@@ -26,17 +26,27 @@ from ..statistics.result_cautions import list_result_captions
 from ..vocabulary.cautions import list_paper_cautions
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import SHARE_OF_RUNS, name_mean, name_result
-from .latex.arrangement import Arrangement, Means, arrange_means, choose_arrangement, label_means
+from ..vocabulary.sweeps import name_model
+from ..vocabulary.title import lower_first_word
+from .latex.arrangement import (
+    Arrangement,
+    Means,
+    arrange_means,
+    choose_arrangement,
+    label_means,
+    rank_results,
+)
 from .latex.content import Table
 from .latex.floats import make_label, typeset_floats
 from .latex.notes import check_caption_and_label, remove_advice
-from .latex.summary_note import add_note
+from .latex.summary_note import add_note, can_explain
 from .summary_labels import find_factor_columns, word_summary
 
 __all__ = ["PaperTable", "build_paper_table", "format_latex_summary", "format_latex_table"]
 
 _MAX_RESULTS_IN_CAPTION = 3
 _MAX_FACTORS_IN_CAPTION = 4
+_FEW_ROWS = 3
 _MAX_SETTINGS = 2_000  # of more, a table has only an excerpt
 
 
@@ -125,6 +135,9 @@ def build_paper_table(
 
     cautions = _list_cautions(result, wanted.names, against, versus)
     chosen = choose_arrangement(means, wanted, cautions, are_named=are_named, wide=wide)
+    runs = _select_shown_runs(result, summary, means)
+    if not are_named:
+        chosen = _make_room_for_note(means, chosen, Table([], [], "", notes), runs)
     if chosen.names != wanted.names:
         cautions = _list_cautions(result, chosen.names, against, versus)
     caption = title.strip() or _write_caption(means, chosen)
@@ -132,7 +145,7 @@ def build_paper_table(
     if len(chosen.names) == 1 and not title.strip():
         content = content._replace(panels=())  # the caption says the same
 
-    content = add_note(content, means, chosen, _select_shown_runs(result, summary, means))
+    content = add_note(content, means, chosen, runs)
     settings = (result.model, str(result.factors), against, versus, wanted.across)
     return PaperTable(
         content,
@@ -143,22 +156,38 @@ def build_paper_table(
 
 
 def _set_aside_constants(means: Means, wanted: Arrangement) -> tuple[Arrangement, list[str]]:
-    """Leave out the empty results, and return a sentence for each that is always 0, or always 1. The first stays."""
+    """Leave out the empty results, and move those that are always 0 or always 1 to the note. The first stays."""
     rows = means.rows
     filled = [name for name in wanted.names if rows[means.columns[name]].notna().any()] or wanted.names
     lead, *others = filled
-    kept, sentences = [lead], []
+    kept = [lead]
+    titles_by_value: dict[float, list[str]] = {}
     for name in others:
         column = means.columns[name]
         numbers = rows.filter([column, f"{column}_upper"]).to_numpy(dtype=float)
-        gaps = rows.filter([f"{column}_{gap}" for gap in GAPS])
+        has_gaps = rows.filter([f"{column}_{gap}" for gap in GAPS]).to_numpy().any()
         is_zero_or_one = (numbers == 0).all() or (numbers == 1).all()
-        if len(rows) > 1 and is_zero_or_one and "against" not in rows.attrs and not gaps.to_numpy().any():
-            words = name_result(means.result.runs, name).words
-            sentences.append(f"“{words}” is {numbers.max():g} in every setting.")
+        if len(rows) > _FEW_ROWS and is_zero_or_one and "against" not in rows.attrs and not has_gaps:
+            titles_by_value.setdefault(numbers.max(), []).append(
+                f"“{name_result(means.result.runs, name).words}”"
+            )
         else:
             kept.append(name)
+    sentences = [
+        f"{join_names(titles)} {'are' if len(titles) > 1 else 'is'} {value:zg} throughout."
+        for value, titles in titles_by_value.items()
+    ]
     return wanted._replace(names=kept), sentences
+
+
+def _make_room_for_note(means: Means, chosen: Arrangement, blank: Table, runs: pd.DataFrame) -> Arrangement:
+    """Leave out the last results if the note can then explain the others and state the settings. Two results stay."""
+    ranked = rank_results(means, chosen.names)
+    for count in range(len(ranked), 1, -1):
+        fewer = chosen._replace(names=[name for name in chosen.names if name in ranked[:count]])
+        if len(ranked) == 2 or can_explain(arrange_means(means, fewer, blank), means, fewer, runs):
+            return fewer
+    return chosen
 
 
 def _list_cautions(
@@ -182,16 +211,22 @@ def _write_caption(means: Means, arrangement: Arrangement) -> str:
     """Return a sentence such as "Share of true prices by network."."""
     runs, attrs = means.result.runs, means.rows.attrs
     lead, *others = [name_mean(name_result(runs, name)) for name in arrangement.names]
-    is_clear_list = len(others) < _MAX_RESULTS_IN_CAPTION and not re.search(" and |of runs", " ".join(others))
-    caption = join_names([lead, *others]) if is_clear_list else f"{lead} and other results"
+    is_clear_list = len(others) < _MAX_RESULTS_IN_CAPTION and not re.search(
+        " and |of runs", " ".join([*others, lead] if others else [])
+    )
+    caption = (
+        join_names([lead, *others])
+        if is_clear_list
+        else f"results of the {lower_first_word(name_model(means.result))} model"
+    )
     unit = name_result(runs, arrangement.names[0]).unit
     if arrangement.across and not others and unit not in ("", SHARE_OF_RUNS):  # no heading has it
         caption += f" ({unit})"
-    separator = "," if others or "of runs" in lead else ""
+    separator = "," if is_clear_list and (others or "of runs" in lead) else ""
     if "versus" in attrs:
         caption = f"differences in differences of {caption}"
     elif "against" in attrs:
-        caption = f"differences in {caption}"
+        caption = f"differences in {'' if is_clear_list else 'the '}{caption}"
     factors = [
         name_factor(runs, name).phrase for name in means.levels.columns if name not in arrangement.attacks
     ]

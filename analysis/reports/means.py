@@ -15,62 +15,55 @@ from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..runs.frames import number_groups, select_finished_runs
 from ..runs.outcomes import list_properties
-from ..runs.replicates import describe_single_replicate
-from ..statistics.excerpts import EXCERPT_ROWS, describe_excerpt
+from ..statistics.excerpts import EXCERPT_ROWS
 from ..statistics.of_result import summarise_result
-from ..statistics.result_cautions import list_result_captions
-from .column_words import write_headings
+from ..statistics.worst_attacks import list_attack_factors
+from ..vocabulary.definitions import define_result
+from ..vocabulary.results import name_result
 from .escaping import escape_markdown, format_code
 from .latex.arrangement import Arrangement
+from .latex.content import Table
 from .latex_summary import build_paper_table
 from .line_kinds import Heading
-from .summary_labels import apply_level_names, find_factor_columns, word_summary
-from .tables import format_markdown_table, write_csv
+from .summary_labels import apply_level_names, find_factor_columns
+from .tables import format_paper_table, write_csv
 
 __all__ = ["MeansSection", "build_means_section", "write_means_csv"]
 
+_MAX_ROWS = 60
 _MAX_GRID_COLUMNS = 8
 _MIN_FILLED_SHARE = 0.7
 
 
 class MeansSection(NamedTuple):
-    """The table of means, and the facts that are listed below it."""
+    """The table of means, as a paper would have it, and the facts that are listed below it."""
 
-    table: pd.DataFrame
-    interval_note: str
-    definitions: Mapping[str, str]  # the meaning of each outcome, by its column in the table
+    tables: Sequence[Table]  # the results without room in the first have further ones
+    definitions: Sequence[str]
     verdict_counts: "Mapping[str, pd.Series[int]]"  # for each property, the number of runs with each verdict
     run_count: int
-    cautions: Sequence[str] = ()  # about the means of single outcomes
 
     def to_markdown(self) -> list[str]:
-        """Return the lines of the section."""
-        caption = f"The values are those at the end of each run. {self.interval_note}".strip()
-        lines: list[str] = [
-            Heading("Means"),
-            "",
-            caption,
-            "",
-            *format_markdown_table(self.table, equal_decimals=True),
-            "",
-        ]
-        for caution in self.cautions:
-            lines += [escape_markdown(caution), ""]
-        bullets = [*self._format_definitions(), *self._format_verdicts()]
+        """Return the lines of the section. The cautions stand before it."""
+        lines: list[str] = [Heading("Means"), ""]
+        explained: list[str] = []
+        for table in self.tables:
+            lines += [escape_markdown(table.caption), "", *format_paper_table(table, _MAX_ROWS), ""]
+            row_count = len(table.values[0].cells)
+            excerpt = (
+                [f"These are the first {_MAX_ROWS} of {row_count:,} rows."] if row_count > _MAX_ROWS else []
+            )
+            notes = [note for note in table.notes if note not in explained]
+            explained += notes
+            lines += [escape_markdown(" ".join([*excerpt, *notes])), ""]
+        bullets = [*(f"- {escape_markdown(text)}" for text in self.definitions), *self._format_verdicts()]
         if bullets:
             lines += [*bullets, ""]
-
-        omitted_rows = escape_markdown(describe_excerpt(self.table))
         links = (
             "For papers, this table is also in [tables/means.tex](tables/means.tex). "
-            "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts."
+            "[tables/means.csv](tables/means.csv) has all settings and results, and also the verdicts."
         )
-        return [*lines, f"{omitted_rows} {links}".lstrip(), ""]
-
-    def _format_definitions(self) -> Iterator[str]:
-        headings = write_headings(self.table, self.table.columns)
-        for column, meaning in self.definitions.items():
-            yield f"- **{escape_markdown(headings[column])}**: {escape_markdown(meaning)}."
+        return [*lines, links, ""]
 
     def _format_verdicts(self) -> Iterator[str]:
         for name, counts in self.verdict_counts.items():
@@ -93,25 +86,20 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     """Compute the means of the outcomes, and save them as ``tables/means.tex``."""
     means = summarise_result(result, outcomes)
     across = _choose_grid_factor(result, means, outcomes)
-    latex = build_paper_table(result, means, Arrangement(outcomes, across), are_named=False).typeset() + "\n"
+    tables = [build_paper_table(result, means, Arrangement(outcomes, across), are_named=False)]
+    while omitted := tables[-1].omitted:
+        rest = summarise_result(result, omitted)
+        tables.append(build_paper_table(result, rest, Arrangement(omitted, across), are_named=False))
     (folder / "tables").mkdir(parents=True, exist_ok=True)
-    write_text_file(folder / "tables" / "means.tex", latex)
+    write_text_file(folder / "tables" / "means.tex", "\n".join(f"{table.typeset()}\n" for table in tables))
 
-    table = word_summary(result, means, outcomes)
-    # an undocumented column has its name as its meaning
-    meanings = {
-        name: column.meaning for name, column in result.columns["runs"].items() if column.meaning != name
-    }
-    columns = zip(dict.fromkeys(outcomes), table.attrs["result_titles"], strict=True)
-    definitions = {column: meanings[outcome] for outcome, column in columns if outcome in meanings}
     runs = select_finished_runs(result.runs)
+    definitions = [define_result(result, name, name_result(result.runs, name).words) for name in outcomes]
     return MeansSection(
-        interval_note=_explain_intervals(result, means),
-        table=table,
-        definitions=definitions,
+        tables=[table.content for table in tables],
+        definitions=list(filter(None, definitions)),
         verdict_counts={name: runs[name].value_counts() for name in list_properties(result)},
         run_count=len(runs),
-        cautions=list_result_captions(result, outcomes),
     )
 
 
@@ -123,17 +111,9 @@ def _choose_grid_factor(result: Result, means: pd.DataFrame, outcomes: Sequence[
         return None
 
     column_count = means[columns.pop(factor)].nunique()
+    for attack in list_attack_factors(result.runs, list(columns)):  # the grid can have only the worst one
+        del columns[attack]
     row_count = number_groups(means, columns.values()).nunique()
     has_moderate_size = 1 < column_count <= _MAX_GRID_COLUMNS and 1 < row_count <= EXCERPT_ROWS
     is_filled = len(means) >= _MIN_FILLED_SHARE * row_count * column_count
     return factor if has_moderate_size and is_filled else None
-
-
-def _explain_intervals(result: Result, means: pd.DataFrame) -> str:
-    has_one_run_per_setting = bool(describe_single_replicate(result))
-    if has_one_run_per_setting:
-        return ""
-    note = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
-    if "padding" in means.attrs:  # a sentence about intervals that were widened to allow for rare outcomes
-        note += f" {means.attrs['padding']}"
-    return note

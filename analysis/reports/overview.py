@@ -6,6 +6,7 @@ settings are a random sample and not a grid, it also says which factors matter m
 """
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -34,7 +35,8 @@ from .factor_effects import EffectsSection, answer_with_effects, build_effects_s
 from .first_screen import FirstScreen
 from .interactions import InteractionSection, build_interaction_section
 from .line_kinds import Heading
-from .means import MeansSection, build_means_section, write_means_csv
+from .main_means import state_main_means
+from .means import build_means_section, write_means_csv
 from .outcome_figures import draw_outcomes
 from .tables import format_markdown_table
 
@@ -49,27 +51,13 @@ _CHANGES_CAPTION = (
 )
 
 
-class _ChangesSection(NamedTuple):
-    """The changes from the baseline, for all outcomes but the main one."""
-
-    tables: Sequence[TitledTable]
-
-    def to_markdown(self) -> list[str]:
-        """Return the lines of the section. The caption explains the main table too, so it is always there."""
-        lines: list[str] = [Heading("Changes"), ""] if self.tables else []
-        lines += [_CHANGES_CAPTION, ""]
-        for table, title in self.tables:
-            lines += [escape_markdown(title), "", *format_markdown_table(table), ""]
-        return lines
-
-
-_Section = _ChangesSection | InteractionSection | EffectsSection | MeansSection
+_Section = InteractionSection | EffectsSection
 
 
 class Overview(NamedTuple):
     """The answer, the tables and the figures of an overview."""
 
-    first_screen: FirstScreen  # the answer and the main table; the report adds the question and the figure
+    first_screen: FirstScreen  # with the means and the changes; the report adds the question and the figure
     sections: Sequence[_Section] = ()  # the other tables
     figures: Sequence[SavedFigure] = ()  # the main figure comes first
 
@@ -109,8 +97,6 @@ def build_overview(
     )
 
     sections: list[_Section | None] = []  # None stands for a section that has nothing to show
-    if baseline is not None:
-        sections.append(_ChangesSection([tabulate_comparison(comparison) for comparison in others]))
     if by_factor.has_sampled_design(result):
         effects = build_effects_section(result, outcomes, folder)
         if effects is not None and baseline is None:
@@ -123,8 +109,30 @@ def build_overview(
     # programs read this file, so it keeps the model's own headlines in their places
     first = columns or [*find_model_headlines(result).names, *find_reporters(result)]
     write_means_csv(result, first, folder, appended=headlines.names)
-    sections.append(build_means_section(result, outcomes, folder))
+    means = build_means_section(result, [main.name, *(other.name for other in others)], folder)
+    if not by_factor.has_sampled_design(result):
+        first_screen = replace(first_screen, main_means=state_main_means(result, main.name))
+    further_tables = [] if baseline is None else [tabulate_comparison(comparison) for comparison in others]
+    changes = _format_changes(first_screen, further_tables, has_baseline=baseline is not None)
+    first_screen = replace(first_screen, sections=[*means.to_markdown(), *changes])
     return Overview(first_screen, [section for section in sections if section is not None], figures)
+
+
+def _format_changes(
+    first: FirstScreen, further_tables: Sequence[TitledTable], *, has_baseline: bool
+) -> list[str]:
+    """Return the section with the comparisons in words and in tables, and with their methods."""
+    lines: list[str] = [Heading("Changes and methods" if has_baseline else "Details and methods"), ""]
+    if first.main_means:  # otherwise, these lines are the answer
+        lines += [*(f"- {escape_markdown(line)}" for line in first.answer), ""]
+    if first.scope:
+        lines += [escape_markdown(first.scope), ""]
+    if has_baseline:
+        lines += [_CHANGES_CAPTION, ""]
+    lines += first.format_table()
+    for table, title in further_tables:
+        lines += [escape_markdown(title), "", *format_markdown_table(table), ""]
+    return lines
 
 
 def _needs_baseline(result: Result, against: Mapping[str, Any] | None) -> bool:

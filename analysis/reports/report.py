@@ -21,10 +21,11 @@ from ...experiments.folders.links import check_destination
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.file_paths import without_folders
-from ..labels import heading, number, plural
+from ..labels import number, plural
 from ..runs.cautions import format_caution
 from ..runs.replicates import describe_replicates
 from ..statistics.excerpts import select_excerpt
+from ..vocabulary.sweeps import name_sweep
 from .document import Report, write_document
 from .escaping import escape_markdown, format_code
 from .findings import compute_findings
@@ -102,7 +103,8 @@ def write_report(
 
     # compute the content
     findings = compute_findings(selected, study, folder, workers=workers, columns=columns, against=against)
-    first_screen = replace(findings.first_screen, question=_format_question(study, result))
+    subtitle = "" if study.question else f"Folder: {format_code(study.name)}"
+    first_screen = replace(findings.first_screen, question=_format_question(study, result), subtitle=subtitle)
     measure_sections = findings.sections.measures
     figure_sections = findings.sections.figures
     overview = findings.overview
@@ -122,6 +124,8 @@ def write_report(
 
     # describe the runs
     lines += [Heading("What was run"), "", *describe_design(result), ""]
+    for circumstance in first_screen.circumstances if first_screen.sections else ():
+        lines += [escape_markdown(circumstance), ""]
     lines += _describe_study(study, selected, findings.answer_error)
     lines += _describe_expected_cautions(selected)
     lines += _write_factor_table(result, folder)
@@ -160,7 +164,7 @@ def write_report(
 
 
 def _format_question(study: Study, result: Result) -> str:
-    question = study.question or heading(study.name)
+    question = study.question or name_sweep(result)
     return f"{question} (Preview with {describe_replicates(result)})" if study.preview else question
 
 

@@ -14,12 +14,14 @@ import pandas as pd
 from ...core.files_in_use import write_text_file
 from ...experiments.frames.interval_choice import PADDED
 from ...experiments.user_code.stored_files import StoredFiles
-from ..statistics.cells import drop_empty_columns, format_cells
+from ..statistics.cells import drop_empty_columns, format_cells, round_to_intervals
 from ..statistics.excerpts import select_excerpt
+from ..vocabulary.levels import write_setting
+from ..vocabulary.title import Title
 from .column_words import format_cells_in_words, write_headings
 from .escaping import escape_markdown, format_csv
 from .latex.characters import escape_latex
-from .latex.content import contain_intervals
+from .latex.content import Table, contain_intervals, join_cell
 from .latex.floats import typeset_floats
 from .latex.listing import build_listing
 from .latex.notes import describe_padding, explain_missing_intervals, select_explanations, split_sentences
@@ -29,6 +31,7 @@ __all__ = [
     "escape_latex",
     "format_markdown_row",
     "format_markdown_table",
+    "format_paper_table",
     "shorten_paths",
     "typeset_table",
     "write_csv",
@@ -88,7 +91,7 @@ def write_latex(
 def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) -> list[str]:
     """Return the excerpt of a table as lines of Markdown.
 
-    With `equal_decimals`, the numbers in a column have equal precision.
+    A number has the digits that its interval supports. With `equal_decimals`, those in a column have equal precision.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> for line in format_markdown_table(table):
@@ -97,7 +100,7 @@ def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) 
     |:---|---:|
     | linear | 0.5 (0.2 to 0.8) |
     """
-    table = drop_empty_columns(table)
+    table = drop_empty_columns(table if equal_decimals else round_to_intervals(table))
     columns = format_cells_in_words(table, equal_decimals=equal_decimals)
     rows = zip(*columns.values(), strict=True)
     alignments = ["---:" if _is_numeric(table[column]) else ":---" for column in columns]
@@ -106,6 +109,24 @@ def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) 
         f"|{'|'.join(alignments)}|",
         *map(format_markdown_row, rows),
     ]
+    return [TableLine(line) for line in lines]
+
+
+def format_paper_table(table: Table, max_rows: int) -> list[str]:
+    """Return the first rows of a paper's table as lines of Markdown."""
+    headings = [column.heading for column in table.keys]
+    headings += [
+        write_setting(Title(column.spanner), column.heading) if column.spanner else column.heading
+        for column in table.values
+    ]
+    alignments = [":---"] * len(table.keys) + ["---:"] * len(table.values)
+    lines = [format_markdown_row(headings), f"|{'|'.join(alignments)}|"]
+    for row in range(min(len(table.values[0].cells), max_rows)):
+        if table.panels and (row == 0 or table.panels[row] != table.panels[row - 1]):
+            title = escape_markdown(table.panels[row]).replace("|", r"\|")
+            lines.append(f"| **{title}** |{' |' * (len(headings) - 1)}")
+        entries = [join_cell(column.cells[row]) for column in table.values]
+        lines.append(format_markdown_row([*table.list_keys(row), *entries]))
     return [TableLine(line) for line in lines]
 
 

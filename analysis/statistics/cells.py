@@ -30,6 +30,8 @@ __all__ = [
     "find_symbols",
     "format_cells",
     "format_plain_table",
+    "round_to_intervals",
+    "round_to_margin",
 ]
 
 _NUMERICAL_ERROR = 1e-6  # what rounding or a tolerance can leave of a mean that is really 0
@@ -212,6 +214,38 @@ def _choose_decimals(mean: float, margin_of_error: float) -> int:
 def count_decimals(value: float, digits: int) -> int:
     """Return how many decimals show this many significant digits of a positive value."""
     return max(digits - 1 - math.floor(math.log10(value)), 0)
+
+
+def round_to_intervals(table: pd.DataFrame) -> pd.DataFrame:
+    """Return a table whose means and intervals have no more digits than two of their margin of error.
+
+    >>> round_to_intervals(pd.DataFrame({"x": [0.08727, 1.2345], "x_low": [0, None], "x_high": [0.4412, None]}))
+            x  x_low  x_high
+    0  0.0900    0.0    0.44
+    1  1.2345    NaN     NaN
+    """
+    table = table.copy()
+    for column in table.columns:
+        ends = table.filter([f"{column}_low", f"{column}_high"]).select_dtypes("number")
+        if len(ends.columns) == 2:
+            margins = (ends.iloc[:, 1] - ends.iloc[:, 0]).astype(float) / 2
+            for name in table.filter([column, f"{column}_upper", *ends.columns]).select_dtypes("floating"):
+                table[name] = list(map(round_to_margin, table[name].astype(float), margins))
+    return table
+
+
+def round_to_margin(value: float, margin_of_error: float) -> float:
+    """Return a value with the decimals of two digits of its margin. A mean just below 1 stays below it.
+
+    >>> round_to_margin(-0.0845, 0.3), round_to_margin(0.9983, 0.12), round_to_margin(0.123456, math.nan)
+    (-0.08, 0.998, 0.123456)
+    """
+    if not (0 < margin_of_error < math.inf and math.isfinite(value)):
+        return value
+    decimals = count_decimals(margin_of_error, digits=2)
+    while round(value, decimals) == 1 and value < 1 - _NUMERICAL_ERROR:  # it could hide a rare failure
+        decimals += 1
+    return round(value, decimals) + 0
 
 
 def _format_cell(

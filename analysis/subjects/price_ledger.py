@@ -12,11 +12,6 @@ from ..vocabulary.text_forms import find_name, level_labels, panel_title
 
 __all__ = ["mechanism_names", "topology_names"]
 
-_NETWORKS = {
-    "watts-strogatz": "Small world",
-    "barabasi-albert": "Scale-free",
-}
-
 
 def mechanism_names(runs: DataFrame) -> "Series[str]":
     """Return the name of each row's mechanism.
@@ -38,9 +33,9 @@ def topology_names(runs: DataFrame) -> "Series[str]":
 
     >>> runs = DataFrame({"network": ["karate", "barabasi-albert"], "placement": ["random", "highest-degree"]})
     >>> topology_names(runs).tolist()
-    ['Karate club', 'Scale-free, hubs lie']
+    ['Karate club', 'Barabási-Albert, hubs lie']
     """
-    networks = _names(runs["network"], _name_network)
+    networks = _names(runs["network"], lambda _: None)
     placements = runs["placement"].astype(str)
     endings = {
         level: f", {panel_title('placement', label[:1].lower() + label[1:])}"
@@ -50,13 +45,6 @@ def topology_names(runs: DataFrame) -> "Series[str]":
     if len(hubs) == 1:  # two rules for ties need different names
         endings[hubs[0]] = ", hubs lie"
     return networks + placements.map(endings | {"random": ""})
-
-
-def _name_network(level: str) -> str | None:
-    """Return the plain name of a network, if it has one. Not every circulant network is a ring lattice."""
-    if re.fullmatch(r"circulant(\(n=\d+(, offsets=\[1, 2\])?\))?", level):
-        return "Ring lattice"
-    return _NETWORKS.get(level.partition("(")[0])
 
 
 def _names(column: "Series[str]", plain: Callable[[str], str | None]) -> "Series[str]":

@@ -102,10 +102,12 @@ def draw(
 
 
 def draw_for_report(result: Result, y: str, x: str) -> Any:
-    """Draw a grid without hints, fixed settings and cautions about the sweep. A report lists these two elsewhere."""
+    """Draw a grid without hints, fixed settings, padding and cautions about the sweep, which a report has elsewhere."""
     picture = plan_picture(result, [y], Choice(x), None, has_one_panel=False, wraps_columns=False)
     cautions = list_result_captions(result, picture.estimates)
-    return draw_picture(picture._replace(fixed_settings=""), cautions, ax=None, width=None, options={})
+    return draw_picture(
+        picture._replace(fixed_settings="", padding_note=""), cautions, ax=None, width=None, options={}
+    )
 
 
 def _draw_from_catalogue(

@@ -24,8 +24,8 @@ __all__ = ["typeset_tolerance"]
 _NUMBERS = ("tolerated", "safe", "proven")
 _DETAILS = ("fails_at", "weak_spot", "placement", "attack")  # the first follows from the tolerated number
 _HEADINGS = {
-    "safe": "Safety held up to",
-    "proven": "Proven up to",
+    "safe": "Safety held",
+    "proven": "Safety proven",
     "fails_at": "First failure at",
     "attack": "Successful attack",
 }
@@ -33,7 +33,7 @@ _FAILURES = {
     CRITERION: "Criterion not met",
     ERROR: "Error in a run",
     LIMIT: "Limit reached",
-    UNFINISHED: "Not finished",
+    UNFINISHED: "Did not finish",
 }
 _MEANINGS_OF_MARKS = {
     "≥": "≥ marks the largest number tried.",
@@ -57,6 +57,8 @@ def typeset_tolerance(
     # the pickles of earlier versions have only the long sentences
     ranked = list(note.ranked) or [(Rank.NEEDED, sentence) for sentence in note.sentences]
     ranked[1:1] = [(Rank.NEEDED, sentence) for sentence in _explain_marks(columns)]
+    if "failure" in columns and NO_VALUE in columns["failure"].cells:
+        ranked.insert(1, (Rank.SETTING, "A dash means no failure."))
     if len(cells) < note.row_count:
         ranked.append((Rank.NEEDED, f"The table shows {len(cells):,} of {note.row_count:,} settings."))
     notes, surplus = fit_note(ranked)

@@ -1,7 +1,8 @@
 """One fixed setting as a clause of a sentence, such as "messages are lost with probability 0.05".
 
 A template has the parameters of a part in braces. A passage in square brackets is left out if its parameter is unknown,
-as it is if a sweep varies it. "{name}" stands for the words of the part. Other parameters follow in parentheses.
+as it is if a sweep varies it. "{name}" stands for the words of the part, and "{step}" for the model's unit of time.
+Other parameters follow in parentheses.
 """
 
 import re
@@ -13,14 +14,14 @@ from ..labels import number
 from .text_forms import write_text_form
 from .title import Title, lower_first_word
 
-__all__ = ["write_decisive_clause", "write_part_clause", "write_value_clause"]
+__all__ = ["name_part", "write_decisive_clause", "write_part_clause", "write_value_clause"]
 
 _MAX_VALUE_LENGTH = 30
 _OPTIONAL_PASSAGE = re.compile(r"\[([^][]*)\]")
 _FIELD = re.compile(r"\{(\w+)\}")
 # the proper names that would otherwise lose their capital within a sentence
 _PROPER_NAME = re.compile(
-    r"Boyd|Bracha|Cliff|Deffuant|Dutch|English|Galam|Harary|Metropolis|Paxos|Raft|Sznajd|Zeuthen|\w+-?[A-Z]"
+    r"Boyd|Bracha|Cliff|Deffuant|Dutch|English|Galam|Harary|Metropolis|Paxos|Petersen|Raft|Sznajd|Zeuthen|\w+-?[A-Z]"
 )
 
 # The entry "" is for all other parts. Networks are nouns, and conducts and placements are what "traitors" do.
@@ -42,12 +43,12 @@ _TEMPLATES_OF_PARTS = {
     },
     "conduct": {
         "": "use the {name} attack",
-        "bluff": "bluff[, with {share} of the largest credible lie]",
+        "bluff": "bluff[ by {share} of the largest credible lie]",
         "breach": "break the deals that they sign",
         "colluding": "collude",
         "corrupting": "corrupt their messages",
-        "crash": "crash[ at time {at}][ and recover at time {recover}]",
-        "delaying": "delay their messages[ by {by}]",
+        "crash": "crash[ at {step} {at}][ and recover at {step} {recover}]",
+        "delaying": "delay their messages[ by {by} {step}s]",
         "drift": "let their quotes drift",
         "equivocating": "tell each neighbour something different",
         "extreme": "quote extreme values",
@@ -65,7 +66,7 @@ _TEMPLATES_OF_PARTS = {
         "silent": "stay silent",
         "slander": "make false accusations",
         "stale": "answer from an old state",
-        "stubborn": "insist on one value[ of {value}]",
+        "stubborn": "quote a fixed value[ of {value}]",
     },
     "placement": {
         "": "have the {name} placement",
@@ -84,15 +85,15 @@ _TEMPLATES_OF_PARTS = {
         "worst": "have the worst of[ {draws}] random placements, which can miss the hubs",
     },
     "channel": {
-        "constant": "every message has the same delay[ of {delay}]",
+        "constant": "messages have a constant delay[ of {delay} {step}s]",
         "duplication": "messages are duplicated[ with probability {p}]",
-        "exponential": "delays are exponential[ with mean {mean}]",
+        "exponential": "delays are exponential[ with a mean of {mean} {step}s]",
         "heavy-tailed": "delays are heavy-tailed",
         "loss": "messages are lost[ with probability {p}]",
-        "partition": "the network is partitioned[ from time {at} to {until}]",
+        "partition": "the network is partitioned[ from {step} {at} to {until}]",
         "reordering": "some reordering of messages occurs",
-        "stabilisation": "the network stabilises[ at time {at}]",
-        "uniform": "delays are uniform[ between {low} and {high}]",
+        "stabilisation": "the network stabilises[ at {step} {at}]",
+        "uniform": "delays are uniform[ between {low} and {high} {step}s]",
     },
     "initial": {
         "bits": "initial values are random bits",
@@ -118,7 +119,7 @@ _TEMPLATES_OF_PARTS = {
         "job-points": "negotiations concern a job offer",
         "pie": "a pie[ of size {size}] is divided",
         "random": "preferences[ over {issues} issues] are random",
-        "trade": "the first party buys one good[ worth {value}] from the second[, whose cost is {cost}]",
+        "trade": "the first party of a session buys one good[ worth {value}] from the second[, whose cost is {cost}]",
     },
     "valuation": {
         "": "values and costs follow the {name} design",
@@ -136,12 +137,13 @@ _TEMPLATES_OF_PARTS = {
     },
     "institution": {"": "trade takes place in a {name}", "posted-prices": "prices are posted"},
     "procedure": {"": "bargaining is by {name}", "single-text": "the parties revise a single text"},
+    "parties": {"": "the parties come from a table"},
     "protocol": {"": "the protocol is {name}"},
     "rivals": {"": "opponents use the {name} tactic[ with β = {beta}]"},
     "rule": {"": "updates follow the {name} rule"},
     "sellers": {"": "sellers use the {name} strategy"},
     "tactic": {"": "the first party uses the {name} tactic[ with β = {beta}]"},
-    "trader": {"": "bids and asks follow the {name} strategy"},
+    "trader": {"shaded": "bids are shaded", "": "bids and asks follow the {name} strategy"},
     "weights": {"": "links have {name} weights"},
 }
 # by title, because other models can give the same name another meaning
@@ -158,8 +160,12 @@ _TEMPLATES_OF_VALUES = {
         "1": "each client sends one command",
         "": "each client sends {value} commands",
     },
-    "Number of bargaining pairs": {"1": "one pair negotiates a price", "": "{value} pairs negotiate prices"},
-    "Table of parties": {"": "the parties come from a table"},
+    "Number of bargaining pairs": {
+        "1": "the ledger records one negotiation",
+        "": "the ledger records {value} negotiations",
+    },
+    "Collusion among traitors": {"True": "traitors collude", "False": "traitors do not collude"},
+    "Information": {"": "information is {lower}"},
 }
 
 # for the compared parts whose names do not show their decisive parameter
@@ -184,8 +190,9 @@ def write_decisive_clause(name: str, values: Mapping[str, Any], shown: Collectio
 def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, Any], shown: set[str]) -> str:
     """Return the clause for a built-in part, given the known `values` of its parameters and those to be `shown`.
 
-    >>> write_part_clause("conduct", Title("Conduct"), "crash", {"at": 3.0, "reach": 0.5}, {"at", "reach"})
-    'crash at time 3 (reach = 0.5)'
+    >>> values = {"at": 3.0, "reach": 0.5, "step": "round"}
+    >>> write_part_clause("conduct", Title("Conduct"), "crash", values, {"at", "reach"})
+    'crash at round 3 (reach = 0.5)'
     >>> write_part_clause("institution", Title("Institution"), "english", {}, set())
     'trade takes place in an English auction'
     """
@@ -195,12 +202,15 @@ def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, 
     template = _OPTIONAL_PASSAGE.sub(
         lambda passage: passage[1] if known.keys() >= {*_FIELD.findall(passage[1])} else "", template
     )
-    clause = template.format_map(known | {"name": _name_part(name)})
+    clause = template.format_map(known | {"name": name_part(name)})
     clause = re.sub(r"\ba (?=[AEIOaeio])", "an ", clause)
+    clause = re.sub(r"( (?:of|by) 1 \w+)s$", r"\1", clause)
 
     others = [parameter for parameter in values if parameter in shown and f"{{{parameter}}}" not in template]
     settings = [f"{parameter}={_write_value(values[parameter])}" for parameter in others]
-    short_settings = [setting for setting in settings if len(setting) <= _MAX_VALUE_LENGTH]
+    short_settings = [
+        setting for setting in settings if len(setting) <= _MAX_VALUE_LENGTH and "<" not in setting
+    ]
     words = write_text_form(f"part({', '.join(short_settings)})", ["part"])
     return clause + words.removeprefix("Part")
 
@@ -215,23 +225,26 @@ def write_value_clause(title: Title, value: object, words: str) -> str:
     """
     templates = _TEMPLATES_OF_VALUES.get(title.words, {})
     if value is not None and (template := templates.get(str(value)) or templates.get("")):
-        return template.format(value=words)
+        return template.format(value=words, lower=words.lower())
     if title.is_own or len(title.words) == 1:
         return f"{title.words} = {words}"
     if words == "None":
         return f"there is no {title.phrase}"
     if isinstance(value, bool) or not isinstance(value, int | float):
-        return f"the setting for {title.phrase} is “{words}”"
+        return f"the {'setting for ' * isinstance(value, bool)}{title.phrase} is “{words}”"
     counted = title.words.removeprefix("Number of ")
-    if counted != title.words and value != 1:
+    is_count = counted != title.words or bool(re.fullmatch(r"[A-Z][a-z]+[^s]s", counted))
+    counted = lower_first_word(counted)
+    if is_count and value != 1:
         return f"there are {words} {counted}"
-    if counted != title.words and re.fullmatch(r"[a-z ]+[^es]s", counted):
+    if is_count and re.fullmatch(r"[a-z ]+[^es]s", counted):
         return f"there is one {counted[:-1]}"
     unit = title.unit.removesuffix("s") if value == 1 else title.unit
-    return f"the {title.phrase} is {words} {unit if unit.isalpha() else ''}".rstrip()
+    return f"the {title.phrase} is {words} {'' if unit.startswith('share') else unit}".rstrip()
 
 
-def _name_part(name: str) -> str:
+def name_part(name: str) -> str:
+    """Return the words for a built-in part within a sentence. Only proper names keep their capitals."""
     words = write_text_form(name, [name])
     return words if _PROPER_NAME.match(words) else lower_first_word(words)
 

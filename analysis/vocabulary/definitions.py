@@ -12,9 +12,7 @@ from ...experiments.result import Result
 from ...models.records import has_traitors
 from ...models.society.class_gains import list_class_gains
 from ..runs.quantities import quantities
-from .factors import find_declaring_model
-from .results import find_final_event, is_built_in_quantity, name_result, name_step_result
-from .title import write_own_name
+from .results import find_final_event, has_only_its_name, is_built_in_quantity, name_result, name_step_result
 
 __all__ = ["define_in_words", "define_result", "explain_heading"]
 
@@ -47,7 +45,7 @@ _SOLVED = "agreement, validity, integrity and termination hold"
 # the built-in titles that do not define their results
 _SENTENCES_BY_TITLE = {
     "Allocative efficiency": "Efficiency is the realised share of the greatest possible surplus.",
-    "Correct ledger and answers": "A correct run violates no safety property, including linearizability.",
+    "Correct ledger and answers": "“Correct” means that no safety property was violated.",
     "Distance from the initial honest mean": "The distance is the root mean square over the final honest opinions.",
     "Efficiency of deals": "Efficiency is the sum of the utilities, as a share of the greatest possible sum.",
     "Nash product": "The Nash product multiplies the parties' gains.",
@@ -82,12 +80,10 @@ def explain_heading(result: Result, name: str) -> str:
         return ""
     if title.words in ("Gain per honest party", "Gain per traitor", "Total gain"):
         return _GAIN if has_traitors(result.runs) else ""
-    model = find_declaring_model(result.runs)
-    has_declared_title = model is not None and name in model.outcomes and bool(model.outcomes[name].title)
-    if has_declared_title or title.words in _SENTENCES_BY_TITLE or title.words != write_own_name(name).words:
+    if not has_only_its_name(result.runs, name):
         return _SENTENCES_BY_TITLE.get(title.words, "")
     _, _, clause = define_in_words(result, name).partition(": ")
-    return f"“{title.words}” is the {clause.removeprefix('the ')}" if clause else ""
+    return f"“{title.words}”: {clause}" if clause else ""
 
 
 def define_result(result: Result, name: str, title: str) -> str:

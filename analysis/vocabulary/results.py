@@ -23,7 +23,9 @@ from .title import Title, lower_first_word, read_title, write_own_name
 __all__ = [
     "SHARE_OF_RUNS",
     "find_final_event",
+    "has_only_its_name",
     "is_built_in_quantity",
+    "name_column",
     "name_mean",
     "name_result",
     "name_share_of_runs",
@@ -64,7 +66,7 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
     if side := find_trade_side(runs, name):
         title = Title(f"Gain per {side}" if name in ROLE_GAINS.values() else f"Gain of the {side}")
     elif model is not None and name in model.outcomes:
-        title = _name_column(name, model.outcomes[name])
+        title = name_column(name, model.outcomes[name])
         if title.words == "Sellers' revenue after tax" and "tax" not in runs:
             title = title._replace(words="Revenue")
     else:
@@ -89,6 +91,14 @@ def name_mean(title: Title) -> str:
     return f"{SHARE_OF_RUNS} {_KINDS_OF_RUNS.get(title.words, f'with “{title.words}”')}"
 
 
+def has_only_its_name(runs: pd.DataFrame, name: str) -> bool:
+    """Return whether nobody has chosen words for a result, so that its title need not be a noun."""
+    model = find_declaring_model(runs)
+    if model is not None and name in model.outcomes and model.outcomes[name].title:
+        return False
+    return name_result(runs, name).words == write_own_name(name).words
+
+
 def name_share_of_runs(title: Title) -> Title:
     """Return the title of the mean of a result that is true or false."""
     return title if title.words.startswith("Share") else title._replace(unit=SHARE_OF_RUNS)
@@ -98,7 +108,7 @@ def name_step_result(runs: pd.DataFrame, name: str) -> Title:
     """Return the title of a result that is recorded over time. As a final value, it can have another one."""
     model = find_declaring_model(runs)
     if model is not None and name in model.step_outcomes:
-        return _name_column(name, model.step_outcomes[name])
+        return name_column(name, model.step_outcomes[name])
     return name_result(runs, name)
 
 
@@ -133,7 +143,7 @@ def _name_time_unit(runs: pd.DataFrame) -> str:
     return f"{name_time(runs).phrase}s"
 
 
-def _name_column(name: str, column: Column) -> Title:
+def name_column(name: str, column: Column) -> Title:
     """Return the declared title, or else the column's name with its unit."""
     if column.title:
         return read_title(column.title)

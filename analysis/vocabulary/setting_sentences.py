@@ -16,15 +16,17 @@ from ..labels import join_names, number, plural, share
 from ..runs.fault_thresholds import find_fixed_threshold
 from ..runs.points import rebuild_points
 from ..runs.stored_fields import read_field_values
-from .clauses import write_decisive_clause, write_part_clause, write_value_clause
+from .clauses import name_part, write_decisive_clause, write_part_clause, write_value_clause
 from .factor_labels import factor_labels, find_level_label
 from .factors import find_declaring_model, name_factor
 from .levels import name_levels_in_words, write_value
+from .results import name_time
 
 __all__ = ["SettingSentences", "state_settings", "write_sentence"]
 
 _MINOR_DEFAULTS = ("channel", "head_start", "relative_tolerance", "shouts", "weights")
 _FURTHER_DEFAULTS = ("valuation", "initial", "clients", "commands")  # reports do not list them as assumptions
+_MECHANISMS = ("institution", "mechanism", "protocol", "rule")  # as important as what the user has set
 _IN_OWN_SENTENCES = ("network", "traitors", SHARE, "conduct", "placement")
 _MAX_LISTED_SIZES = 4
 
@@ -34,7 +36,7 @@ class SettingSentences(NamedTuple):
 
     size: str
     traitors: str
-    chosen: list[str]  # clauses on what the user has set
+    chosen: list[str]  # clauses on the mechanism, and on what the user has set
     defaults: list[str]  # clauses on the main defaults
 
 
@@ -47,28 +49,34 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     >>> sentences.size
     'There are 4 parties on a complete network, including 1 traitor.'
     >>> sentences.traitors
-    'Traitors crash at time 2 and are placed at random.'
-    >>> sentences.chosen, sentences.defaults
-    (['messages are lost with probability 0.2'], ['the protocol is Bracha', 'initial values are random bits'])
+    'Traitors are placed at random and crash at round 2.'
+    >>> sentences.chosen, sentences.defaults  # doctest: +ELLIPSIS
+    (['the protocol is Bracha', 'messages are lost with probability 0.2'], ['the fault threshold is f = 1', ...])
     """
     values_by_field = _read_fixed_values(result, runs, shown)
     clauses = {
         field: _write_clauses(result, runs, field, values) for field, values in values_by_field.items()
     }
     _merge_clauses(clauses, shown)
-    set_fields = {factor.partition(".")[0] for factor in result.factors}
+    set_fields = {*_MECHANISMS, *(factor.partition(".")[0] for factor in result.factors)}
     others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
+    others.sort(key=lambda field: field not in _MECHANISMS)
 
     defaults = [clause for field in others if field not in set_fields for clause in clauses[field]]
+    chosen = [clause for field in others if field in set_fields for clause in clauses[field]]
+    if "outcome_count" in runs and runs["tables"].max() > 1:
+        chosen.insert(0, "each link has its own session")
     defaults[:0] = _list_derived_settings(result, runs)
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
     deeds = [*clauses.get("placement", ()), *clauses.get("conduct", ())]
     conjunction = ", and " if "," in "".join(deeds[:-1]) else " and "
+    if " and " in "".join(deeds[1:]):
+        conjunction = ", "
     return SettingSentences(
         size=_state_size(result, runs, clauses.get("network", []), _count_traitors(values_by_field, noun)),
         traitors=f"{noun.capitalize()} {conjunction.join(deeds)}." if deeds else "",
-        chosen=[clause for field in others if field in set_fields for clause in clauses[field]],
+        chosen=chosen,
         defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
     )
 
@@ -154,6 +162,14 @@ def _write_clauses(result: Result, runs: pd.DataFrame, field: str, values: Seque
             return [f"have the {field} “{words}”"]
         return [write_value_clause(title, first, words)]
 
+    if field == "mix":
+        mixed = zip(vars(first)["shares"], vars(first)["strategies"], strict=True)
+        return [
+            f"the {name_part(get_public_name(type(kind)))} strategy has a share of {share(size)}"
+            for size, kind in mixed
+        ]
+    if field in ("tactics", "traders"):
+        return ["some parties have strategies of their own"]
     if len({tuple(map(type, part.joined)) for part in values if isinstance(part, Parameters)}) > 1:
         return []
     typed = {factor.partition(".")[2] for factor in result.factors if factor.startswith(f"{field}.")}
@@ -175,7 +191,9 @@ def _write_clauses(result: Result, runs: pd.DataFrame, field: str, values: Seque
             shown.clear()
         has_swept_parameter = len(shared) < len(type(components[0]).model_fields)
         if field != "channel" or not has_swept_parameter or len(first.joined) > 1:  # else a heading says it
-            clauses.append(write_part_clause(field, title, name, shared, shown))
+            clauses.append(
+                write_part_clause(field, title, name, shared | {"step": name_time(runs).phrase}, shown)
+            )
         if (field, name) == ("domain", "trade"):
             clauses += _describe_drawn_values(shared)
     return clauses
@@ -212,7 +230,8 @@ def _list_derived_settings(result: Result, runs: pd.DataFrame) -> Iterator[str]:
         yield f"the fault threshold is f = {threshold}"
     has_default_witnesses = "witnesses" in model.outcomes and "witnesses" not in result.factors
     if has_default_witnesses and runs["witnesses"].nunique() == 1:
-        yield f"{runs['witnesses'].max():,.0f} servers witness the prices"
+        count = int(runs["witnesses"].max())
+        yield f"prices start from {count:,} {'witnesses' if count > 1 else 'witness'}"
 
 
 def _list_decisive_defaults(result: Result, runs: pd.DataFrame, factors: Collection[str]) -> Iterator[str]:
@@ -251,7 +270,7 @@ def _count_traitors(values_by_field: dict[str, list[Any]], noun: str) -> str:
     if len(counts) == 1 and isinstance(count := counts.pop(), int) and count:
         return f", including {count:,} {noun if count > 1 else noun.removesuffix('s')}"
     (fraction, *_) = values_by_field.get(SHARE, [None])
-    return f", of which {share(fraction)} are {noun}" if isinstance(fraction, float) and fraction > 0 else ""
+    return f", including {share(fraction)} {noun}" if isinstance(fraction, float) and fraction > 0 else ""
 
 
 def _count_nodes(runs: pd.DataFrame) -> str:
@@ -287,5 +306,6 @@ def _state_size(result: Result, runs: pd.DataFrame, networks: Sequence[str], tra
     if count:
         return f"There are {count} {noun}{place}{traitors}."
     if traitors:
-        return f"The runs have {noun}{place}{traitors}."
+        location = f" are{place}, and" if place else ""
+        return f"The {noun}{location}{traitors.replace(', including', ' include')}."
     return f"The {noun} are{place}." if place else ""

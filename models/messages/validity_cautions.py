@@ -206,6 +206,6 @@ def _describe_untested_successes(
         CautionKind.UNTESTED_VALIDITY,
         results=("succeeded", "solved"),
         caption=f"{successes} {problem} did not test validity",
-        plain=f"{subject} so easy that the parties could have agreed without any messages",
+        plain=f"outside the proven bounds, {subject} so easy that the parties could have agreed without any messages",
     )
     return [caution]

@@ -7,7 +7,7 @@ import numpy as np
 from ....models.agreement import AgreementModel
 from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE
 from ...subjects.model_types import has_mesa_model
-from ...vocabulary.results import _name_column
+from ...vocabulary.results import name_column
 from ...vocabulary.title import write_own_name
 from ..curves import Panel, chart, curve, span
 from ..playback import Playback
@@ -59,4 +59,4 @@ def records(playback: Playback) -> Chart:
 def _name_curve(model: AgreementModel, column: str) -> str:
     """Return the title that a column has in figures."""
     declared = model.step_outcomes.get(column)
-    return str(write_own_name(column) if declared is None else _name_column(column, declared))
+    return str(write_own_name(column) if declared is None else name_column(column, declared))

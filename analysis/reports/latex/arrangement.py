@@ -26,7 +26,7 @@ from .entries import count_endings, format_entries
 from .layout import divide_table, fits_one_float
 from .proper_names import spell_classes
 
-__all__ = ["Arrangement", "Means", "arrange_means", "choose_arrangement", "label_means"]
+__all__ = ["Arrangement", "Means", "arrange_means", "choose_arrangement", "label_means", "rank_results"]
 
 # stands for a caption and a note of the greatest length, until the content is known
 _BLANK_TABLE = Table([], [], caption="letters " * 18, notes=["letter " * 85])
@@ -126,12 +126,18 @@ def _generate_arrangements(means: Means, wanted: Arrangement, are_named: bool) -
         choices.append((judged, attacks))
 
     for names, attacks in choices:
-        lead, *others = names
-        ranked = [lead, *sorted(others, key=lambda name: name not in list_main_changes(runs))]
+        ranked = rank_results(means, names)
         layouts = [wanted.across] if wanted.across else [None, *_list_grid_factors(means, attacks)]
         for count in [len(names)] if are_named else range(len(names), 0, -1):
             kept = [name for name in names if name in ranked[:count]]
             yield from (Arrangement(kept, across, attacks) for across in layouts)
+
+
+def rank_results(means: Means, names: Sequence[str]) -> list[str]:
+    """Return the results in the order of their claims to room: the first, the changes of gains, and the others."""
+    lead, *others = names
+    changes = list_main_changes(means.result.runs)
+    return [lead, *sorted(others, key=lambda name: name not in changes)]
 
 
 def _list_grid_factors(means: Means, attacks: Sequence[str]) -> list[str]:

@@ -13,7 +13,7 @@ import pandas as pd
 from ...labels import plural, span
 from ...statistics.cells import count_decimals
 
-__all__ = ["NO_VALUE", "UNPROVEN", "count_endings", "format_entries"]
+__all__ = ["NO_VALUE", "UNPROVEN", "choose_formats", "count_endings", "format_entries"]
 
 NO_VALUE = "–"
 UNPROVEN = "†"
@@ -51,7 +51,7 @@ def format_entries(
         words_for_gaps["missing"] = f"no {missing_event.removeprefix('a ').removeprefix('an ')}"
 
     entries = []
-    formats = _choose_formats(rows, column)
+    formats = choose_formats(rows, column)
     for position, row in enumerate(rows.to_dict("records")):
         # a difference of unfinished durations can err in both directions, so it is not a bound
         is_bound = row.get(f"{column}_unfinished", 0) > 0 and "against" not in rows.attrs
@@ -99,7 +99,7 @@ def _format_numbers(row: Mapping[Any, Any], column: str, specification: str, *, 
     return [value, f"{low} to {high}"] if low and high else [value]
 
 
-def _choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
+def choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
     """Return the format of each row. Small means get their own only if the result spans orders of magnitude."""
     sizes = rows[column].astype(float).abs().to_numpy()
     margins = ((rows[f"{column}_high"] - rows[f"{column}_low"]) / 2).astype(float).fillna(0).to_numpy()
@@ -112,8 +112,8 @@ def _choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
     is_precise = np.maximum(margins, noise) < sizes
     spans_magnitudes = (is_precise & (sizes < min(greatest / 100, 10**-decimals))).any()
     formats = []
-    for size, has_own_digits in zip(sizes, is_precise & spans_magnitudes, strict=True):
-        if has_own_digits and size < 10 ** (1 - decimals):
+    for size in sizes:
+        if spans_magnitudes and noise < size < 10 ** (1 - decimals):
             formats.append(".1e" if size < _MIN_PLAIN_NUMBER else f"z.{count_decimals(size, digits=2)}f")
         else:
             formats.append(f"z,.{decimals}f")

@@ -54,7 +54,6 @@ class Rank(IntEnum):
     SETTING = 1
     DEFINITION = 2
     DEFAULT = 3
-    DETAIL = 4
 
 
 def name_attacks(labels: Sequence[str]) -> str:
@@ -72,7 +71,7 @@ def rank_settings(settings: SettingSentences) -> list[tuple[Rank, str]]:
     """Return the sentences and clauses on the fixed settings, each with its rank."""
     is_short = settings.size.startswith("There are") and settings.size.count(" ") <= 3
     size = f"t{settings.size[1:-1]}" if is_short else settings.size  # as a clause, it joins the next ones
-    is_obvious = settings.size == "There are 2 parties." and "first party buys" in " ".join(settings.chosen)
+    is_obvious = settings.size == "There are 2 parties." and "buys one good" in " ".join(settings.chosen)
     return [
         (Rank.NEEDED, "" if is_obvious else size),
         *((Rank.SETTING, clause) for clause in settings.chosen),
@@ -86,7 +85,7 @@ def fit_note(ranked: Sequence[tuple[Rank, str]]) -> tuple[list[str], list[str]]:
 
     Texts without a full stop are clauses, of which a few in a row form a sentence.
 
-    >>> fit_note([(Rank.DETAIL, "we try"), (Rank.DETAIL, "we see"), (Rank.DEFAULT, "So long. " * 50)])[0]
+    >>> fit_note([(Rank.DEFAULT, "we try"), (Rank.DEFAULT, "we see"), (Rank.SETTING, "So long. " * 50)])[0]
     ['We try, and we see.']
     """
     texts = [text for text in dict.fromkeys(text for _, text in ranked) if text]

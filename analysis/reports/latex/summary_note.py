@@ -6,6 +6,7 @@ from typing import Any
 
 import pandas as pd
 
+from ....core.standard_attacks import SHORTHANDS
 from ....experiments.frames.outcomes import is_cut
 from ....experiments.frames.proven_zeros import mark_proven_zeros
 from ....experiments.result import Result
@@ -24,9 +25,7 @@ from ...statistics.missing_values import describe_missing_values
 from ...statistics.population_notes import describe_populations
 from ...statistics.worst_attacks import find_worst_end
 from ...vocabulary.definitions import define_result, explain_heading
-from ...vocabulary.factor_labels import find_level_label
-from ...vocabulary.factors import name_factor
-from ...vocabulary.levels import name_levels_in_words
+from ...vocabulary.level_phrases import write_setting_phrase
 from ...vocabulary.results import name_result, name_time
 from ...vocabulary.setting_sentences import state_settings
 from ...vocabulary.settings import describe_named_levels
@@ -36,26 +35,17 @@ from .entries import NO_VALUE, UNPROVEN
 from .notes import Rank, describe_padding, explain_missing_intervals, fit_note, name_attacks, rank_settings
 from .settings import list_exact_settings
 
-__all__ = ["add_note"]
+__all__ = ["add_note", "can_explain"]
+
+_SHORT_FORMS = {
+    "A mean has no interval if all its runs gave the same value.": "Entries without brackets did not vary."
+}
 
 
 def add_note(table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame) -> Table:
     """Return a table with its note and its comments. `runs` are those behind its rows."""
     result, names = means.result, arrangement.names
-    cells = [cell for column in table.values for cell in column.cells]
-    ranked = [(Rank.NEEDED, _describe_numbers(means, contain_intervals(table.values)))]
-    ranked += [(Rank.NEEDED, sentence) for sentence in _describe_worst_attacks(means, arrangement)]
-    ranked += _explain_marks(means, cells)
-    ranked += [(Rank.NEEDED, sentence) for sentence in _list_warnings(means, names)]
-    ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
-    ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
-    stated = ["max_steps"] if any("the limit of" in sentence for _, sentence in ranked) else []
-    ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated]))
-    ranked.append((Rank.SETTING, write_threshold_note(result, result.runs)))
-    ranked.append((Rank.DEFAULT, describe_named_levels(result, list(means.levels.columns))))
-    ranked += _explain_intervals(means, names, cells)
-    notes, surplus = fit_note(ranked)
-
+    notes, surplus = fit_note(_rank_sentences(table, means, arrangement, runs))
     comments = list_exact_settings(result)
     comments += [define_result(result, name, name) for name in names]
     if _is_padded(means, names) and contain_intervals(table.values):
@@ -63,6 +53,32 @@ def add_note(table: Table, means: Means, arrangement: Arrangement, runs: pd.Data
         comments += describe_padding(is_change=is_change, has_versus=has_versus)
     comments += describe_misleading_means(result.runs, names)
     return table._replace(notes=notes, comments=[*comments, *surplus])
+
+
+def can_explain(table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame) -> bool:
+    """Return whether the note has room for everything but the defaults."""
+    ranked = _rank_sentences(table, means, arrangement, runs)
+    _, surplus = fit_note([(Rank.SETTING, text) for rank, text in ranked if rank < Rank.DEFAULT])
+    return not surplus
+
+
+def _rank_sentences(
+    table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame
+) -> list[tuple[Rank, str]]:
+    result, names = means.result, arrangement.names
+    cells = [cell for column in table.values for cell in column.cells]
+    ranked = [(Rank.NEEDED, _describe_numbers(means, contain_intervals(table.values)))]
+    ranked += [(Rank.NEEDED, sentence) for sentence in _describe_worst_attacks(means, arrangement)]
+    ranked += _explain_intervals(means, names)
+    ranked += _explain_marks(means, cells)
+    ranked += [(Rank.NEEDED, sentence) for sentence in _list_warnings(means, names)]
+    ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
+    ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
+    stated = ["max_steps"] if any("the limit of" in sentence for _, sentence in ranked) else []
+    ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated]))
+    ranked.append((Rank.SETTING, write_threshold_note(result, result.runs)))
+    ranked.append((Rank.DEFINITION, describe_named_levels(result, list(means.levels.columns))))
+    return ranked
 
 
 def _describe_numbers(means: Means, has_intervals: bool) -> str:
@@ -83,23 +99,12 @@ def _describe_numbers(means: Means, has_intervals: bool) -> str:
 
 
 def _name_baseline(result: Result, levels: Mapping[str, Any]) -> str:
-    if levels.get("traitors", levels.get(SHARE)) == 0 and levels.keys() <= {
-        "traitors",
-        SHARE,
-        "conduct",
-        "placement",
-    }:
-        return "runs without traitors"
-    clauses = []
-    for factor in levels:
-        level = result.select(**{factor: levels[factor]}).runs[factor].iloc[0]
-        words = find_level_label(level, name_levels_in_words(result, factor))
-        phrase = name_factor(result.runs, factor).phrase
-        if words == "None":
-            clauses.append(f"there is no {phrase}")
-        else:
-            clauses.append(f"the {phrase} is {words if words[-1].isdigit() else f'“{words}”'}")
-    return f"runs in which {join_names(clauses)}"
+    if levels.get("traitors", levels.get(SHARE)) == 0:  # it does not matter what absent traitors do
+        levels = {factor: level for factor, level in levels.items() if factor not in SHORTHANDS}
+    stored = {
+        factor: result.select(**{factor: level}).runs[factor].iloc[0] for factor, level in levels.items()
+    }
+    return f"runs {write_setting_phrase(result, stored)}"
 
 
 def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[str]:
@@ -125,7 +130,7 @@ def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, s
     elif "covered" in counts and (counts["covered"] < 1).all():
         yield Rank.NEEDED, "All settings have runs outside the protocol's proven bounds."
     if "≥" in text:
-        yield Rank.NEEDED, "≥ marks a lower bound, because some runs were unfinished."
+        yield Rank.NEEDED, "≥ marks a lower bound."
     elif "unfinished" in text and "against" in rows.attrs:
         yield Rank.NEEDED, "Differences of unfinished durations are uncertain in both directions."
     if any(NO_VALUE in split_cell(cell)[0][1:] for cell in cells):
@@ -134,16 +139,21 @@ def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, s
             Rank.NEEDED,
             "A range allows for either outcome of the inconclusive runs." if is_change else RANGE_NOTE,
         )
-    if re.search(r" in \d", text):
-        yield Rank.NEEDED, "Counts in cells are runs."
+    if count := re.search(
+        r"(error|stopped|unfinished|inconclusive|not tested|no agreement|no value) in (\d[\d,]*)", text
+    ):
+        yield (
+            Rank.NEEDED,
+            f"“{count[0].capitalize()}” means in {plural(int(count[2].replace(',', '')), 'run')}.",
+        )
     if "error in" in text:
         yield Rank.NEEDED, "Runs with an error are left out."
     if "stopped in" in text:
         yield Rank.SETTING, f"Stopped runs reached {_name_limit(means.result.runs)}."
     elif any(counts[cut].eq(totals).all() for cut in counts.filter(["cut", "cut_runs"])):
         yield Rank.SETTING, f"All runs ended at {_name_limit(means.result.runs)}."
-    if NO_VALUE in cells:
-        yield Rank.DETAIL, "A dash means that no run has a value."
+    if any(cell.removesuffix(UNPROVEN) == NO_VALUE for cell in cells):
+        yield Rank.DEFINITION, "A dash means no value."
     if "" in cells:
         yield Rank.DEFINITION, "Empty cells were not run."
 
@@ -174,9 +184,7 @@ def _describe_uniform_gap(means: Means, name: str, count: int) -> str:
     return f"The {phrase} excludes the {plural(count, 'run')} without {means.missing_events[name]}."
 
 
-def _explain_intervals(
-    means: Means, names: Sequence[str], cells: Sequence[str]
-) -> Iterator[tuple[Rank, str]]:
+def _explain_intervals(means: Means, names: Sequence[str]) -> Iterator[tuple[Rank, str]]:
     """Yield why some means have no interval, and why equal values can have one."""
     result, rows = means.result, means.rows
     if describe_single_replicate(result):
@@ -188,20 +196,14 @@ def _explain_intervals(
         if is_proven is not None and is_proven.any() and lacks_interval:
             explained.append(name)
             phrase = name_result(result.runs, name).phrase
-            yield Rank.DEFAULT, f"The {phrase} has no interval where the settings rule out a false price."
+            yield Rank.DEFINITION, f"The {phrase} has no interval where the settings rule out a false price."
 
     hidden = [column for name, column in means.columns.items() if name in explained or name not in names]
     for sentence in explain_missing_intervals(rows.drop(columns=hidden)):
-        yield Rank.DEFAULT, sentence
-    if _is_padded(means, names) and any(map(_ends_at_mean, cells)):
-        yield Rank.DETAIL, "Intervals of shares allow for rare outcomes that no run showed."
+        yield Rank.DEFINITION, _SHORT_FORMS.get(sentence, sentence)
+    if _is_padded(means, names):
+        yield Rank.DEFINITION, "Intervals of shares are widened for rare outcomes."
 
 
 def _is_padded(means: Means, names: Sequence[str]) -> bool:
     return not set(names).isdisjoint(means.rows.attrs.get("padded", ()))
-
-
-def _ends_at_mean(cell: str) -> bool:
-    value, *details = split_cell(cell)
-    ends = details[0].strip("[]").split(", ") if details else []
-    return len(set(ends)) > 1 and value.removesuffix(UNPROVEN) in ends

@@ -1,0 +1,95 @@
+"""A level within a sentence about results, such as "with 9 traitors" or "on the torus"."""
+
+import re
+from collections.abc import Mapping
+from numbers import Real
+from typing import Any
+
+from ...experiments.result import Result
+from ...models.shares import SHARE
+from ..labels import join_names, share
+from .clauses import name_part
+from .factor_labels import find_level_label
+from .factors import list_catalogue_names, name_factor
+from .levels import name_levels_in_words
+from .title import Title
+
+__all__ = ["write_level_phrase", "write_setting_phrase"]
+
+_SHAPES = ("balanced-tree", "gnm", "grid", "hypercube", "path", "ring", "star", "torus", "wheel")
+# by factor, or by factor and level
+_TEMPLATES = {
+    "conduct": "under the attack “{Name}”",
+    "conduct=honest": "with traitors that act honestly",
+    "institution": "in the {name}",
+    "institution=posted-prices": "with {name}",
+    "mechanism": "with {name}",
+    **{f"mechanism={name}": "with a {name}" for name in ("quorum", "signed-median", "signed-quorum")},
+    "network": "on the {name} network",
+    **{f"network={name}": "on the {name}" for name in _SHAPES},
+    "procedure": "with {name}",
+    "protocol": "with {name}",
+    "rule": "with the {name} rule",
+    "tactic": "with the {name} tactic",
+    "trader": "with the {name} strategy",
+}
+
+
+def write_setting_phrase(result: Result, levels: Mapping[Any, Any]) -> str:
+    """Return the levels of several factors, such as "with 9 traitors and a quorum on the torus"."""
+    ordered = sorted(levels, key=lambda factor: factor not in ("traitors", SHARE))
+    phrases = [write_level_phrase(result, factor, levels[factor]) for factor in ordered]
+    things = [phrase.removeprefix("with ") for phrase in phrases if phrase.startswith("with ")]
+    joined = [f"with {join_names(things)}"] if things else []
+    absent = [phrase for phrase in phrases if phrase.startswith("without ")]
+    places = [phrase for phrase in phrases if not phrase.startswith("with")]
+    return " ".join(filter(None, [" and ".join([*joined, *absent]), *places]))
+
+
+def write_level_phrase(result: Result, factor: str, level: object) -> str:
+    """Return a level with its preposition. It has parameters only if another level has the same name.
+
+    >>> from accord import sweep
+    >>> result = sweep("price-ledger", network=["torus", "petersen"], traitors=[0, 1], pairs=1)
+    >>> [write_level_phrase(result, *setting) for setting in [("network", "torus"), ("traitors", 0), ("traitors", 1)]]
+    ['on the torus', 'without traitors', 'with 1 traitor']
+    """
+    title = name_factor(result.runs, factor)
+    labels = name_levels_in_words(result, factor)
+    words = find_level_label(level, labels)
+    name, _, _ = str(level).partition("(")
+    template = _TEMPLATES.get(f"{factor}={name}") or _TEMPLATES.get(factor)
+    is_built_in = name in list_catalogue_names(result.runs, factor) and name not in ("file", "given")
+    if template and is_built_in and not result._levels.get_names(factor) and " + " not in words:
+        short, bracket, parameters = words.partition(" (")
+        has_namesake = sum(label.partition(" (")[0] == short for label in labels.values()) > 1
+        return template.format(name=name_part(name), Name=short) + (bracket + parameters) * has_namesake
+    if factor == "network":
+        return f"on the network “{words}”"
+    if factor == SHARE and isinstance(level, float):
+        return f"with {share(level)} traitors" if level else "without traitors"
+    return _write_plain_phrase(
+        title, words, is_number=isinstance(level, Real) or bool(re.fullmatch(r"-?[\d.]+", words))
+    )
+
+
+def _write_plain_phrase(title: Title, words: str, *, is_number: bool) -> str:
+    if words in ("Yes", "No") and not title.is_own:
+        return f"{'with' if words == 'Yes' else 'without'} {title.phrase}"
+    if words in ("None", "none"):
+        return f"with no {title.phrase}"
+    if not is_number:
+        return f"with the {title.phrase} “{words}”"
+    if title.is_own or len(title.words) == 1:
+        return f"with {title.words} = {words}"
+
+    counted = title.words.removeprefix("Number of ")
+    if counted != title.words:
+        singular = re.sub(r"(?<=[^s])s\b", "", counted.replace("ies", "ys"), count=1)
+        return (
+            f"without {counted}" if words == "0" else f"with {words} {singular if words == '1' else counted}"
+        )
+    if " that " in title.words:
+        return f"if the {title.phrase} is {words}"
+    unit = f" {title.unit}" if title.unit.isalpha() and words != "1" else ""
+    return f"with {'an' if title.phrase[0] in 'aeio' else 'a'} {title.phrase} of {words}{unit}"
