@@ -14,7 +14,7 @@ from ..labels import number
 from .text_forms import write_text_form
 from .title import Title, lower_first_word
 
-__all__ = ["name_part", "write_decisive_clause", "write_part_clause", "write_value_clause"]
+__all__ = ["name_part", "put_in_singular", "write_decisive_clause", "write_part_clause", "write_value_clause"]
 
 _MAX_VALUE_LENGTH = 30
 _OPTIONAL_PASSAGE = re.compile(r"\[([^][]*)\]")
@@ -126,7 +126,7 @@ _TEMPLATES_OF_PARTS = {
         "common-values": "buyers have a common value[ between {low} and {high}]",
         "file": "values and costs are given",
         "given": "values and costs are given",
-        "private-values": "buyers have private values[, uniform between {low} and {high}]",
+        "private-values": "one seller faces buyers with private values[, uniform between {low} and {high}]",
         "smith": "values and costs are those of Smith's first experiment",
         "uniform": "values and costs are uniform[ between {low} and {high}]",
     },
@@ -168,6 +168,16 @@ _TEMPLATES_OF_VALUES = {
     "Information": {"": "information is {lower}"},
 }
 
+_SINGULARS = {
+    "^buyers": "a buyer",
+    "^sellers": "a seller",
+    "witnesses": "a witness",
+    "their": "its",
+    "they sign": "it signs",
+    "they become": "it becomes",
+    "and recover": "and recovers",
+    "(first|last|best-connected) nodes": r"\1 node",
+}
 # for the compared parts whose names do not show their decisive parameter
 _DECISIVE_PARAMETERS = {
     "accusers": ("q", "a ban needs {} accusations"),
@@ -241,6 +251,19 @@ def write_value_clause(title: Title, value: object, words: str) -> str:
         return f"there is one {counted[:-1]}"
     unit = title.unit.removesuffix("s") if value == 1 else title.unit
     return f"the {title.phrase} is {words} {'' if unit.startswith('share') else unit}".rstrip()
+
+
+def put_in_singular(deed: str) -> str:
+    """Return what one traitor does.
+
+    >>> [put_in_singular(deed) for deed in ("are buyers", "occupy a smallest cut", "break the deals that they sign")]
+    ['is a buyer', 'occupies a smallest cut', 'breaks the deals that it signs']
+    """
+    verb, space, rest = deed.partition(" ")
+    for plural, singular in _SINGULARS.items():
+        rest = re.sub(rf"\b{plural}\b", singular, rest)
+    irregular = {"are": "is", "have": "has", "occupy": "occupies", "crash": "crashes"}
+    return irregular.get(verb, f"{verb}s") + space + rest
 
 
 def name_part(name: str) -> str:

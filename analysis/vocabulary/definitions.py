@@ -80,6 +80,8 @@ def explain_heading(result: Result, name: str) -> str:
         return ""
     if title.words in ("Gain per honest party", "Gain per traitor", "Total gain"):
         return _GAIN if has_traitors(result.runs) else ""
+    if title.words in _MARKET_TOTALS and "periods" in result.runs and result.runs["periods"].max() == 1:
+        return ""
     if not has_only_its_name(result.runs, name):
         return _SENTENCES_BY_TITLE.get(title.words, "")
     _, _, clause = define_in_words(result, name).partition(": ")

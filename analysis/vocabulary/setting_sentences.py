@@ -16,7 +16,7 @@ from ..labels import join_names, number, plural, share
 from ..runs.fault_thresholds import find_fixed_threshold
 from ..runs.points import rebuild_points
 from ..runs.stored_fields import read_field_values
-from .clauses import name_part, write_decisive_clause, write_part_clause, write_value_clause
+from .clauses import name_part, put_in_singular, write_decisive_clause, write_part_clause, write_value_clause
 from .factor_labels import factor_labels, find_level_label
 from .factors import find_declaring_model, name_factor
 from .levels import name_levels_in_words, write_value
@@ -49,7 +49,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     >>> sentences.size
     'There are 4 parties on a complete network, including 1 traitor.'
     >>> sentences.traitors
-    'Traitors are placed at random and crash at round 2.'
+    'The traitor is placed at random and crashes at round 2.'
     >>> sentences.chosen, sentences.defaults  # doctest: +ELLIPSIS
     (['the protocol is Bracha', 'messages are lost with probability 0.2'], ['the fault threshold is f = 1', ...])
     """
@@ -70,12 +70,9 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
     deeds = [*clauses.get("placement", ()), *clauses.get("conduct", ())]
-    conjunction = ", and " if "," in "".join(deeds[:-1]) else " and "
-    if " and " in "".join(deeds[1:]):
-        conjunction = ", "
     return SettingSentences(
         size=_state_size(result, runs, clauses.get("network", []), _count_traitors(values_by_field, noun)),
-        traitors=f"{noun.capitalize()} {conjunction.join(deeds)}." if deeds else "",
+        traitors=_state_deeds(runs, noun, deeds),
         chosen=chosen,
         defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
     )
@@ -264,6 +261,19 @@ def _read_shared_parameters(parts: Sequence[Parameters]) -> dict[str, Any]:
     return {name: first[name] for name in names if len({str(vars(part)[name]) for part in parts}) == 1}
 
 
+def _state_deeds(runs: pd.DataFrame, noun: str, deeds: Sequence[str]) -> str:
+    """Return where the traitors are and what they do; empty if neither is fixed."""
+    if not deeds:
+        return ""
+    subject = noun.capitalize()
+    if "traitors" in runs and runs["traitors"].dtype.kind in "iu" and runs["traitors"].max() == 1:
+        subject, deeds = f"The {noun.removesuffix('s')}", [put_in_singular(deed) for deed in deeds]
+    if " and " in "".join(deeds[1:]):
+        return f"{subject} {', '.join(deeds)}."
+    conjunction = ", and " if "," in deeds[0] else " and "
+    return f"{subject} {conjunction.join(deeds)}."
+
+
 def _count_traitors(values_by_field: dict[str, list[Any]], noun: str) -> str:
     """Return words such as ", including 2 traitors"; empty if there are none, or if their number varies."""
     counts = set(values_by_field.get("traitors", ()))
@@ -286,7 +296,7 @@ def _state_size(result: Result, runs: pd.DataFrame, networks: Sequence[str], tra
     model = find_declaring_model(runs)
     noun = "agents" if model is None or issubclass(model, SocietyRun) else model.party_nouns[1]
     count = "" if model is None or "nodes" in result.factors else _count_nodes(runs)
-    if runs.filter(["network.n"]).nunique().max() > 1:
+    if runs.filter(["network.n", "valuation.buyers", "valuation.sellers"]).nunique().max() > 1:
         count = ""
     elif count and runs.filter(["network"]).nunique().max() > 1:
         labels = name_levels_in_words(result, "network")

@@ -37,6 +37,12 @@ from .settings import list_exact_settings
 
 __all__ = ["add_note", "can_explain"]
 
+_MEANINGS_OF_COUNTS = {
+    "error": "failed, and gave no result",
+    "no value": "lacked this result",
+    "not tested": "gave no evidence",
+    "unfinished": "ended too early",
+}
 _SHORT_FORMS = {
     "A mean has no interval if all its runs gave the same value.": "Entries without brackets did not vary."
 }
@@ -139,19 +145,13 @@ def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, s
             Rank.NEEDED,
             "A range allows for either outcome of the inconclusive runs." if is_change else RANGE_NOTE,
         )
-    if count := re.search(
-        r"(error|stopped|unfinished|inconclusive|not tested|no agreement|no value) in (\d[\d,]*)", text
-    ):
-        yield (
-            Rank.NEEDED,
-            f"“{count[0].capitalize()}” means in {plural(int(count[2].replace(',', '')), 'run')}.",
-        )
-    if "error in" in text:
-        yield Rank.NEEDED, "Runs with an error are left out."
-    if "stopped in" in text:
-        yield Rank.SETTING, f"Stopped runs reached {_name_limit(means.result.runs)}."
-    elif any(counts[cut].eq(totals).all() for cut in counts.filter(["cut", "cut_runs"])):
-        yield Rank.SETTING, f"All runs ended at {_name_limit(means.result.runs)}."
+    limit = _name_limit(means.result.runs)
+    for words, meaning in (_MEANINGS_OF_COUNTS | {"stopped": f"reached {limit}"}).items():
+        if count := re.search(rf"{words} in ([\d,]*\d)", text):
+            runs = plural(int(count[1].replace(",", "")), "run")
+            yield Rank.NEEDED, f"“{count[0].capitalize()}” means that {runs} {meaning}."
+    if any(counts[cut].eq(totals).all() for cut in counts.filter(["cut", "cut_runs"])):
+        yield Rank.SETTING, f"All runs ended at {limit}."
     if any(cell.removesuffix(UNPROVEN) == NO_VALUE for cell in cells):
         yield Rank.DEFINITION, "A dash means no value."
     if "" in cells:
