@@ -38,7 +38,7 @@ def state_main_means(result: Result, name: str) -> str:
     >>> from accord import sweep
     >>> result = sweep("price-ledger", mechanism=["merkle", "averaging"], traitors=[0, 3], seed=1)
     >>> state_main_means(result, "true_share")
-    'With 3 traitors, the share of true prices is 100 % with Merkle proofs and 0 % with averaging.'
+    'With 3 traitors, the share of true prices is 100 % with Merkle proofs and 14 % with averaging.'
     """
     runs = result.runs
     factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]

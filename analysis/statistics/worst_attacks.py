@@ -63,7 +63,7 @@ def list_attack_factors(runs: pd.DataFrame, factors: Sequence[str]) -> list[str]
     attack_factors = []
     for factor in factors:
         standard = model.Scenario._get_standard_levels(factor) if factor in SHORTHANDS else ()
-        if len(set(standard).intersection(runs[factor].unique())) > 1:
+        if standard and len(set(standard).intersection(runs[factor].unique())) > 1:
             attack_factors.append(factor)
     return attack_factors
 

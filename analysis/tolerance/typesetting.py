@@ -24,10 +24,10 @@ __all__ = ["typeset_tolerance"]
 _NUMBERS = ("tolerated", "safe", "proven")
 _DETAILS = ("fails_at", "weak_spot", "placement", "attack")  # the first follows from the tolerated number
 _HEADINGS = {
-    "safe": "Safety held",
-    "proven": "Safety proven",
+    "safe": "Safe in the runs",
+    "proven": "Safe in theory",
     "fails_at": "First failure at",
-    "attack": "Successful attack",
+    "attack": "Example attack",
 }
 _FAILURES = {
     CRITERION: "Criterion not met",
@@ -36,7 +36,7 @@ _FAILURES = {
     UNFINISHED: "Did not finish",
 }
 _MEANINGS_OF_MARKS = {
-    "≥": "≥ marks the largest number tried.",
+    "≥": "The sign ≥ marks the largest number tried.",
     " to ": "In a range, only the first number was tried.",
     "Below": "“Below” precedes the smallest number tried.",
     "None": "“None” means a failure even without traitors.",
@@ -53,7 +53,7 @@ def typeset_tolerance(
         name: _build_column(name, cells[name].tolist(), words) for name in cells.columns if name != "run"
     }
     if "placement" in columns and "placement" not in note.factors:
-        columns["placement"] = columns["placement"]._replace(heading="Successful placement")
+        columns["placement"] = columns["placement"]._replace(heading="Its placement")
     # the pickles of earlier versions have only the long sentences
     ranked = list(note.ranked) or [(Rank.NEEDED, sentence) for sentence in note.sentences]
     ranked[1:1] = [(Rank.NEEDED, sentence) for sentence in _explain_marks(columns)]

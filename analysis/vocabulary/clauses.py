@@ -96,6 +96,7 @@ _TEMPLATES_OF_PARTS = {
         "uniform": "delays are uniform[ between {low} and {high} {step}s]",
     },
     "initial": {
+        "attribute": "initial values come from the parties' attributes",
         "bits": "initial values are random bits",
         "categories": "initial values are[ {k}] random categories",
         "given": "initial values are given",
@@ -143,7 +144,7 @@ _TEMPLATES_OF_PARTS = {
     "rule": {"": "updates follow the {name} rule"},
     "sellers": {"": "sellers use the {name} strategy"},
     "tactic": {"": "the first party uses the {name} tactic[ with β = {beta}]"},
-    "trader": {"shaded": "bids are shaded", "": "bids and asks follow the {name} strategy"},
+    "trader": {"shaded": "bids and asks are shaded", "": "bids and asks follow the {name} strategy"},
     "weights": {"": "links have {name} weights"},
 }
 # by title, because other models can give the same name another meaning
@@ -207,7 +208,9 @@ def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, 
     'trade takes place in an English auction'
     """
     templates = _TEMPLATES_OF_PARTS.get(field, {})
-    template = templates.get(name) or templates.get("") or f"the {title.phrase} is “{{name}}”"
+    template = (
+        templates.get(name) or templates.get("") or f"the {title.phrase} {_choose_verb(title)} “{{name}}”"
+    )
     known = {parameter: number(value) for parameter, value in values.items() if value is not None}
     template = _OPTIONAL_PASSAGE.sub(
         lambda passage: passage[1] if known.keys() >= {*_FIELD.findall(passage[1])} else "", template
@@ -228,20 +231,22 @@ def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, 
 def write_value_clause(title: Title, value: object, words: str) -> str:
     """Return the clause for any other setting. `words` are those for its value.
 
-    >>> write_value_clause(Title("Number of trading periods"), 5, "5")
-    'there are 5 trading periods'
+    >>> write_value_clause(Title("Number of keys"), 5, "5")
+    'there are 5 keys'
     >>> write_value_clause(Title("Deadline", "rounds"), 20, "20")
     'the deadline is 20 rounds'
     """
     templates = _TEMPLATES_OF_VALUES.get(title.words, {})
     if value is not None and (template := templates.get(str(value)) or templates.get("")):
-        return template.format(value=words, lower=words.lower())
+        return re.sub(r"( 1 \w+)s$", r"\1", template.format(value=words, lower=words.lower()))
     if title.is_own or len(title.words) == 1:
         return f"{title.words} = {words}"
     if words == "None":
         return f"there is no {title.phrase}"
-    if isinstance(value, bool) or not isinstance(value, int | float):
-        return f"the {'setting for ' * isinstance(value, bool)}{title.phrase} is “{words}”"
+    if isinstance(value, bool):
+        return f"the option “{title.words}” is {'on' if value else 'off'}"
+    if not isinstance(value, int | float):
+        return f"the {title.phrase} {_choose_verb(title)} “{words}”"
     counted = title.words.removeprefix("Number of ")
     is_count = counted != title.words or bool(re.fullmatch(r"[A-Z][a-z]+[^s]s", counted))
     counted = lower_first_word(counted)
@@ -270,6 +275,10 @@ def name_part(name: str) -> str:
     """Return the words for a built-in part within a sentence. Only proper names keep their capitals."""
     words = write_text_form(name, [name])
     return words if _PROPER_NAME.match(words) else lower_first_word(words)
+
+
+def _choose_verb(title: Title) -> str:
+    return "are" if re.search("[^su]s$", title.words) and " of " not in title.words else "is"
 
 
 def _write_value(value: object) -> str:

@@ -59,7 +59,7 @@ _SENTENCES_BY_TITLE = {
     **dict.fromkeys(("Share of true prices", "Share of false prices", "Share of missing prices"), _ENTRIES),
     **dict.fromkeys(
         ("Normalised gain of the first party", "Normalised gain of the other parties"),
-        "A normalised gain is a share of the party's greatest possible gain, and is 0 without a deal.",
+        "A normalised gain is divided by the party's greatest possible gain, and is 0 without a deal.",
     ),
 }
 

@@ -6,10 +6,12 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...agents.conducts import conducts
 from ...core.parameters import Parameters, get_public_name, is_of_accord, list_changed_parameters
 from ...experiments.frames.outcomes import find_model_of_runs
 from ...experiments.result import Result
 from ...models.declarations import TRAITOR_COUNTS
+from ...models.records import has_traitors
 from ...models.shares import SHARE
 from ...models.society.run import SocietyRun
 from ..labels import join_names, number, plural, share
@@ -21,12 +23,19 @@ from .factor_labels import factor_labels, find_level_label
 from .factors import find_declaring_model, name_factor
 from .levels import name_levels_in_words, write_value
 from .results import name_time
+from .text_forms import write_text_form
 
 __all__ = ["SettingSentences", "state_settings", "write_sentence"]
 
 _MINOR_DEFAULTS = ("channel", "head_start", "relative_tolerance", "shouts", "weights")
 _FURTHER_DEFAULTS = ("valuation", "initial", "clients", "commands")  # reports do not list them as assumptions
-_MECHANISMS = ("institution", "mechanism", "protocol", "rule")  # as important as what the user has set
+_MECHANISMS = (
+    "institution",
+    "mechanism",
+    "protocol",
+    "rule",
+    "rivals",
+)  # as important as the user's settings
 _IN_OWN_SENTENCES = ("network", "traitors", SHARE, "conduct", "placement")
 _MAX_LISTED_SIZES = 4
 
@@ -60,7 +69,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     _merge_clauses(clauses, shown)
     set_fields = {*_MECHANISMS, *(factor.partition(".")[0] for factor in result.factors)}
     others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
-    others.sort(key=lambda field: field not in _MECHANISMS)
+    others.sort(key=lambda field: field not in _MECHANISMS or field == "rivals")
 
     defaults = [clause for field in others if field not in set_fields for clause in clauses[field]]
     chosen = [clause for field in others if field in set_fields for clause in clauses[field]]
@@ -101,7 +110,7 @@ def _read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str
     values = {factor: runs[factor].head(1).tolist() for factor in fixed if factor not in shown}
     model = find_model_of_runs(runs)
     if model is None or runs.empty:
-        return values
+        return values | _read_stored_conduct(result, runs)
 
     declared = model.reported_assumptions
     points = rebuild_points(model, runs)
@@ -135,6 +144,13 @@ def _read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str
     if issubclass(model, SocietyRun) and str(values.get("conduct", [""])[0]) == "honest":
         del values["conduct"]  # the society's own code says what traitors do
     return values
+
+
+def _read_stored_conduct(result: Result, runs: pd.DataFrame) -> dict[str, list[Any]]:
+    """Return the default conduct that a folder has stored for readers who lack the model's class."""
+    stored = re.search(r"Traitors: `([^`]+)`\.", str(result.manifest.get("choices", {}).get("paper", "")))
+    is_needed = has_traitors(runs) and not any(factor.startswith("conduct") for factor in result.factors)
+    return {"conduct": [write_text_form(stored[1], list(conducts))]} if stored and is_needed else {}
 
 
 def _is_notable(defaults: Sequence[Any], neutral_value: object) -> bool:
@@ -228,7 +244,7 @@ def _list_derived_settings(result: Result, runs: pd.DataFrame) -> Iterator[str]:
     has_default_witnesses = "witnesses" in model.outcomes and "witnesses" not in result.factors
     if has_default_witnesses and runs["witnesses"].nunique() == 1:
         count = int(runs["witnesses"].max())
-        yield f"prices start from {count:,} {'witnesses' if count > 1 else 'witness'}"
+        yield f"prices are first known to {count:,} {'witnesses' if count > 1 else 'witness'}"
 
 
 def _list_decisive_defaults(result: Result, runs: pd.DataFrame, factors: Collection[str]) -> Iterator[str]:

@@ -5,6 +5,8 @@ import mesa
 import pandas as pd
 import pytest
 
+from ..latex_texts import read_comments, read_note
+
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
 
@@ -75,8 +77,8 @@ def test_each_placement_of_a_society_has_its_row(town, criterion, front, back):
 
 def test_a_paper_states_the_criterion_and_the_named_placements(town):
     latex = town.tolerance("harm < 4")[["placement", "tolerated"]].latex()
-    assert r"A run succeeds if \texttt{harm \textless{} 4}." in latex
-    assert r"Back (\texttt{last}) = the last nodes" in latex
+    assert r"A run succeeds if harm \textless{} 4." in read_note(latex)
+    assert "Back (last) = the last nodes" in read_comments(latex)
 
 
 @pytest.mark.parametrize("criterion", ["honest_change >= 0", "calm and honest_gain > -1"])
@@ -178,7 +180,7 @@ def test_only_the_weak_spots_share_a_row(ledger):
         ["local", 1, None, None],
     ]
     assert "far too high" not in read_text(table)
-    assert "no honest node hears more than 1 of them" in table.latex()
+    assert "no honest node hears more than 1 of them" in read_comments(table.latex())
 
 
 def test_traitors_without_room_were_not_tried(ledger):

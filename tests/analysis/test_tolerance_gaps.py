@@ -8,6 +8,8 @@ import pytest
 from accord.analysis.questions.conditions import mark_refuted_runs
 from accord.analysis.vocabulary.cautions import list_paper_cautions
 
+from ..latex_texts import read_note
+
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
 
@@ -76,7 +78,7 @@ def test_a_note_names_the_rows_that_pass_over_a_gap(clocks):
     assert (
         "no run was tried with 2 traitors for gap=2. If a missing value means a failure, some tolerances are too high."
     ) in read_text(table)
-    assert r"with 2 traitors for \texttt{gap=2}." in table.latex()
+    assert "with 2 traitors for gap 2." in read_note(table.latex())
 
     text = read_text(clocks.select(gap=4).tolerance("drift <= 3"))
     assert "no run was tried" not in text

@@ -1,6 +1,7 @@
 """Calls that users know from Mesa, NumPy and pandas work, or are refused with the right way."""
 
 import pickle
+import re
 from math import inf
 from pathlib import Path
 
@@ -85,7 +86,9 @@ def test_a_selection_keeps_the_columns(result, table) -> None:
 
 def test_latex_takes_a_caption_and_a_label(result) -> None:
     usual = result.latex("price")
-    expected = usual.replace(usual.splitlines()[2], r"\caption{Up to 40 \%}").replace("tab:means", "tab:q_1")
+    expected = re.sub(
+        r"\\caption.*\n.*\n.*", lambda _: "\\caption{Up to 40~\\%}\n\\label{tab:q_1}\\smallskip", usual
+    )
     assert result.latex("price", caption="Up to 40 %", label="tab:q_1") == expected
     with pytest.raises(accord.InputError, match="without markup"):
         result.latex(label="a}")

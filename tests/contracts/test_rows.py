@@ -19,6 +19,8 @@ from accord.experiments.frames.interval_choice import use_interval
 from accord.experiments.frames.outcomes import find_quantity, is_count
 from accord.models import models
 
+from ..latex_texts import read_rows
+
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 
 REPLICATES = 3
@@ -130,8 +132,14 @@ def test_latex_has_the_same_numbers_apart_from_their_digits(mixed):
     name, result, factor = mixed
 
     def read_cells(text):
-        rows = re.search(r"\\midrule(.*?)\\bottomrule", text, re.S)[1].split(r"\\")[:-1]
-        return [[float(number) for number in re.findall(r"[\d.]+", row.split("&")[-1])] for row in rows]
+        """Return the mean and the interval of each row, which can take two lines."""
+        cells = []
+        for *_, cell in read_rows(text)[1:]:
+            if cell.startswith("["):
+                cells[-1] += cell
+            elif not re.search(r"^[a-z ]+ in \d", cell):  # the count of some runs
+                cells.append(cell)
+        return [[float(number) for number in re.findall(r"[\d.]+", cell.partition("(")[0])] for cell in cells]
 
     levels = result.runs[factor].unique().tolist()
     for level, cell in zip(levels, read_cells(result.latex(name)), strict=True):

@@ -41,6 +41,7 @@ from matplotlib.backends.backend_pdf import FigureCanvasPdf
 from matplotlib.cbook import is_math_text
 from matplotlib.text import Text
 
+from ..latex_texts import remove_comments
 from ..waiting import wait_for_figures
 
 PRICE = "$5 or 10% of $50"
@@ -218,7 +219,8 @@ def test_tables_have_no_formulas_and_keep_all_settings_apart(result: Result, rep
 def test_latex_has_only_the_syntax_of_its_table(result: Result, report: Path) -> None:
     for text in (result.latex(), *(each.read_text("utf-8") for each in report.parent.glob("tables/*.tex"))):
         assert r"\$5 or 10\% of \$50" in text
-        plain = re.sub(r"\\[&%$#_{}]|\$(-|\\geq|\\cdot 10\^{-?\d+})\$", "", text)
+        plain = re.sub(r"(?<=\d)~(?=\\%)|~=~", "", remove_comments(text))
+        plain = re.sub(r"\\[&%$#_{}]|\$(-|\\beta|\\geq|\\cdot 10\^{-?\d+})\$", "", plain)
         assert not set(plain) & set("%$#_^~<>|")
         assert r"\new" not in plain
         parts = re.findall(r"(?s)\{@\{\}([lcr]+)@\{\}\}\n\\toprule(.*?)\\bottomrule", plain)

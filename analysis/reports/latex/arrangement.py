@@ -111,9 +111,13 @@ def choose_arrangement(
             for candidate in smallest
             for factor in _list_grid_factors(means, candidate.attacks)
         ]
-    return min(
-        smallest, key=lambda candidate: len(divide_table(arrange_means(means, candidate, blank), wide=wide))
-    )
+
+    def count_parts(candidate: Arrangement) -> list[int]:
+        """Count them with the longest note, and then with none, because the real one can be short."""
+        table = arrange_means(means, candidate, blank)
+        return [len(divide_table(version, wide=wide)) for version in (table, table._replace(notes=()))]
+
+    return min(smallest, key=count_parts)
 
 
 def _generate_arrangements(means: Means, wanted: Arrangement, are_named: bool) -> Iterator[Arrangement]:

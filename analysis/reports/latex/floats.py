@@ -26,7 +26,7 @@ def make_label(subjects: Sequence[str], factors: Sequence[str], settings: object
     """Return a label that says what a table shows. It ends with a checksum of these and its other `settings`.
 
     >>> make_label(["true_share"], ["network.n", "traitors"], settings="price-ledger")
-    'tab:true-share-by-network-n-traitors-7bd3'
+    'tab:true-share-by-network-n-traitors-d99c'
     """
     checksum = zlib.crc32(repr((subjects, factors, settings)).encode()) % 16**4
     words = " ".join([*subjects[:1], "by" if factors else "", *factors[:3], f"{checksum:04x}"])

@@ -95,12 +95,13 @@ class Part(NamedTuple):
 
 
 def fits_one_float(table: Table, *, wide: bool = False) -> bool:
-    """Return whether a table fits one environment with unbroken intervals."""
+    """Return whether a table fits one environment, with unbroken intervals and with its means below each other."""
     row_count = max((len(column.cells) for column in table.values), default=0)
     if _LINE_HEIGHT * row_count > _PAGE_HEIGHT or 20 * len(table.values) > _WIDE_PAGE_WIDTH:  # saves time
         return False
     first, *others = divide_table(table, wide=wide)
-    return not others and not first.style.breaks_intervals
+    is_untidy = not first.style.is_stacked and any(map(_is_ragged, table.values))
+    return not (others or is_untidy or first.style.breaks_intervals)
 
 
 def divide_table(table: Table, *, wide: bool = False) -> list[Part]:

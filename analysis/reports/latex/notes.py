@@ -14,6 +14,7 @@ from ...vocabulary.setting_sentences import SettingSentences, write_sentence
 from ...vocabulary.title import lower_first_word
 
 __all__ = [
+    "MAX_WORDS",
     "Rank",
     "check_caption_and_label",
     "describe_padding",
@@ -26,7 +27,9 @@ __all__ = [
     "split_sentences",
 ]
 
-_MAX_WORDS = 80
+MAX_WORDS = 80
+"""The greatest length of a note, without its cautions."""
+
 _MAX_NAMED_ATTACKS = 6
 _MAX_CLAUSES = 3  # in one sentence
 _MARKUP_CHARACTERS = set("\\{}%#~\n")
@@ -92,7 +95,7 @@ def fit_note(ranked: Sequence[tuple[Rank, str]]) -> tuple[list[str], list[str]]:
     kept: set[str] = set()
     for rank, text in sorted(ranked, key=lambda pair: pair[0]):
         trial = _form_sentences([other for other in texts if other in kept or other == text])
-        if rank == Rank.NEEDED or len(" ".join(trial).split()) <= _MAX_WORDS:
+        if rank == Rank.NEEDED or len(" ".join(trial).split()) <= MAX_WORDS:
             kept.add(text)
     note = _form_sentences([text for text in texts if text in kept])
     return note, _form_sentences([text for text in texts if text not in kept])

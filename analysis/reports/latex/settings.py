@@ -17,6 +17,7 @@ __all__ = ["list_exact_settings", "list_factors", "state_choices"]
 
 
 _MAX_LISTED_LEVELS = 20
+_MAX_LISTED_PARTS = 6
 _MAX_VALUE_LENGTH = 200
 
 
@@ -41,17 +42,21 @@ def list_factors(result: Result) -> list[str]:
 
 
 def _list_defaults(result: Result) -> str:
-    """Return a line with the parameters that are no factors, and have one value in all runs."""
+    """Return a line with the values that no factor shows: the unvaried parameters, and all those of the parts."""
     model = find_model_class(result.runs)
     if model is None:
         return ""
     points = rebuild_points(model, result.runs)
     settings = []
     for field in model.Scenario.model_fields:
-        values = {_spell_fully(getattr(scenario, field)) for scenario in points.scenarios.values()}
-        if field not in result.factors and len(values) == 1 and values.isdisjoint(["None", "{}", ""]):
-            settings.append(f"{field}={shortened(without_folders(values.pop()), _MAX_VALUE_LENGTH)}")
-    return f"Defaults: {', '.join(settings)}." if settings else ""
+        values = [getattr(scenario, field) for scenario in points.scenarios.values()]
+        is_known = not any(field in unknown for unknown in points.unknown.values())
+        texts = [text for text in dict.fromkeys(map(_spell_fully, values)) if text not in ("None", "{}", "")]
+        has_parts = any(isinstance(value, Parameters) for value in values)
+        if is_known and 0 < len(texts) <= _MAX_LISTED_PARTS and (has_parts or field not in result.factors):
+            shown = [shortened(without_folders(text), _MAX_VALUE_LENGTH) for text in texts]
+            settings.append(f"{field}={' or '.join(shown)}")
+    return f"With defaults: {', '.join(settings)}." if settings else ""
 
 
 def _spell_fully(value: object) -> str:

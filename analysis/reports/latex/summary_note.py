@@ -12,6 +12,7 @@ from ....experiments.frames.proven_zeros import mark_proven_zeros
 from ....experiments.result import Result
 from ....models.shares import SHARE
 from ...labels import join_names, plural
+from ...runs.cautions import format_caution
 from ...runs.fault_thresholds import write_threshold_note
 from ...runs.missing_runs import describe_missing_runs
 from ...runs.replicates import describe_single_replicate
@@ -29,10 +30,19 @@ from ...vocabulary.level_phrases import write_setting_phrase
 from ...vocabulary.results import name_result, name_time
 from ...vocabulary.setting_sentences import state_settings
 from ...vocabulary.settings import describe_named_levels
+from ...vocabulary.title import lower_first_word
 from .arrangement import Arrangement, Means
 from .content import Table, contain_intervals, split_cell
 from .entries import NO_VALUE, UNPROVEN
-from .notes import Rank, describe_padding, explain_missing_intervals, fit_note, name_attacks, rank_settings
+from .notes import (
+    MAX_WORDS,
+    Rank,
+    describe_padding,
+    explain_missing_intervals,
+    fit_note,
+    name_attacks,
+    rank_settings,
+)
 from .settings import list_exact_settings
 
 __all__ = ["add_note", "can_explain"]
@@ -51,7 +61,14 @@ _SHORT_FORMS = {
 def add_note(table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame) -> Table:
     """Return a table with its note and its comments. `runs` are those behind its rows."""
     result, names = means.result, arrangement.names
-    notes, surplus = fit_note(_rank_sentences(table, means, arrangement, runs))
+    ranked = _rank_sentences(table, means, arrangement, runs)
+    notes, surplus = fit_note(ranked)
+    if len(" ".join(notes).split()) > MAX_WORDS:  # the warnings must stay, so they join the cautions
+        warnings = list(filter(None, _list_warnings(means, names)))
+        notes, surplus = fit_note([(rank, text) for rank, text in ranked if text not in warnings])
+        cautions = [format_caution(lower_first_word(warning)) for warning in warnings]
+        table = table._replace(cautions=[*table.cautions, *cautions])
+
     comments = list_exact_settings(result)
     comments += [define_result(result, name, name) for name in names]
     if _is_padded(means, names) and contain_intervals(table.values):
@@ -82,7 +99,10 @@ def _rank_sentences(
     ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
     stated = ["max_steps"] if any("the limit of" in sentence for _, sentence in ranked) else []
     ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated]))
-    ranked.append((Rank.SETTING, write_threshold_note(result, result.runs)))
+    threshold = write_threshold_note(result, result.runs)
+    if not {"rule", "protocol"}.isdisjoint(means.levels.columns):  # some of them may have no threshold
+        threshold = threshold.replace("The fault", "Any fault")
+    ranked.append((Rank.SETTING, threshold))
     ranked.append((Rank.DEFINITION, describe_named_levels(result, list(means.levels.columns))))
     return ranked
 
@@ -132,11 +152,11 @@ def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, s
     totals = rows.filter(["runs", "failed"]).sum(axis=1)
     counts = rows.loc[:, "runs":].drop(columns=list(means.columns.values()))
     if UNPROVEN in text:
-        yield Rank.NEEDED, f"{UNPROVEN} marks settings outside the protocol's proven bounds."
+        yield Rank.NEEDED, "A dagger marks settings outside the protocol's proven bounds."
     elif "covered" in counts and (counts["covered"] < 1).all():
         yield Rank.NEEDED, "All settings have runs outside the protocol's proven bounds."
     if "≥" in text:
-        yield Rank.NEEDED, "≥ marks a lower bound."
+        yield Rank.NEEDED, "The sign ≥ marks a lower bound."
     elif "unfinished" in text and "against" in rows.attrs:
         yield Rank.NEEDED, "Differences of unfinished durations are uncertain in both directions."
     if any(NO_VALUE in split_cell(cell)[0][1:] for cell in cells):
@@ -181,7 +201,7 @@ def _list_warnings(means: Means, names: Sequence[str]) -> list[str]:
 
 def _describe_uniform_gap(means: Means, name: str, count: int) -> str:
     phrase = name_result(means.result.runs, name).phrase
-    return f"The {phrase} excludes the {plural(count, 'run')} without {means.missing_events[name]}."
+    return f"The {phrase} excludes {plural(count, 'run')} per setting without {means.missing_events[name]}."
 
 
 def _explain_intervals(means: Means, names: Sequence[str]) -> Iterator[tuple[Rank, str]]:

@@ -23,7 +23,11 @@ def test_a_ring_lattice_is_told_apart_from_a_ring_and_from_other_circulant_netwo
     networks = ["circulant(n=36)", "ring(n=36)", "circulant(n=36, offsets=[1, 7])"]
     runs = runs_with(network=networks, traitors=1, true_share=[0.7, 0.2, 0.9], false_share=0.1)
     digest = ledger_entries.digest(ledger_entries(runs))
-    assert digest.loc[0, ["Ring lattice", "Ring"]].tolist() == ["70/10", "20/10"]
+    assert digest.iloc[0, 1:].to_dict() == {
+        "Circulant (n = 36)": "70/10",
+        "Ring": "20/10",
+        "Circulant (n = 36, offsets = [1, 7])": "90/10",
+    }
 
 
 def test_other_settings_get_rows_and_similar_networks_keep_their_parameters():

@@ -73,7 +73,9 @@ def test_the_control_is_the_baseline() -> None:
 
 def test_paired_levels_are_not_told_apart() -> None:
     result = accord.sweep(Known, {"a": [0, 1], "b": [0, 2]}, design="paired")
-    assert "`a = 1, b = 2`, compared with `a = 0, b = 0`: lower (-2)" in describe_comparison(compared(result))
+    assert "a = 1 and b = 2, compared with the runs with a = 0 and b = 0: lower (-2)" in describe_comparison(
+        compared(result)
+    )
 
 
 def test_holm_corrects_for_the_number_of_settings() -> None:
@@ -177,7 +179,7 @@ def test_a_certain_change_stays_clear_next_to_noisy_ones() -> None:
 def test_settings_without_a_partner_are_counted() -> None:
     result = accord.sweep(Known, {"c": [0, 1], "a": [0, 1, 2]}, where="c == 1 or a < 2")
     assert describe_comparison(compared(result)).endswith(
-        "the same as with `c = 0`. No pair has values in 1 other setting."
+        "the same as in the runs with c = 0. No pair has values in 1 other setting."
     )
 
 

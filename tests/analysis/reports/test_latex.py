@@ -12,11 +12,13 @@ from accord.analysis.reports.means import build_means_section
 from accord.analysis.reports.tables import typeset_table
 from accord.analysis.runs.headlines import find_headlines
 
+from ...latex_texts import read_comments, read_note, read_rows, remove_comments
 from ...pdflatex import compile_tables, needs_pdflatex
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
 ADVICE = re.compile(r"\b[Tt]ry\b|[;,] (use|set|raise|add|see) |result\.[a-z]|runs\.[a-z]|Unless set")
+CODE = re.compile(r"\\texttt|\w\(\w+=|\w\w=\w|\w\\_\w")
 NETWORKS = ["complete(n=12)", "ring(n=12)", "watts-strogatz(n=12, k=4, p=0.25)"]
 CORE_SWEEPS = {
     "averaging": {"network": NETWORKS, "rule": "w-msr", "max_steps": 30},
@@ -54,49 +56,45 @@ def tolerance():
     return accord.sweep("price-ledger", factors, seed=1).tolerance()
 
 
-def read_rows(latex):
-    lines = [line for line in latex.splitlines() if line.endswith(r" \\") and "multicolumn" not in line]
-    return [line.removesuffix(r" \\").split(" & ") for line in lines]
-
-
-def read_note(latex):
-    return latex.partition(r"\emph{Note.}")[2].partition(r"\end{table}")[0].strip().splitlines()
-
-
 def test_a_grid_has_a_column_for_each_level_and_a_panel_for_each_result(products):
     latex = products.latex("product", "total", across="y")
     assert read_rows(latex) == [
         ["x", "100", "500", "700"],
-        ["2", "200", "1000", "1400"],
-        ["3", "300", "1500", "2100"],
+        ["2", "200", "1,000", "1,400"],
+        ["3", "300", "1,500", "2,100"],
         ["2", "102", "502", "702"],
         ["3", "103", "503", "703"],
     ]
     assert re.findall(r"\\emph\{(\w+)\}", latex) == ["Product", "Total"]
-    assert r"\caption{Product and total by x and y.}" in latex
-    assert read_note(latex) == ["Each setting has only one run."]
+    assert r"\caption{Product and total, by x and y.}" in latex
+    assert read_note(latex) == "Each setting has one run."
 
 
 def test_a_grid_shows_differences(products):
     changes = products.latex("product", across="y", against={"y": 500})
-    assert read_rows(changes) == [["x", "100", "700"], ["2", "$-$800", "400"], ["3", "$-$1200", "600"]]
+    assert read_rows(changes) == [["x", "100", "700"], ["2", "$-$800", "400"], ["3", "$-$1,200", "600"]]
 
     contrasts = products.latex("product", across="y", against={"y": 500}, versus={"x": 2}, caption="Mine")
-    assert read_rows(contrasts) == [["100", "700"], ["$-$400", "200"]]
-    assert {"x: 3.", "Result: Product."} <= set(read_note(contrasts))
+    assert read_rows(contrasts) == [["", "100", "700"], ["Difference in product", "$-$400", "200"]]
+    assert read_note(contrasts) == (
+        "Differences from runs with y = 500, minus the same differences in runs with x = 2. "
+        "Each setting has one run. x = 3."
+    )
 
 
 def test_a_grid_tells_failed_runs_from_missing_settings():
     result = accord.sweep(Product, x=[2, 13], y=[100, 500], where="x > 2 or y > 100")
     latex = result.latex("product", across="y")
-    failed = r"{\scriptsize 1 failed}"
+    failed = "error in 1"
     assert read_rows(latex) == [
         ["x", "100", "500"],
-        ["2", "", "1000"],
+        ["2", "", "1,000"],
         ["13", "--", "--"],
         ["", failed, failed],
     ]
-    assert "Empty cells have no runs." in read_note(latex)
+    assert "“Error in 1” means that 1 run failed, and gave no result. Empty cells were not run." in read_note(
+        latex
+    )
     assert "Caution: 2 of 3 runs failed" in latex
     assert not ADVICE.search(latex)
 
@@ -106,7 +104,8 @@ def test_a_grid_keeps_all_rows_and_close_levels():
     rows = read_rows(latex)
     assert rows[0] == ["x", "1.00001", "1.00002"]
     assert [int(row[0]) for row in rows if row != rows[0]] == list(range(100, 160))
-    assert (latex.count(r"\begin{table}"), latex.count(r"\label"), latex.count(r"\caption")) == (2, 1, 1)
+    assert (latex.count(r"\begin{table}"), latex.count(r"\caption")) == (2, 1)
+    assert r"\label" not in latex.partition(r"\end{table}")[2]
 
 
 @pytest.mark.parametrize("across", ["z", "product", ["x"]])
@@ -130,15 +129,15 @@ def test_a_note_explains_only_what_the_table_shows():
     )
     latex = typeset_table(complete.iloc[:1, :2], caption, "gains", complete=complete)
     assert r"\caption{Gains.}" in latex
-    assert read_note(latex) == [
-        "``Net gain'' is small.",
-        "Of the 2 rows of the full results, some are left out or combined.",
-    ]
+    assert (
+        read_note(latex)
+        == "``Net gain'' is small. Of the 2 rows of the full results, some are left out or combined."
+    )
 
 
 def test_a_note_keeps_the_limits_of_a_placement_without_the_advice():
     latex = accord.sweep("averaging", traitors=1, placement="worst(draws=2)", max_steps=2).latex()
-    assert "can miss the hubs" in latex
+    assert "can miss the hubs" in read_note(latex)
     assert not ADVICE.search(latex)
 
 
@@ -153,10 +152,10 @@ def test_tolerance_has_its_printed_cells_and_findings(tolerance):
     assert read_rows(latex) == [
         ["Network", "Tolerated"],
         ["Complete (n = 12)", "1"],
-        ["Ring (n = 12)", "none"],
+        ["Ring (n = 12)", "None"],
     ]
-    assert "weak spots and the witnesses were not tried." in latex
-    assert "Not all standard attacks were tried." in latex
+    assert "weak spots and the witnesses were not tried." in read_note(latex)
+    assert "Not all standard attacks were tried." in read_note(latex)
     assert "Safe" not in latex
     assert not ADVICE.search(latex)
     assert "shows 1 of 2 settings" in tolerance.head(1).latex()
@@ -185,6 +184,11 @@ def test_the_tables_of_a_core_model_fit_the_page(model, tmp_path):
     spanner = "Number of faulty servers" if model == "servers" else "Number of traitors"
     assert rf"\multicolumn{{4}}{{c@{{}}}}{{{spanner}}}" in tables["grid"]
     assert not ADVICE.search(" ".join(tables.values()))
+    for name, latex in tables.items():
+        assert latex.count(r"\begin{table}") == latex.count(r"\caption"), name
+        assert not CODE.search(re.sub(r".*\\label.*", "", remove_comments(latex))), name
+        assert len(read_note(latex).partition(r"\textbf")[0].split()) <= 80, name
+        assert f"Model {model}" in read_comments(latex)
     assert compile_tables(tables, tmp_path) == {}
 
 
@@ -217,15 +221,19 @@ def test_the_compiler_notices_each_kind_of_problem(tmp_path):
 
 def test_the_rows_show_each_setting_with_failed_runs():
     latex = accord.sweep(Product, x=[1, 13], y=[2, 3]).latex("product")
-    header, *rows = read_rows(latex)
-    assert [row[:2] for row in rows if row[header.index("Failed")] == "1"] == [["13", "2"], ["13", "3"]]
+    assert read_rows(latex)[3:] == [
+        ["13", "2", "--"],
+        ["", "", "error in 1"],
+        ["", "3", "--"],
+        ["", "", "error in 1"],
+    ]
     assert "Caution: 2 of 4 runs failed to execute, and gave no results." in latex
 
 
 def test_the_caption_names_the_columns_and_the_kind_of_differences():
     result = accord.sweep(Product, x=[1, 4], y=[2, 3, 5], replicates=2)
     latex = result.latex("product", across="x", against={"x": 1}, versus={"y": 2})
-    assert r"\caption{Product by x and y, as differences in differences.}" in latex
+    assert r"\caption{Differences in differences of product by x and y.}" in latex
 
 
 def test_no_rows_are_left_out_if_levels_have_become_columns():

@@ -7,6 +7,7 @@ import pytest
 from accord.analysis.reports.latex.notes import explain_missing_intervals
 from accord.analysis.reports.tables import typeset_table
 
+from ...latex_texts import read_comments, read_note, read_rows, remove_comments
 from ...pdflatex import compile_tables, needs_pdflatex
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
@@ -30,14 +31,14 @@ def ledger():
     return accord.sweep("price-ledger", factors, mechanism="merkle", pairs=1, replicates=2, seed=1, workers=1)
 
 
-def test_each_result_has_one_clause(servers):
-    latex = servers.latex("latency", "all_answered", "agreement")
-    assert "``Mean latency'': mean time from a command to its answer, in rounds.\n" in latex
-    assert "share of runs in which every command of the honest clients was answered.\n" in latex
-    assert (
-        "``Agreement held'': share of runs in which for any two servers, one ledger is a prefix of the other.\n"
-        in latex
-    )
+def test_the_comments_define_each_result_and_the_note_only_those_whose_heading_does_not(servers):
+    latex = servers.latex("latency", "all_answered", "agreement", "served_share")
+    comments = read_comments(latex)
+    assert '"latency": mean time from a command to its answer, in rounds.' in comments
+    assert "share of runs in which every command of the honest clients was answered." in comments
+    assert "share of runs in which for any two servers, one ledger is a prefix of the other." in comments
+    assert "No command counts as served in a run that violates safety." in read_note(latex)
+    assert "from a command" not in read_note(latex)
 
 
 class Club(accord.Society):
@@ -53,33 +54,38 @@ class Club(accord.Society):
 def test_derived_columns_are_defined_but_those_of_the_user_are_not():
     club = accord.sweep(Club, traitors=[0, 1], conduct="silent", seed=1, workers=1)
     latex = club.latex("honest_rank", "rank", "honest_gain_Server", "honest_change_Server", "mine")
-    assert r"final mean of \texttt{rank} over the honest agents." in latex
-    assert "``Rank'': final mean over all agents, including any traitors." in latex
-    assert "mean gain of the honest agents of the class Server." in latex
-    assert "own gains, against the run without traitors, for the class or role Server." in latex
-    assert "``Mine''" not in latex
+    comments = read_comments(latex)
+    assert "final mean of rank over the honest agents." in comments
+    assert "“Rank”: final mean over all agents, including any traitors." in read_note(latex)
+    assert "mean gain of the honest agents of the class Server." in comments
+    assert "own gains, against the run without traitors, for the class or role Server." in comments
+    assert '"mine"' not in comments
+    assert "“Mine”" not in latex
 
-    latex = accord.sweep("negotiation", domain="trade(value=80, cost=30)", network="path(n=2)").latex(
-        "price", "buyer_gain"
+    result = accord.sweep("negotiation", domain="trade(value=80, cost=30)", network="path(n=2)")
+    comments = read_comments(result.latex("price", "buyer_gain"))
+    assert 'price": agreed value of this issue' in comments
+    assert '"buyer_gain": gain of the first party' in comments
+
+
+def test_a_note_omits_neutral_values_and_the_comments_have_them(servers, ledger):
+    latex = servers.latex("latency")
+    assert (
+        read_note(latex)
+        .partition(r" \textbf")[0]
+        .endswith(
+            "There are 4 servers on a complete network. Each of 2 clients sends one command, and runs have at most 60 "
+            "rounds. The faulty server is placed at random and stays silent."
+        )
     )
-    assert "``Agreed price'': agreed value of this issue" in latex
-    assert "``Gain per buyer'': gain of the first party" in latex
-
-
-def test_a_note_omits_neutral_values_and_remarks_on_defaults(servers, ledger):
-    latex = servers.latex()
-    assert r"Traitors: \texttt{silent}." in latex
-    assert r"\texttt{channel=constant}, \texttt{placement=random}." in latex
-    assert not [word for word in ("warmup", "service", "default", "follows") if word in latex]
-
-    latex = ledger.latex()
-    assert r"a price within 1 \% counts as true, liars speak first." in latex
-    assert "follows" not in latex
+    assert "channel=constant(delay=1.0)" in read_comments(latex)
+    assert "warmup=0.0" in read_comments(latex)
+    assert "a price within 1 % counts as true, liars speak first." in read_comments(ledger.latex())
 
 
 def test_levels_have_their_proper_names(servers):
     for across in (None, "traitors", "protocol"):
-        latex = servers.latex("latency", across=across)
+        latex = remove_comments(servers.latex("latency", across=across))
         assert ("PBFT" in latex, "Raft" in latex, "pbft" in latex) == (True, True, False)
 
     levels = pd.DataFrame(
@@ -88,11 +94,16 @@ def test_levels_have_their_proper_names(servers):
     assert r"micro & MiCRO & raft \\" in typeset_table(levels, "Levels.", "levels")
 
 
-def test_a_note_names_the_method_of_padded_intervals(ledger):
-    assert "the t interval after adding the values 0 and 1, each weighted by the squared" in ledger.latex()
-    assert "observations that were exactly 0 or 1." in ledger.latex()
-    assert "were exactly $-$1, 0 or 1." in ledger.latex(against={"traitors": 0})
-    assert "adding the values $-$1 and 1," in ledger.latex(against={"traitors": 0})
+def test_the_comments_name_the_method_of_padded_intervals(ledger):
+    latex = ledger.latex("true_share")
+    assert "Intervals of shares are widened for rare outcomes." in read_note(latex)
+    assert "the t interval after adding the values 0 and 1, each weighted by the squared" in read_comments(
+        latex
+    )
+    assert "observations that were exactly 0 or 1." in read_comments(latex)
+    comments = read_comments(ledger.latex("true_share", against={"traitors": 0}))
+    assert "were exactly −1, 0 or 1." in comments
+    assert "adding the values −1 and 1," in comments
 
 
 @pytest.mark.parametrize(
@@ -112,23 +123,40 @@ def test_a_note_gives_the_reason_for_a_missing_interval(counts, reasons):
 
 def test_both_forms_of_a_summary_explain_missing_intervals(servers):
     for across in (None, "traitors"):
-        assert "no interval if all its runs gave the same value" in servers.latex("asked", across=across)
+        assert "Entries without brackets did not vary." in read_note(servers.latex("asked", across=across))
 
 
 def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
     latex = ledger.tolerance().latex()
-    assert r"Complete (n = 7) & $\geq$ 1 & $\geq$ 1" in latex
-    assert r"$\geq$ marks the largest number that was tried." in latex
+    assert read_rows(latex)[1][:3] == ["Complete (n = 7)", r"$\geq$ 1", r"$\geq$ 1"]
+    assert r"The sign $\geq$ marks the largest number tried." in read_note(latex)
+    assert "3 attacks (silent, forging, equivocating) and 2 placements, with 2 runs each." in read_note(latex)
+    comments = read_comments(latex)
     assert (
         "Attacks: Silent = say nothing to any party; Forging = send invented messages; Equivocating ="
-        in latex
+        in comments
     )
     assert (
-        "Placements: Cut = the fewest nodes that cut somebody off, or that stall a quorum; Around =" in latex
+        "Placements: Cut = the fewest nodes that cut somebody off, or that stall a quorum; Around ="
+        in comments
     )
-    assert "Watts-Strogatz (n = 8, k = 4, p = 0.3) has 8 nodes and 16 links" in latex
+    assert "Watts-Strogatz (n = 8, k = 4, p = 0.3) has 8 nodes and 16 links" in comments
     assert "use at least" not in latex
-    assert "The network has 4 nodes and 6 links." in servers.tolerance().latex()
+    assert "There are 4 servers on a complete network." in read_note(servers.tolerance().latex())
+
+
+def test_the_tolerance_table_says_what_failed_and_tells_no_proof_from_no_tolerance():
+    factors = {"protocol": "phase-king", "network": "complete(n=7)", "f": 2, "traitors": range(3)}
+    latex = accord.sweep("generals", factors, conduct="forging", replicates=5, seed=1).tolerance().latex()
+    headings, cells = read_rows(latex)
+    row = dict(zip(headings, cells, strict=True))
+    assert (row["Tolerated"], row["Safe in theory"], row["Failure"]) == (
+        "1",
+        "No proof",
+        "Agreement violated",
+    )
+    assert "the fault threshold is f = 2" in read_note(latex).lower()
+    assert "even without traitors" not in latex
 
 
 def test_a_part_of_the_tolerance_table_counts_its_settings(servers):

@@ -8,6 +8,8 @@ import pytest
 from accord.__main__ import main
 from mesa.examples import BoltzmannWealth
 
+from ...latex_texts import read_rows
+
 
 @pytest.mark.heavy
 def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path, capsys) -> None:
@@ -17,7 +19,7 @@ def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path,
         main(["plot", str(tmp_path / "wealth"), "--against", "n=100"])
     assert not end.value.code
     report = (tmp_path / "wealth" / "report.md").read_text()
-    assert "Gini with `n = 10`, compared with `n = 100`: lower in 2 settings" in report
+    assert "Gini with n = 10, compared with the runs with n = 100: lower in 2 settings" in report
     assert "no measure fits" not in capsys.readouterr().out
     assert not (tmp_path / "wealth" / "tables" / "effects.csv").exists()
     assert "| 10 | 10 |" in report  # the means of each combination
@@ -31,7 +33,10 @@ def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
     report = result.report(tmp_path).read_text()
     assert "## Answer\n\n![Allocative efficiency]" in report
-    assert "\n\n- Allocative efficiency with `traitors = 8`, compared with `traitors = 0`: lower" in report
+    assert (
+        "\n\n- Allocative efficiency with 8 traitors, compared with the runs without traitors: lower"
+        in report
+    )
     assert re.findall(r"!\[(.+?)\]", report) == [
         "Allocative efficiency",
         "Change in gain per honest party",
@@ -40,8 +45,10 @@ def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
         "Change in gain per honest buyer",
         "Change in gain per honest seller",
     ]
-    assert "- **Mean transaction price (monetary units)**: mean price of the deals" in report
-    assert (tmp_path / "tables" / "means.tex").read_text() == result.latex() + "\n"
+    assert '- "Mean transaction price": mean price of the deals' in report
+    tables = (tmp_path / "tables" / "means.tex").read_text(encoding="utf-8")
+    assert tables.startswith(result.latex() + "\n")
+    assert "Change in gain per honest seller" in {cell for row in read_rows(tables) for cell in row}
     means = (tmp_path / "tables" / "means.csv").read_text()
     assert "agreement_inconclusive" in means
     assert means.index("honest_gain") < means.index("price") < means.index("honest_change")
@@ -64,12 +71,12 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
         "max_steps": 30,
     }
     result = accord.sweep("averaging", factors, replicates=10, record=())
-    header, *rows = [line for line in result.latex("steps").splitlines() if "&" in line]
-    assert header == r"Network & Runs & Stopped at limit & Time to convergence (steps) \\"
-    assert re.fullmatch(r"Complete \(n = 10\) & 10 & 0 & \d\.\d \(\d\.\d to \d+\.\d\) \\\\", rows[0])
-    assert re.fullmatch(r"Ring \(n = 10\) & 10 & (\d) & \$\\geq\$ \d+\.\d \(\1 unfinished\) \\\\", rows[1])
+    header, complete, interval, ring, count = read_rows(result.latex("steps"))
+    assert header == ["Network", "Time to convergence (steps)"]
+    assert re.fullmatch(r"Complete \(n = 10\) \d\.\d \[\d\.\d, \d+\.\d\]", " ".join([*complete, interval[1]]))
+    assert re.fullmatch(r"Ring \(n = 10\) \$\\geq\$ \d+\.\d unfinished in \d", " ".join([*ring, count[1]]))
     changes = result.latex("steps", against={"network": "complete(n=10)"})
-    assert "Paired differences to the runs with" in changes
+    assert "Means of 10 paired differences from runs on the complete network" in changes
     assert "geq" not in changes
 
 

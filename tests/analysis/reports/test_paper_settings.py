@@ -6,9 +6,11 @@ import mesa
 import pytest
 from accord.agents.conducts.stubborn import Stubborn
 from accord.analysis.reports.latex.proper_names import spell_levels
-from accord.analysis.reports.latex.settings import state_circumstances
+from accord.analysis.reports.latex.settings import list_exact_settings
 from accord.analysis.runs.fault_thresholds import _PARAMETERS_IN_PLACE_OF_F, write_threshold_note
 from accord.models import Generals, Registers, Servers, Treaty
+
+from ...latex_texts import read_note
 
 CLAUSE = "fault threshold `f` follows the number of traitors"
 TRIMMING = {"network": "complete(n=7)", "rule": "trimmed-mean", "max_steps": 3}
@@ -26,7 +28,7 @@ class Loner(accord.General):
 
 
 def write_note(model, factors):
-    return " ".join(state_circumstances(accord.sweep(model, factors, seed=1)))
+    return " ".join(list_exact_settings(accord.sweep(model, factors, seed=1)))
 
 
 @pytest.mark.parametrize(
@@ -88,7 +90,7 @@ def test_figures_state_the_threshold_of_the_runs_that_they_show():
         ({"network.rows": [3, 4]}, "`network=torus(columns=6)`"),
         ({"network": "harary(k=3, n=12)"}, "`network=harary(k=3, n=12)`"),
         ({"network": "harary(k=3)", "network.n": [8, 12]}, "`network=harary(k=3)`"),
-        ({"network": ["harary(k=3, n=12)", "petersen"]}, "Harary (k = 3, n = 12) has 12 nodes"),
+        ({"network": ["harary(k=3, n=12)", "petersen"]}, "`harary(n=12)` has 12 nodes"),
         ({"traitors": 1, "placement": "local"}, "`placement=local(most=1)`"),
         ({"traitors": 1, "placement": ["random", "local"]}, "`local(most=1)`"),
     ],
@@ -118,6 +120,6 @@ def test_classes_have_their_plain_names():
     result = accord.sweep(Street, shop=[Baker, Grocer], tax=[0, 2], max_steps=1)
     assert "Grocer &" in result.latex("price")
     latex = result.latex("price", across="tax", against={"shop": Baker})
-    assert "= Baker." in latex
-    assert "Shop: Grocer." in latex
+    assert "from runs with the shop “Baker”." in read_note(latex)
+    assert "the shop is “grocer”" in read_note(latex).lower()
     assert spell_levels(["<class 'old.Shop'>", "<class 'new.Shop'>"], "Shop") == ["old.Shop", "new.Shop"]

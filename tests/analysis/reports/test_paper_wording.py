@@ -8,6 +8,8 @@ from accord.analysis.reports.latex.settings import state_choices
 from accord.analysis.vocabulary.definitions import _shorten_meaning
 from accord.models.catalogue import models
 
+from ...latex_texts import read_comments, read_note, remove_comments
+
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
 
@@ -23,16 +25,17 @@ def ledger():
 
 
 def test_a_long_list_of_witnesses_is_counted(ledger):
-    assert ", 16 witnesses, " in ledger.latex()
+    assert ", 16 witnesses, " in read_comments(ledger.latex())
 
 
 def test_a_grid_states_the_conduct_once(ledger):
-    assert ledger.select(conduct="forging").latex("true_share", across="traitors").count("forging") == 1
+    latex = ledger.select(conduct="forging").latex("true_share", across="traitors")
+    assert remove_comments(latex).lower().count("forg") == 1
 
 
 def test_the_tolerance_table_says_when_a_run_succeeds(ledger):
     sentence = "A run succeeds if every honest server records the true price of every deal."
-    assert sentence in ledger.tolerance().latex()
+    assert sentence in read_note(ledger.tolerance().latex())
     assert sentence not in ledger.tolerance("true_share > 0.5").latex()
     assert (
         "A run succeeds if it satisfies agreement, validity, rationality and termination, and does not violate consent."

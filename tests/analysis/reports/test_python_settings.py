@@ -6,6 +6,8 @@ import pytest
 from accord import models, sweep
 from accord.analysis.reports.assumptions import describe_assumptions, does_f_follow_traitors
 
+from ...latex_texts import read_comments, read_note
+
 PEOPLE = pd.DataFrame({"name": list("ABCD"), "x": [0.1, None, 0.5, 0.9]})
 UNKNOWN = "Assumptions: unknown, because a setting cannot be rebuilt from the results."
 
@@ -29,7 +31,8 @@ def test_a_data_frame_with_a_dotted_setting_has_the_assumptions_of_a_file(tmp_pa
     expected = describe_assumptions(sweep_people(tmp_path / "people.csv").runs)
     assert describe_assumptions(from_frame.runs) == expected
     assert "Assumptions: rule=linear" in str(from_frame.summary())
-    assert r"Assumptions: \texttt{rule=linear}" in from_frame.latex()
+    assert "Assumptions: rule=linear" in read_comments(from_frame.latex())
+    assert "updates follow the linear rule" in read_note(from_frame.latex()).lower()
 
 
 def test_the_folder_of_an_own_model_stores_the_assumptions_of_a_graph():

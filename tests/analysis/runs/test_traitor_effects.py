@@ -98,7 +98,8 @@ def test_against_no_traitors_the_changes_appear_as_themselves(star):
 @pytest.mark.heavy
 def test_the_gains_stay_in_other_comparisons_and_without_traitors(star):
     assert "honest_gain" in read_titles(star.summary(against={"deadline": 100}))
-    assert "Gain per honest party" in star.latex(against={"deadline": 100})
+    assert "Difference in gain per honest party" in star.latex("honest_gain", against={"deadline": 100})
+    assert "Change in" not in star.latex(against={"deadline": 100})
     assert "honest_change" not in star.select(traitors=0).summary().columns
     assert "honest_change" in find_headlines(star.select(traitors=1)).names
 
@@ -141,7 +142,7 @@ def test_the_changes_of_the_roles_follow_a_leading_gain_of_a_side():
 def test_a_report_states_each_change_once_and_against_no_traitors(tmp_path):
     report = accord.sweep(Toll, LIES, traitors=[1, 0]).report(tmp_path).read_text()
     assert (
-        "Change in gain per honest party with `traitors = 1`, compared with `traitors = 0`: lower (-10)"
+        "Change in gain per honest party with 1 traitor, compared with the runs without traitors: lower (-10)"
         in report
     )
     assert "Change in gain per honest party: mean at each setting." in report

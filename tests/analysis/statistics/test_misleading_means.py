@@ -85,4 +85,4 @@ def test_a_plot_against_no_traitors_says_that_the_honest_parties_differ():
     star = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "placement": "first"}
     result = accord.sweep("negotiation", star, traitors=[0, 1], conduct="bluff(share=0.4)", replicates=2)
     grid = result.plot("honest_gain", against={"traitors": 0})
-    assert "The honest parties differ between the numbers of traitors" in grid.caption
+    assert "The honest mean covers different parties at each number of traitors" in grid.caption

@@ -128,8 +128,8 @@ def test_the_report_cautions_its_answer_its_figure_and_its_means(firms, tmp_path
     paragraphs = firms.report(tmp_path).read_text().split("\n\n")
     cautioned = [text for text in paragraphs if "selection" in text]
     assert any(text.startswith("**Caution:**") and "against=" in text for text in cautioned)
-    assert any(text.startswith("**Profit.**") for text in cautioned)
-    assert any(text.startswith("Caution:") for text in cautioned)
+    assert any(text.startswith("**Profit**") for text in cautioned)
+    assert paragraphs[paragraphs.index("## Means") - 1].startswith("**Caution:**")
     assert not any(text.startswith("**Quality") for text in cautioned)
     assert "selection" in (tmp_path / "tables" / "means.tex").read_text()
 
@@ -155,7 +155,7 @@ def test_the_note_names_the_reason_that_the_runs_show(columns, name, reason):
 def test_the_note_for_a_paper_names_the_results_in_words():
     runs = pd.DataFrame({"deals": [1, 0], "final_price": [40.0, None], "pH": [7.0, None]})
     (note,) = describe_missing_values(runs, ["final_price", "pH"], for_paper=True)
-    assert note == "The means of the final price and the pH omit runs without a deal."
+    assert note == "The final price and the pH exclude runs without a deal."
 
 
 @pytest.mark.heavy
@@ -174,7 +174,7 @@ def test_a_summary_and_a_table_give_the_reason_only_for_the_results_that_they_sh
     reason = "The means of price omit runs without a deal."
     summary = result.summary("price", "total_gain")
     assert reason in " ".join(repr(summary).split())
-    assert "The means of the agreed price omit runs without a deal." in result.latex("price")
+    assert "The agreed price excludes runs without a deal." in result.latex("price")
     assert "omit" not in repr(summary[["total_gain"]])
 
 

@@ -7,6 +7,7 @@ import mesa
 import pandas as pd
 import pytest
 from accord.analysis.reports.short_summary import build_short_summary
+from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.subjects.incentives import pairs_of
 
 WEIGHTS = "gives each run equal weight"
@@ -102,7 +103,11 @@ def test_tables_name_the_agents_without_a_node_after_all_have_left(tmp_path):
         Inns, guests=[0, 2], traitors=[0, 1], conduct="honest", do_leave=True, max_steps=4, out=tmp_path
     )
     result = accord.Result.open(tmp_path)
-    for shown in (result.summary(), build_short_summary(result)[1], result.latex()):
+    for shown in (
+        result.summary(),
+        build_short_summary(result)[1],
+        result.latex(find_headlines(result).names),
+    ):
         assert flatten(shown).count(OMITTED) == flatten(shown).count(INCLUDED) == 1
     assert "without a node" not in flatten(result.summary("wealth"))
     assert "without a node" not in flatten(result.select(guests=0).summary())

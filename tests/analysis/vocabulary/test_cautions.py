@@ -163,7 +163,10 @@ SWEEPS = [
             "conduct": "silent",
             "initial": "bits(p=0)",
         },
-        ["1 successful consensus run was so easy that the parties could have agreed without any messages"],
+        [
+            "outside the proven bounds, 1 successful consensus run was so easy that the parties could have "
+            "agreed without any messages"
+        ],
     ),
     (
         "generals",
@@ -174,7 +177,10 @@ SWEEPS = [
             "conduct": "silent",
             "initial": "bits(p=0.8)",
         },
-        ["1 successful consensus run was so easy that the parties could have agreed without any messages"],
+        [
+            "outside the proven bounds, 1 successful consensus run was so easy that the parties could have "
+            "agreed without any messages"
+        ],
     ),
     (
         "generals",

@@ -18,6 +18,8 @@ from accord.experiments.study import Study
 from accord.models.catalogue import models
 from matplotlib.text import Text
 
+from ...latex_texts import read_note, read_rows
+
 RESULT, FACTOR, LEVEL = "Distance from the initial honest mean", "Update rule", "W-MSR (f = 2)"
 FIXED = {"network": "complete(n=7)", "max_steps": 3}
 
@@ -35,9 +37,9 @@ def test_a_figure_has_the_words(result: Result) -> None:
 def test_tables_for_papers_have_the_words(result: Result) -> None:
     listing = result.latex("final_error", wide=True)
     assert rf"\caption{{{RESULT} by update rule and number of traitors.}}" in listing
-    assert f"{FACTOR} & Number of traitors & Runs & " in listing
-    assert f"{LEVEL} & 1 & 1 & " in listing
-    assert f"``{RESULT}'': root mean square distance" in listing
+    assert read_rows(listing)[0] == [FACTOR, "Number of traitors", RESULT]
+    assert [LEVEL, "0"] in [row[:2] for row in read_rows(listing)]
+    assert "The distance is the root mean square" in read_note(listing)
 
     grid = result.latex("final_error", across="rule")
     assert rf"{{{FACTOR}}} \\" in grid
@@ -103,8 +105,8 @@ class Pond(mesa.Model):
 
 def test_the_names_of_a_user_stay_as_typed() -> None:
     latex = accord.sweep(Pond, pH=[0.99999, 1], fish=["raft", "pbft"], max_steps=1).latex("anti-trust")
-    assert r"pH & Fish & Runs & anti-trust \\" in latex
-    assert "\n0.99999 & pbft & 1 & " in latex
+    assert r"pH & Fish & anti-trust \\" in latex
+    assert [row[:2] for row in read_rows(latex)[1:3]] == [["0.99999", "raft"], ["", "pbft"]]
 
 
 def test_the_table_of_a_measure_has_the_words_for_its_factors(result: Result, tmp_path: Path) -> None:

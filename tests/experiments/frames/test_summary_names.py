@@ -8,6 +8,7 @@ import pandas as pd
 import pytest
 from accord.agents import InputError
 from accord.analysis.reports.short_summary import build_short_summary
+from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.statistics.summary import summarise
 from accord.experiments import Result, compare, sweep
 from accord.experiments.frames.estimates import estimates
@@ -63,14 +64,17 @@ def test_a_summary_has_every_factor_and_result(result: Result) -> None:
 
 
 def test_tables_for_readers_show_every_value_in_its_own_column(result: Result) -> None:
-    parts = [part.splitlines()[:3:2] for part in result.latex().split("\\toprule\n")[1:]]
+    parts = [
+        part.splitlines()[:3:2]
+        for part in result.latex(find_headlines(result).names).split("\\toprule\n")[1:]
+    ]
     (headings, row), *continued = (
         [line.removesuffix(r" \\").split(" & ") for line in part] for part in parts
     )
     for more_headings, more_cells in continued:
         headings += more_headings[4:]  # each part repeats the four factors
         row += more_cells[4:]
-    assert [*map(float, row)] == [3, 3, 5, 7, 1, *VALUES]
+    assert [*map(float, row)] == [3, 3, 5, 7, *VALUES]
     assert len({*headings}) == len(row)
     assert build_short_summary(result)[0].iloc[0].astype(float).tolist() == [3, 3, 5, 7, 1, *VALUES[:4]]
 

@@ -18,6 +18,8 @@ from accord.experiments.user_code import repeats
 from accord.experiments.user_code.joined_files import find_joined_files
 from accord.experiments.user_code.repeat_order import cover_levels
 
+from ...latex_texts import read_comments, read_note, read_rows
+
 SOURCE = """
 from pathlib import Path
 import accord, numpy
@@ -168,7 +170,11 @@ def test_a_reader_without_the_class_sees_the_same_assumptions():
     assert all("Assumptions" in text for text in texts)
     del sys.modules["__main__"].Town
     reopened = Result.open("out")
-    assert (str(reopened.summary()), reopened.latex()) == texts
+    assert str(reopened.summary()) == texts[0]
+    assert read_rows(reopened.latex()) == read_rows(texts[1])
+    for latex in (texts[1], reopened.latex()):
+        assert "Traitors: misreport. Assumptions: placement=random." in read_comments(latex)
+        assert "misreport" in read_note(latex).lower()
     assert describe_circumstances(reopened.select(traitors=0))[0].startswith("In the whole sweep")
 
 

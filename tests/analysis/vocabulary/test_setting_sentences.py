@@ -1,0 +1,88 @@
+"""The fixed settings of a sweep become plain sentences."""
+
+import re
+from string import Formatter
+
+import accord
+import pytest
+from accord.analysis.vocabulary.clauses import _TEMPLATES_OF_PARTS
+from accord.analysis.vocabulary.setting_sentences import state_settings
+from accord.core.catalogue import _CATALOGUES
+from accord.core.fields import list_entry_names
+from accord.models.catalogue import models
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+
+
+def state(model, factors):
+    result = accord.sweep(model, factors, seed=1, workers=1)
+    varied = [factor for factor in result.factors if len(result.factors[factor]) > 1]
+    size, traitors, chosen, defaults = state_settings(result, result.runs, varied)
+    return " ".join([size, traitors, *chosen, *defaults])
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "phrase"),
+    [
+        ("market", {"periods": 2, "traitors": 3, "conduct": "breach"}, "22 traders, including 3 traitors."),
+        (
+            "market",
+            {"periods": 1, "traitors": 1, "placement": "seller"},
+            "The traitor is a seller and misreports",
+        ),
+        ("market", {"periods": 1, "floor": None}, "there is no price floor"),
+        ("market", {"periods": 1, "tax": 0.25}, "the tax per unit is 0.25 monetary units"),
+        (
+            "negotiation",
+            {"domain": "trade(cost=30)"},
+            "whose cost is 30 values are uniform between 0 and 100",
+        ),
+        ("negotiation", {"tactic.beta": [1, 5]}, "opponents use the time-dependent tactic with β = 0.2"),
+        (
+            "negotiation",
+            {"deadline": 7},
+            "all parties use the time-dependent tactic",
+        ),
+        ("price-ledger", {"network": "torus(rows=3, columns=5)"}, "There are 15 servers on a 3 × 5 torus."),
+        ("price-ledger", {"mechanism": ["quorum", "merkle"]}, "the plain quorum needs 2 votes"),
+        ("price-ledger", {"channel": "loss(p=0.07)", "pairs": 1}, "messages are lost with probability 0.07"),
+        ("averaging", {"network": "harary(k=3, n=8)"}, "There are 8 parties on a Harary network (k = 3)."),
+        ("averaging", {"network": ["karate", "ring(n=5)"]}, "“Karate club” has 34 parties."),
+        ("averaging", {"rule": "w-msr", "traitors": 2, "max_steps": 1}, "the fault threshold is f = 2"),
+        ("servers", {"traitors": 1, "conduct": "crash(at=3)", "commands": 2}, "crashes at round 3."),
+        ("servers", {"clients": 3, "commands": 2}, "each of 3 clients sends 2 commands"),
+    ],
+)
+def test_a_fixed_setting_has_its_sentence(model, factors, phrase):
+    text = state(model, factors)
+    assert phrase in text
+    assert not re.search(r"\w=|_|[{}]", text)
+
+
+@pytest.mark.parametrize(
+    ("factors", "word"),
+    [
+        ({"network": ["ring(n=5)", "ring(n=6)"]}, "parties"),
+        ({"network": "ring", "network.n": [5, 6]}, "There are"),
+        ({"conduct": "extreme"}, "raitor"),
+        ({"rule": ["linear", "median"]}, "rule"),
+    ],
+)
+def test_nothing_is_stated_that_a_table_shows_or_that_has_no_effect(factors, word):
+    assert word not in state("averaging", {"max_steps": 1, **factors})
+
+
+@pytest.mark.parametrize("field", _TEMPLATES_OF_PARTS)
+def test_each_template_names_an_existing_part_and_its_parameters(field):
+    declarations = [model.Scenario.model_fields.get(field) for model in models.values()]
+    known = {name for declared in declarations if declared for name in list_entry_names(declared)}
+    for name, template in _TEMPLATES_OF_PARTS[field].items():
+        parameters = {parameter for _, parameter, _, _ in Formatter().parse(template)} - {
+            None,
+            "name",
+            "step",
+        }
+        assert not name or name in known
+        if name and parameters:
+            parts = [catalogue[name] for catalogue in _CATALOGUES if name in catalogue]
+            assert any(parameters <= getattr(part, "model_fields", {}).keys() for part in parts)
