@@ -83,7 +83,7 @@ def ManyRuns(
         if (path, only_names) not in proposed:
             control = offered[path]
             proposed[path, only_names] = suggest_levels(control, playback.scenario, only_names=only_names)
-        return typed_levels.value.get(path, proposed[path, only_names])
+        return str(typed_levels.value.get(path, proposed[path, only_names]))
 
     def show_levels_field(axis: str, path: str) -> None:
         def edit_levels(text: str) -> None:

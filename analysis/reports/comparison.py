@@ -122,7 +122,8 @@ class Comparison:
 
     def name_baseline(self) -> str:
         """Return the baseline in words, such as "the runs without traitors"."""
-        return f"the runs {self.describe_level(int(self.is_baseline.idxmax()))}"
+        first_baseline = self.settings.index[self.is_baseline][0]
+        return f"the runs {self.describe_level(first_baseline)}"
 
     def format_number(self, value: float) -> str:
         """Return a value of the outcome, as a percentage if it is a share of runs."""

@@ -73,7 +73,7 @@ def state_main_means(result: Result, name: str) -> str:
         levels = levels[number_groups(levels, [factor for factor in others if factor != compared]) == 0]
         levels = _select_ends(levels, compared, most=2)
 
-    sentences = []
+    sentences: list[str] = []
     for _, rows in levels.groupby(number_groups(levels, others)):
         setting = rows[others].head(1).to_dict("records")[0] if others else {}
         values = _list_values(result, name, rows, numbers, listed)

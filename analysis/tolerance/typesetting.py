@@ -98,7 +98,7 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
     factor = FACTOR_OF_COLUMN.get(name, name)
     if factor in words:
         levels = words[factor][1]
-        words_by_cell = {
+        words_by_cell: dict[str, str] = {
             "none" if pd.isna(level) else str(level): str(text) for level, text in levels.items()
         }
         texts = spell_classes([words_by_cell.get(cell, cell) for cell in cells])

@@ -126,8 +126,8 @@ def _generate_arrangements(means: Means, wanted: Arrangement, are_named: bool) -
     factors = [factor for factor in means.levels.columns if factor != wanted.across]
     judged = [name for name in wanted.names if find_worst_end(runs, name)]
     can_be_judged = len(judged) == len(wanted.names) if are_named else wanted.names[0] in judged
-    if can_be_judged and (attacks := list_mergeable_attacks(runs, factors, means.rows)):
-        choices.append((judged, attacks))
+    if can_be_judged and (mergeable := list_mergeable_attacks(runs, factors, means.rows)):
+        choices.append((judged, mergeable))
 
     for names, attacks in choices:
         ranked = rank_results(means, names)

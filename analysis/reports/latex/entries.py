@@ -112,7 +112,7 @@ def choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
     is_precise = np.maximum(margins, noise) < sizes
     spans_magnitudes = (is_precise & (sizes < min(greatest / 100, 10**-decimals))).any()
     formats = []
-    for size in sizes:
+    for size in sizes.tolist():
         if spans_magnitudes and noise < size < 10 ** (1 - decimals):
             formats.append(".1e" if size < _MIN_PLAIN_NUMBER else f"z.{count_decimals(size, digits=2)}f")
         else:
