@@ -1,5 +1,6 @@
 """The last step of every report: write its lines to a Markdown file, and to a self-contained page of HTML."""
 
+import re
 from base64 import b64encode
 from collections.abc import Iterable, Iterator, Sequence
 from html import escape
@@ -22,7 +23,6 @@ _STYLE = """
 body { font: 15px/1.45 system-ui, sans-serif; max-width: 60rem; margin: 1rem auto; padding: 0 1rem; color: #1b1b1b }
 h1 { font-size: 1.5rem; margin: 0.3rem 0 } h2 { font-size: 1.15rem; margin: 1rem 0 0.3rem } p, ul { margin: 0.5rem 0 }
 img { max-width: 100%; max-height: 36rem } p:has(img) + p { font-size: 13px; color: #444 }
-h2:first-of-type + p > img { max-height: 25rem }
 pre { overflow-x: auto } code { overflow-wrap: anywhere }
 table { display: block; overflow-x: auto; border-collapse: collapse; font-size: 13px }
 th, td { padding: 0.1rem 0.6rem; border-bottom: 1px solid #ddd }
@@ -54,9 +54,11 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     write_text_file(path, text.rstrip() + "\n")
 
     body = _convert_to_html(path)
+    height = max(28 - 3 * max(len(first.cautions), 1), 16)  # the cautions must fit on the first screen
+    style = f"{_STYLE}h2:first-of-type + p > img {{ max-height: {height}rem }}\n"
     head = (
         '<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">'
-        f"<title>{escape(first.question)}</title><style>{_STYLE}</style>"
+        f"<title>{escape(first.question)}</title><style>{style}</style>"
     )
     page = (
         f'<!doctype html>\n<html lang="en"><head>{head}</head>\n<body><main>\n{body}</main></body></html>\n'
@@ -105,7 +107,7 @@ def _convert_to_html(path: Path, image_style: str = "") -> str:
             picture.attrs = {"style": image_style, **picture.attrs}
 
     html: str = parser.renderer.render(blocks, parser.options, {})
-    return html
+    return re.sub(r"(?<=\d) %", "\N{NO-BREAK SPACE}%", html)
 
 
 def _embed_figure(address: str, folder: Path) -> str:

@@ -22,7 +22,6 @@ from ..statistics.pairs import list_varied_factors
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import name_result
 from .column_words import find_level_words
-from .escaping import format_code
 from .exhibits import SavedTable, save_table
 from .first_screen import FirstScreen
 from .line_kinds import Heading
@@ -101,7 +100,9 @@ def answer_with_effects(
     """
     strongest = _find_strongest_factors(section.effects.rows, setting_count=len(result.design))
     answer = [
-        f"{line} The strongest factor is {format_code(strongest[outcome])}." if outcome in strongest else line
+        f"{line} The strongest factor is “{name_factor(result.runs, strongest[outcome]).words}”."
+        if outcome in strongest
+        else line
         for outcome, line in zip(outcomes, first_screen.answer, strict=True)
     ]
     first_screen = replace(first_screen, answer=answer)

@@ -92,7 +92,8 @@ def format_latex_summary(
     if table.omitted:
         arguments = ", ".join(f'"{name}"' for name in table.omitted)
         getLogger(__name__).warning(
-            f"The table has no room for {join_names(table.omitted)}; for a second table, use latex({arguments})."
+            f"The table and its note have no room for {join_names(table.omitted)}; "
+            f"for a second table, use latex({arguments})."
         )
     return table.typeset(label, wide=wide)
 
@@ -127,7 +128,8 @@ def build_paper_table(
     notes = []
     if list_drawn_factors(result) or len(rows) > _MAX_SETTINGS:
         rows = rows if wanted.across else select_excerpt(rows, most=20)
-        notes += [f"The table shows {len(rows):,} of {len(summary):,} settings."] * (len(rows) < len(summary))
+    if len(rows) < len(summary):
+        notes.append(f"The table shows {len(rows):,} of {len(summary):,} settings.")
     means = label_means(result, rows, wanted.names, wanted.across)
     if not are_named:
         wanted, constants = _set_aside_constants(means, wanted)

@@ -13,14 +13,13 @@ import pandas as pd
 from ...core.files_in_use import write_text_file
 from ...experiments.result import Result
 from ...models.shares import SHARE
-from ..runs.frames import number_groups, select_finished_runs
+from ..runs.frames import select_finished_runs
 from ..runs.outcomes import list_properties
-from ..statistics.excerpts import EXCERPT_ROWS
 from ..statistics.of_result import summarise_result
-from ..statistics.worst_attacks import list_attack_factors
 from ..vocabulary.definitions import define_result
 from ..vocabulary.results import name_result
 from .escaping import escape_markdown, format_code
+from .grids import rank_grid_factors
 from .latex.arrangement import Arrangement
 from .latex.content import Table
 from .latex_summary import build_paper_table
@@ -32,7 +31,6 @@ __all__ = ["MeansSection", "build_means_section", "write_means_csv"]
 
 _MAX_ROWS = 60
 _MAX_GRID_COLUMNS = 8
-_MIN_FILLED_SHARE = 0.7
 
 
 class MeansSection(NamedTuple):
@@ -104,16 +102,10 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
 
 
 def _choose_grid_factor(result: Result, means: pd.DataFrame, outcomes: Sequence[str]) -> str | None:
-    """Return the factor of the traitors if it gives a grid of moderate size, with several rows and few empty cells."""
-    columns = find_factor_columns(result, outcomes)
-    factor = SHARE if SHARE in columns else "traitors"
-    if factor not in columns:
+    """Return the factor of the traitors if it gives a grid with several rows, few columns and few empty cells."""
+    columns = list(find_factor_columns(result, outcomes).values())
+    factor = next(iter(rank_grid_factors(means, columns)), None)
+    if factor not in ("traitors", SHARE):
         return None
-
-    column_count = means[columns.pop(factor)].nunique()
-    for attack in list_attack_factors(result.runs, list(columns)):  # the grid can have only the worst one
-        del columns[attack]
-    row_count = number_groups(means, columns.values()).nunique()
-    has_moderate_size = 1 < column_count <= _MAX_GRID_COLUMNS and 1 < row_count <= EXCERPT_ROWS
-    is_filled = len(means) >= _MIN_FILLED_SHARE * row_count * column_count
-    return factor if has_moderate_size and is_filled else None
+    level_count = means[factor].nunique(dropna=False)
+    return factor if level_count <= _MAX_GRID_COLUMNS and level_count < len(means) else None

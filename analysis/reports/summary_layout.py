@@ -61,6 +61,7 @@ class SummaryLayout:
     warnings: Mapping[str, Sequence[str]] | None = None
     padded: Sequence[str] | None = None  # the results with padded intervals
     attacks: Sequence[str] = ()
+    has_all_attacks: bool = False  # whether the user has asked for the standard attacks
     worst_ends: Mapping[str, WorstEnd] | None = None
 
     def build_grid(self, rows: pd.DataFrame, width: float) -> Printout | None:

@@ -8,7 +8,7 @@ import pandas as pd
 from ..labels import join_names
 from ..runs.frames import number_groups
 from ..statistics.cells import align_columns
-from ..statistics.worst_attacks import WorstEnd, find_worst_rows
+from ..statistics.worst_attacks import WorstEnd, describe_valueless_attacks, find_worst_rows
 from .first_screen import describe_symbols
 from .grids import rank_grid_factors, spread_cells
 from .latex.entries import UNPROVEN, count_endings, format_entries
@@ -57,6 +57,7 @@ def build_worst_grid(
     extremes = join_names([f"the {end} mean of {name}" for name, end in ends.items()])
     choices = join_names([f"{factor} ({', '.join(texts[factor].unique())})" for factor in attacks])
     legend = [f"Worst attacks: each cell has {extremes} over {choices}."]
+    legend.append(describe_valueless_attacks(rows, list(ends), groups))
     if any(UNPROVEN in cell for column in block.values() for cell in column):
         legend.append(f"{UNPROVEN} marks runs outside the proven bounds.")
     for name, chosen in worst.items():

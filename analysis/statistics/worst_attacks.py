@@ -12,12 +12,20 @@ import pandas as pd
 
 from ...core.standard_attacks import SHORTHANDS
 from ...experiments.frames.column_owners import is_column_of_accord
-from ...experiments.frames.outcomes import find_model_of_runs, find_quantity, is_property
+from ...experiments.frames.outcomes import find_model_of_runs, find_quantity, is_property, marks
 from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
+from ..runs.frames import number_groups
 from ..runs.traitor_effects import find_pooled_gain
 
-__all__ = ["WorstEnd", "find_worst_end", "find_worst_rows", "list_attack_factors", "list_mergeable_attacks"]
+__all__ = [
+    "WorstEnd",
+    "describe_valueless_attacks",
+    "find_worst_end",
+    "find_worst_rows",
+    "list_attack_factors",
+    "list_mergeable_attacks",
+]
 
 WorstEnd = Literal["lowest", "highest"]
 
@@ -95,6 +103,23 @@ def list_mergeable_attacks(runs: pd.DataFrame, factors: Sequence[str], summary: 
     """Return the factors of which a summary can show only the worst level.
 
     There are none if it compares defences, whose lowest difference need not come from either one's worst attack.
+    Nor are there any if some setting with traitors has not met all attacks.
     """
     baseline = {*summary.attrs.get("against", ()), *summary.attrs.get("versus", ())}
-    return [] if baseline - {"traitors", SHARE} else list_attack_factors(runs, factors)
+    attacks = list_attack_factors(runs, factors)
+    if not attacks or baseline - {"traitors", SHARE}:
+        return []
+    attacked = runs[marks(runs["traitor_nodes"] != "")] if "traitor_nodes" in runs else runs
+    settings = number_groups(
+        attacked, [factor for factor in factors if factor in runs and factor not in attacks]
+    )
+    choices = number_groups(attacked, attacks)
+    return attacks if choices.groupby(settings).nunique().eq(choices.nunique()).all() else []
+
+
+def describe_valueless_attacks(
+    summary: pd.DataFrame, columns: Sequence[str], groups: "pd.Series[int]"
+) -> str:
+    """Return a sentence if the worst mean of some group could not take all its attacks into account; else empty."""
+    shares = summary[list(columns)].notna().groupby(groups).mean()
+    return "Attacks without a value do not count." if ((shares > 0) & (shares < 1)).any(axis=None) else ""

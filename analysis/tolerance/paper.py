@@ -13,8 +13,9 @@ from ...models.society.run import SocietyRun
 from ..questions.conditions import is_condition, list_names
 from ..questions.response_names import describe_covered_agents
 from ..reports.latex.characters import BREAK
-from ..reports.latex.notes import Rank, rank_settings, remove_advice
+from ..reports.latex.notes import remove_advice
 from ..reports.latex.settings import list_factors
+from ..reports.latex.short_note import Rank, rank_settings
 from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
 from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
 from ..runs.cautions import format_caution, select_placed_runs
@@ -100,11 +101,14 @@ def _rank_sentences(trials: Trials, criterion: str | None, words: Words) -> list
     varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
     settings = state_settings(result, result.runs, shown=[*varied, "traitors", SHARE])
     definition = f"Traitors are tolerated if all runs succeed. {success}"
-    ranked = [(Rank.NEEDED, definition), (Rank.NEEDED, summarise_trials(trials, words))]
+    ranked = [(Rank.NEEDED, definition), (Rank.SETTING, summarise_trials(trials, words))]
     ranked += [(Rank.NEEDED, sentence) for sentence in describe_covered_agents(result, criterion or "")]
     if any(row.failure == LIMIT for row in trials.rows):
         ranked.append((Rank.DEFINITION, "A run that reached the step or event limit counts as a failure."))
-    ranked += [(max(rank, Rank.SETTING), text) for rank, text in rank_settings(settings)]
+    has_one_attack = "conduct" not in varied
+    for rank, text in rank_settings(settings):
+        is_needed = has_one_attack and text == settings.traitors
+        ranked.append((rank if is_needed else max(rank, Rank.SETTING), text))
     return [*ranked, (Rank.DEFINITION, write_threshold_note(result, result.runs))]
 
 

@@ -12,8 +12,9 @@ from ..reports.latex.content import Column, Table
 from ..reports.latex.entries import NO_VALUE
 from ..reports.latex.floats import make_label, typeset_floats
 from ..reports.latex.layout import fits_one_float
-from ..reports.latex.notes import Rank, check_caption_and_label, fit_note
+from ..reports.latex.notes import check_caption_and_label
 from ..reports.latex.proper_names import spell_classes, spell_levels
+from ..reports.latex.short_note import Rank, fit_note
 from ..vocabulary.text_forms import write_text_form
 from .failures import CRITERION, ERROR, LIMIT, UNFINISHED
 from .paper import FACTOR_OF_COLUMN, PaperNote

@@ -145,6 +145,9 @@ _TEMPLATES_OF_PARTS = {
     "sellers": {"": "sellers use the {name} strategy"},
     "tactic": {"": "the first party uses the {name} tactic[ with β = {beta}]"},
     "trader": {"shaded": "bids and asks are shaded", "": "bids and asks follow the {name} strategy"},
+    "buyers": {"": "buyers use the {name} strategy"},
+    "other traders": {"": "the other traders use the {name} strategy"},
+    "all parties": {"": "all parties use the {name} tactic[ with β = {beta}]"},
     "weights": {"": "links have {name} weights"},
 }
 # by title, because other models can give the same name another meaning
@@ -157,10 +160,7 @@ _TEMPLATES_OF_VALUES = {
     "Fixed time limit": {"": "runs have at most {value} rounds"},
     "Time limit": {"": "runs have at most {value} rounds"},
     "Number of trading periods": {"1": "trading lasts one period", "": "trading lasts {value} periods"},
-    "Number of commands per client": {
-        "1": "each client sends one command",
-        "": "each client sends {value} commands",
-    },
+    "Number of commands per client": {"": "each client sends {value} commands"},
     "Number of bargaining pairs": {
         "1": "the ledger records one negotiation",
         "": "the ledger records {value} negotiations",
@@ -177,6 +177,7 @@ _SINGULARS = {
     "they sign": "it signs",
     "they become": "it becomes",
     "and recover": "and recovers",
+    "given nodes": "a given node",
     "(first|last|best-connected) nodes": r"\1 node",
 }
 # for the compared parts whose names do not show their decisive parameter

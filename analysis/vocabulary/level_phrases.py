@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Mapping
-from numbers import Real
 from typing import Any
+
+import pandas as pd
 
 from ...experiments.result import Result
 from ...models.shares import SHARE
-from ..labels import join_names, share
+from ..labels import join_names, number, share
 from .clauses import name_part
 from .factor_labels import find_level_label
 from .factors import list_catalogue_names, name_factor
@@ -63,14 +64,20 @@ def write_level_phrase(result: Result, factor: str, level: object) -> str:
     if template and is_built_in and not result._levels.get_names(factor) and " + " not in words:
         short, bracket, parameters = words.partition(" (")
         has_namesake = sum(label.partition(" (")[0] == short for label in labels.values()) > 1
-        return template.format(name=name_part(name), Name=short) + (bracket + parameters) * has_namesake
+        phrase = template.format(name=name_part(name), Name=short)
+        return phrase + bracket + parameters if has_namesake else phrase
     if factor == "network":
         return f"on the network “{words}”"
-    if factor == SHARE and isinstance(level, float):
-        return f"with {share(level)} traitors" if level else "without traitors"
-    return _write_plain_phrase(
-        title, words, is_number=isinstance(level, Real) or bool(re.fullmatch(r"-?[\d.]+", words))
-    )
+    if factor in ("traitors", SHARE):
+        amount = pd.to_numeric(str(level), errors="coerce")
+        if pd.isna(amount) or factor == "traitors":
+            words = "0" if pd.isna(amount) else number(amount)
+            noun = title.phrase.removeprefix("number of ") if factor == "traitors" else "traitors"
+            return _write_plain_phrase(Title(f"Number of {noun}"), words, is_number=True)
+        return f"with {share(amount)} traitors" if amount else "without traitors"
+    if result._levels.get_names(factor):
+        return f"with the {title.phrase} “{words}”"
+    return _write_plain_phrase(title, words, is_number=bool(re.fullmatch(r"-?[\d.]+(e[+-]\d+)?", words)))
 
 
 def _write_plain_phrase(title: Title, words: str, *, is_number: bool) -> str:
@@ -78,13 +85,15 @@ def _write_plain_phrase(title: Title, words: str, *, is_number: bool) -> str:
         return f"{'with' if words == 'Yes' else 'without'} {title.phrase}"
     if words in ("None", "none"):
         return f"with no {title.phrase}"
+    if words == "Default":
+        return f"with the default {title.phrase}"
     if not is_number:
         return f"with the {title.phrase} “{words}”"
     if title.is_own or len(title.words) == 1:
         return f"with {title.words} = {words}"
 
-    counted = title.words.removeprefix("Number of ")
-    if counted != title.words:
+    counted = title.phrase.removeprefix("number of ")
+    if counted != title.phrase or re.fullmatch(r"[a-z]+[^su]s", counted):
         singular = re.sub(r"(?<=[^s])s\b", "", counted.replace("ies", "ys"), count=1)
         return (
             f"without {counted}" if words == "0" else f"with {words} {singular if words == '1' else counted}"

@@ -53,6 +53,9 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
             words[level] = _WORDS_FOR_NONE.get(factor.rpartition(".")[2], "None") if fields else "None"
         else:
             words[level] = _write_level(typed, label, choices)
+    nameless = [level for level in words if str(level).startswith("given(given#") and str(level) not in named]
+    if len(nameless) > 1:
+        words |= {level: f"Graph {place}" for place, level in enumerate(nameless, start=1)}
     return words if len(set(words.values())) == len(words) else labels
 
 

@@ -64,9 +64,14 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     """
     values_by_field = _read_fixed_values(result, runs, shown)
     clauses = {
-        field: _write_clauses(result, runs, field, values) for field, values in values_by_field.items()
+        field: _write_clauses(
+            result, runs, field, values, _find_users(field, values_by_field, result.factors)
+        )
+        for field, values in values_by_field.items()
     }
-    _merge_clauses(clauses, shown)
+    if clauses.get("clients") and clauses.get("commands") and (count := values_by_field["clients"][0]) > 1:
+        clauses["commands"] = [clauses["commands"][0].replace("each client", f"each of {count} clients")]
+        del clauses["clients"]
     set_fields = {*_MECHANISMS, *(factor.partition(".")[0] for factor in result.factors)}
     others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
     others.sort(key=lambda field: field not in _MECHANISMS or field == "rivals")
@@ -159,7 +164,9 @@ def _is_notable(defaults: Sequence[Any], neutral_value: object) -> bool:
     return isinstance(defaults[0], Parameters) or type(defaults[0]) in (int, float)
 
 
-def _write_clauses(result: Result, runs: pd.DataFrame, field: str, values: Sequence[Any]) -> list[str]:
+def _write_clauses(
+    result: Result, runs: pd.DataFrame, field: str, values: Sequence[Any], users: str
+) -> list[str]:
     """Return a clause for a plain value, or one for each component of a part; none if the values differ in kind."""
     title = name_factor(runs, field)
     first = values[0]
@@ -175,6 +182,8 @@ def _write_clauses(result: Result, runs: pd.DataFrame, field: str, values: Seque
             return [f"have the {field} “{words}”"]
         return [write_value_clause(title, first, words)]
 
+    if field == "mix" and len(set(map(str, values))) > 1:
+        return []
     if field == "mix":
         mixed = zip(vars(first)["shares"], vars(first)["strategies"], strict=True)
         return [
@@ -205,7 +214,7 @@ def _write_clauses(result: Result, runs: pd.DataFrame, field: str, values: Seque
         has_swept_parameter = len(shared) < len(type(components[0]).model_fields)
         if field != "channel" or not has_swept_parameter or len(first.joined) > 1:  # else a heading says it
             clauses.append(
-                write_part_clause(field, title, name, shared | {"step": name_time(runs).phrase}, shown)
+                write_part_clause(users, title, name, shared | {"step": name_time(runs).phrase}, shown)
             )
         if (field, name) == ("domain", "trade"):
             clauses += _describe_drawn_values(shared)
@@ -220,18 +229,13 @@ def _describe_drawn_values(trade: Mapping[str, Any]) -> list[str]:
     return [f"{join_names(drawn)} are uniform between {number(low)} and {number(high)}"]
 
 
-def _merge_clauses(clauses: dict[str, list[str]], shown: Collection[str]) -> None:
-    """Let one clause say that all negotiators have the same tactic, and one state the load of the servers."""
-    texts = {field: "".join(clauses.get(field, ())) for field in ("tactic", "rivals", "clients", "commands")}
-    _, _, tactic = texts["tactic"].partition("first party uses ")
-    has_other_rivals = "rivals" in shown or (not texts["rivals"].endswith(tactic) and "rivals" in clauses)
-    if tactic and not has_other_rivals:
-        clauses.update(tactic=[f"all parties use {tactic}"], rivals=[])
-    if texts["clients"].startswith("there are") and texts["commands"].startswith("each client"):
-        load = texts["commands"].replace(
-            "each client", f"each of {texts['clients'].removeprefix('there are ')}"
-        )
-        clauses.update(clients=[], commands=[load])
+def _find_users(field: str, values_by_field: Mapping[str, list[Any]], factors: Collection[str]) -> str:
+    """Return who uses a strategy or a tactic, if the name of its field would be misleading; otherwise this name."""
+    fields = {factor.partition(".")[0] for factor in factors}
+    if field == "trader" and fields & {"mix", "traders", "sellers"}:
+        return "other traders" if fields & {"mix", "traders"} else "buyers"
+    has_other_rivals = "rivals" in values_by_field or bool(fields & {"rivals", "tactics"})
+    return "all parties" if field == "tactic" and not has_other_rivals else field
 
 
 def _list_derived_settings(result: Result, runs: pd.DataFrame) -> Iterator[str]:

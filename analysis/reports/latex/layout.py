@@ -116,6 +116,7 @@ def divide_table(table: Table, *, wide: bool = False) -> list[Part]:
             stacked._replace(gap=_NARROW_GAP),
             _Style(True, _NARROW_GAP, breaks_intervals=True),
         ]
+        styles.insert(2, inline)  # for a grid that is narrow, but too tall
     else:
         styles = [stacked, inline] if any(map(_is_ragged, table.values)) else [inline]
 

@@ -14,6 +14,7 @@ from ....models.shares import SHARE
 from ...labels import join_names, plural
 from ...runs.cautions import format_caution
 from ...runs.fault_thresholds import write_threshold_note
+from ...runs.frames import number_groups
 from ...runs.missing_runs import describe_missing_runs
 from ...runs.replicates import describe_single_replicate
 from ...statistics.ending_notes import RANGE_NOTE, describe_misleading_times
@@ -24,7 +25,7 @@ from ...statistics.misleading_means import (
 )
 from ...statistics.missing_values import describe_missing_values
 from ...statistics.population_notes import describe_populations
-from ...statistics.worst_attacks import find_worst_end
+from ...statistics.worst_attacks import describe_valueless_attacks, find_worst_end
 from ...vocabulary.definitions import define_result, explain_heading
 from ...vocabulary.level_phrases import write_setting_phrase
 from ...vocabulary.results import name_result, name_time
@@ -34,16 +35,9 @@ from ...vocabulary.title import lower_first_word
 from .arrangement import Arrangement, Means
 from .content import Table, contain_intervals, split_cell
 from .entries import NO_VALUE, UNPROVEN
-from .notes import (
-    MAX_WORDS,
-    Rank,
-    describe_padding,
-    explain_missing_intervals,
-    fit_note,
-    name_attacks,
-    rank_settings,
-)
+from .notes import describe_padding, explain_missing_intervals
 from .settings import list_exact_settings
+from .short_note import MAX_WORDS, Rank, fit_note, name_attacks, rank_settings
 
 __all__ = ["add_note", "can_explain"]
 
@@ -52,9 +46,6 @@ _MEANINGS_OF_COUNTS = {
     "no value": "lacked this result",
     "not tested": "gave no evidence",
     "unfinished": "ended too early",
-}
-_SHORT_FORMS = {
-    "A mean has no interval if all its runs gave the same value.": "Entries without brackets did not vary."
 }
 
 
@@ -90,7 +81,11 @@ def _rank_sentences(
 ) -> list[tuple[Rank, str]]:
     result, names = means.result, arrangement.names
     cells = [cell for column in table.values for cell in column.cells]
-    ranked = [(Rank.NEEDED, _describe_numbers(means, contain_intervals(table.values)))]
+    baseline = means.rows.attrs.get("against", {})
+    # the traitors have sentences of their own
+    only_other = [name for name in baseline if name not in (*means.levels, *SHORTHANDS, "traitors", SHARE)]
+    treated = {factor: runs[factor].iloc[0] for factor in only_other}
+    ranked = [(Rank.NEEDED, _describe_numbers(means, treated, contain_intervals(table.values)))]
     ranked += [(Rank.NEEDED, sentence) for sentence in _describe_worst_attacks(means, arrangement)]
     ranked += _explain_intervals(means, names)
     ranked += _explain_marks(means, cells)
@@ -98,7 +93,7 @@ def _rank_sentences(
     ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
     ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
     stated = ["max_steps"] if any("the limit of" in sentence for _, sentence in ranked) else []
-    ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated]))
+    ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated, *treated]))
     threshold = write_threshold_note(result, result.runs)
     if not {"rule", "protocol"}.isdisjoint(means.levels.columns):  # some of them may have no threshold
         threshold = threshold.replace("The fault", "Any fault")
@@ -107,8 +102,8 @@ def _rank_sentences(
     return ranked
 
 
-def _describe_numbers(means: Means, has_intervals: bool) -> str:
-    """Return whether the numbers are means or differences, and of how many runs."""
+def _describe_numbers(means: Means, treated: Mapping[str, Any], has_intervals: bool) -> str:
+    """Say whether these are means or differences, and of how many runs. No row shows the levels `treated`."""
     result, attrs = means.result, means.rows.attrs
     totals = means.rows.filter(["runs", "failed"]).sum(axis=1)
     count = " to ".join(dict.fromkeys(f"{total:,}" for total in (totals.min(), totals.max())))
@@ -118,6 +113,8 @@ def _describe_numbers(means: Means, has_intervals: bool) -> str:
 
     subject = "Differences" if count == "1" else f"Means of {count} paired differences"
     baseline = _name_baseline(result, attrs["against"])
+    if treated:
+        subject += f" of runs {write_setting_phrase(result, treated)}"
     if "versus" in attrs:
         baseline += f", minus the same differences in {_name_baseline(result, attrs['versus'])}"
     single = " Each setting has one run." if count == "1" else ""
@@ -144,6 +141,8 @@ def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[
     ends = {find_worst_end(means.result.runs, name) for name in arrangement.names}
     extreme = f"the {ends.pop()} mean" if len(ends) == 1 else "the least favourable mean"
     yield f"Each entry is the worst case: {extreme} over {join_names(choices)}."
+    groups = number_groups(means.levels, means.levels.columns.difference(list(arrangement.attacks)))
+    yield describe_valueless_attacks(means.rows, [means.columns[name] for name in arrangement.names], groups)
 
 
 def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, str]]:
@@ -169,7 +168,7 @@ def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, s
     for words, meaning in (_MEANINGS_OF_COUNTS | {"stopped": f"reached {limit}"}).items():
         if count := re.search(rf"{words} in ([\d,]*\d)", text):
             runs = plural(int(count[1].replace(",", "")), "run")
-            yield Rank.NEEDED, f"“{count[0].capitalize()}” means that {runs} {meaning}."
+            yield Rank.SETTING, f"“{count[0].capitalize()}” means that {runs} {meaning}."
     if any(counts[cut].eq(totals).all() for cut in counts.filter(["cut", "cut_runs"])):
         yield Rank.SETTING, f"All runs ended at {limit}."
     if any(cell.removesuffix(UNPROVEN) == NO_VALUE for cell in cells):
@@ -219,8 +218,8 @@ def _explain_intervals(means: Means, names: Sequence[str]) -> Iterator[tuple[Ran
             yield Rank.DEFINITION, f"The {phrase} has no interval where the settings rule out a false price."
 
     hidden = [column for name, column in means.columns.items() if name in explained or name not in names]
-    for sentence in explain_missing_intervals(rows.drop(columns=hidden)):
-        yield Rank.DEFINITION, _SHORT_FORMS.get(sentence, sentence)
+    for sentence in explain_missing_intervals(rows.drop(columns=hidden), brief=True):
+        yield Rank.DEFINITION, sentence
     if _is_padded(means, names):
         yield Rank.DEFINITION, "Intervals of shares are widened for rare outcomes."
 

@@ -10,6 +10,8 @@ from accord.analysis.runs.rebuilding import rebuild_models
 from accord.commands.outcome_lines import show_report, show_summary
 from accord.models.catalogue import models
 
+from ...latex_texts import read_comments
+
 SERVERS = "up to 2 servers that became faulty with them: `forging` (default)"
 
 
@@ -146,8 +148,9 @@ def test_many_networks_are_combined() -> None:
 def test_all_summaries_and_reports_have_the_lines(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     result = swept("averaging", {"network": ["ring(n=10)", "petersen"], "traitors": 1})
     table, report = result.summary(), result.report(tmp_path)
-    texts = [str(table.round(1)), table._repr_html_(), result._repr_html_(), result.latex()]
-    texts.append(report.read_text().partition("## What was run")[0])
+    texts = [str(table.round(1)), table._repr_html_(), result._repr_html_()]
+    texts.append(report.read_text().partition("## What was run")[2].partition("## How to")[0])
+    assert all(words in read_comments(result.latex()) for words in (" 15 links", "Traitors: stubborn."))
     for show, shown in ((show_summary, result), (show_report, report)):
         show(shown)
         texts.append(capsys.readouterr().out)

@@ -7,7 +7,7 @@ import mesa
 import pandas as pd
 import pytest
 from accord.analysis.reports.latex.entries import format_entries
-from accord.analysis.reports.latex.notes import Rank, fit_note
+from accord.analysis.reports.latex.short_note import Rank, fit_note
 
 from ...latex_texts import read_comments, read_note, read_rows
 from ...pdflatex import compile_tables, needs_pdflatex
@@ -95,6 +95,43 @@ def test_the_standard_attacks_give_the_worst_mean_of_each_result(attacks):
 
 def test_a_comparison_of_defences_keeps_each_attack(attacks):
     assert "worst" not in attacks.latex("true_share", against={"mechanism": "averaging"})
+
+
+def test_no_attack_is_the_worst_of_those_that_a_setting_has_not_met():
+    factors = {
+        "mechanism": ["merkle", "quorum", "averaging"],
+        "network": ["petersen", "ring(n=8)", "complete(n=6)"],
+    }
+    condition = "mechanism != 'averaging' or conduct == 'silent'"
+    result = accord.sweep(
+        "price-ledger", factors, conduct="byzantine", traitors=range(3), where=condition, pairs=1
+    )
+    assert "worst" not in str(result.summary()).lower() + result.latex(
+        "true_share", "false_share", "missing_share"
+    )
+
+
+def test_attacks_without_a_value_are_mentioned():
+    factors = {
+        "protocol": ["bracha", "phase-king"],
+        "network": ["complete(n=4)", "complete(n=7)"],
+        "traitors": range(3),
+    }
+    result = accord.sweep("generals", factors, conduct="byzantine", seed=2)
+    assert result.summary("solved")["solved"].hasnans
+    assert "Attacks without a value do not count." in " ".join(str(result.summary("solved")).split())
+    assert len(str(result.summary()).splitlines()) <= 30
+    with pd.option_context("display.max_rows", None):
+        assert "Worst" not in str(result.summary())
+
+
+def test_a_factor_with_one_level_beside_the_baseline_is_part_of_the_first_sentence():
+    factors = {"escrow": [True, False], "traitors": 2, "conduct": "breach", "periods": 1}
+    note = read_note(
+        accord.sweep("market", factors, replicates=2, seed=1).latex("price", against={"escrow": True})
+    )
+    assert note.startswith("Means of 2 paired differences of runs without escrow from runs with escrow")
+    assert "no escrow" not in note
 
 
 def test_the_printed_summary_has_the_worst_attacks_and_says_how_to_get_the_rest(attacks):

@@ -2,6 +2,7 @@
 
 import accord
 import mesa
+import networkx as nx
 import pytest
 from accord.analysis.reports.main_means import state_main_means
 
@@ -91,3 +92,36 @@ def test_a_report_has_its_answer_then_the_means_and_then_the_changes(ledgers, tm
     assert positions == sorted(positions)
     assert text.count("rare collapse") == 1
     assert text.count("A star marks") <= 1
+
+
+def test_a_share_of_traitors_beside_none_counts_as_the_most():
+    factors = {
+        "rule": ["linear", "w-msr"],
+        "traitor_share": [0.2, None],
+        "network": "petersen",
+        "max_steps": 5,
+    }
+    assert state_main_means(accord.sweep("averaging", factors, seed=1), "final_error").startswith(
+        "With 20 % traitors,"
+    )
+
+
+def test_the_sentences_keep_the_compared_levels_if_only_one_has_met_the_most_traitors():
+    factors = {"mechanism": ["merkle", "quorum"], "traitors": [0, 1, 3], "network": "petersen", "pairs": 1}
+    result = accord.sweep("price-ledger", factors, where="traitors < 3 or mechanism == 'merkle'", seed=1)
+    text = state_main_means(result, "true_share")
+    assert text.startswith("With 1 traitor, ")
+    assert text.endswith(" with a quorum. The table has the other settings.")
+
+
+def test_the_standard_attacks_give_the_worst_mean_of_each_mechanism():
+    factors = {"mechanism": ["merkle", "averaging"], "traitors": 2, "network": "complete(n=7)", "pairs": 1}
+    result = accord.sweep("price-ledger", factors, conduct="byzantine", seed=1)
+    assert state_main_means(result, "true_share") == (
+        "Under the worst attack, the share of true prices is 100 % with Merkle proofs and 0 % with averaging."
+    )
+
+
+def test_graphs_without_names_are_numbered():
+    result = accord.sweep("averaging", network=[nx.cycle_graph(5), nx.complete_graph(5)], max_steps=2, seed=1)
+    assert "on the network “Graph 2”" in state_main_means(result, "final_error")

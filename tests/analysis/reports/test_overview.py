@@ -76,7 +76,7 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
     assert re.fullmatch(r"Complete \(n = 10\) \d\.\d \[\d\.\d, \d+\.\d\]", " ".join([*complete, interval[1]]))
     assert re.fullmatch(r"Ring \(n = 10\) \$\\geq\$ \d+\.\d unfinished in \d", " ".join([*ring, count[1]]))
     changes = result.latex("steps", against={"network": "complete(n=10)"})
-    assert "Means of 10 paired differences from runs on the complete network" in changes
+    assert "Means of 10 paired differences of runs on the ring from runs on the complete network" in changes
     assert "geq" not in changes
 
 

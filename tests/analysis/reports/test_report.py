@@ -139,7 +139,7 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
 @pytest.mark.usefixtures("blank_figures")
 def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path: Path) -> None:
     text = write_report(result, study(measures=()), tmp_path).read_text(encoding="utf-8")
-    assert "- Agreement and validity held with `network = petersen`" in text
+    assert "- Agreement and validity held on the Petersen network" in text
     assert "Available measures: " in text
     assert "`tolerance`" in text
     assert "`tolerance-map`" in text
@@ -290,8 +290,7 @@ def test_no_table_is_repeated_and_no_section_is_empty(tmp_path: Path) -> None:
     text = write_report(found, mine, tmp_path / "column", columns=["final_disagreement"]).read_text(
         encoding="utf-8"
     )
-    assert "## Changes" not in text
-    assert "Holm" in text
+    assert "Holm" in text.partition("## Changes and methods")[2].partition("## What was run")[0]
 
 
 @pytest.mark.heavy

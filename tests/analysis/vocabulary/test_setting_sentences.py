@@ -30,6 +30,14 @@ def state(model, factors):
             {"periods": 1, "traitors": 1, "placement": "seller"},
             "The traitor is a seller and misreports",
         ),
+        (
+            "market",
+            {"periods": 1, "sellers": ["truthful", "zip"]},
+            "buyers use the zero-intelligence strategy",
+        ),
+        ("market", {"periods": 1, "mix.zip": 0.3}, "share of 30 % "),
+        ("market", {"periods": 1, "mix.zip": [0.1, 0.9]}, "There are 22 traders.  trade takes place"),
+        ("market", {"periods": 1, "mix.zip": [0.1, 0.9]}, "the other traders use the zero-intelligence"),
         ("market", {"periods": 1, "floor": None}, "there is no price floor"),
         ("market", {"periods": 1, "tax": 0.25}, "the tax per unit is 0.25 monetary units"),
         (
@@ -56,7 +64,7 @@ def state(model, factors):
 def test_a_fixed_setting_has_its_sentence(model, factors, phrase):
     text = state(model, factors)
     assert phrase in text
-    assert not re.search(r"\w=|_|[{}]", text)
+    assert not re.search(r"\w=|_|[{}]|10 %", text)
 
 
 @pytest.mark.parametrize(
@@ -72,7 +80,9 @@ def test_nothing_is_stated_that_a_table_shows_or_that_has_no_effect(factors, wor
     assert word not in state("averaging", {"max_steps": 1, **factors})
 
 
-@pytest.mark.parametrize("field", _TEMPLATES_OF_PARTS)
+@pytest.mark.parametrize(
+    "field", [field for field, templates in _TEMPLATES_OF_PARTS.items() if any(templates)]
+)
 def test_each_template_names_an_existing_part_and_its_parameters(field):
     declarations = [model.Scenario.model_fields.get(field) for model in models.values()]
     known = {name for declared in declarations if declared for name in list_entry_names(declared)}
