@@ -18,7 +18,6 @@ from typing import Any, NamedTuple
 
 from ...core.errors import InputError
 from ...experiments.expected_cautions import list_unexpected_cautions
-from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ..labels import plural
@@ -26,7 +25,7 @@ from ..measures import measures
 from .circumstances import describe_circumstances
 from .first_screen import FirstScreen
 from .outcome_figures import draw_headline_figure
-from .overview import Overview, build_overview
+from .overview import Overview, build_overview, describe_plain_intervals
 from .sections import MeasureSection, Sections, compute_sections
 from .study_answer import fill_in_answer, list_cited_columns
 
@@ -141,9 +140,7 @@ def _complete_findings(
     if answer_error:
         cautions.append("The study's answer does not fit these runs.")
 
-    notes = list(first_screen.notes)
-    if not allows_padding():  # the user has turned off the widening of intervals
-        notes.append("Means have plain t intervals, without padding.")
+    notes = list(dict.fromkeys([*first_screen.notes, *describe_plain_intervals()]))
 
     first_screen = replace(
         first_screen,

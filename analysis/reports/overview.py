@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ...experiments.frames.gain_changes import list_changes
+from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.result import Result
 from ..runs.frames import select_finished_runs
 from ..runs.headlines import Headlines, find_headlines, find_model_headlines
@@ -40,7 +41,7 @@ from .means import build_means_section, write_means_csv
 from .outcome_figures import draw_outcomes
 from .tables import format_markdown_table
 
-__all__ = ["Overview", "build_overview"]
+__all__ = ["Overview", "build_overview", "describe_plain_intervals"]
 
 _MAX_OUTCOMES = 8  # largest number of outcomes with a line in the answer, a table and figures
 _CHANGES_CAPTION = (
@@ -170,4 +171,9 @@ def _list_notes(result: Result, headlines: Headlines) -> list[str]:
     notes.append(describe_missing_runs(result))
     if len(headlines.names) > _MAX_OUTCOMES:
         notes.append(f"The report shows {_MAX_OUTCOMES} of the {len(headlines.names)} results.")
-    return [note for note in notes if note]
+    return [*filter(None, notes), *describe_plain_intervals()]
+
+
+def describe_plain_intervals() -> list[str]:
+    """Return a sentence if the user has turned off the widening of intervals."""
+    return [] if allows_padding() else ["Means have plain t intervals, without padding."]

@@ -49,7 +49,7 @@ mechanisms = Study(
         "Merkle proofs, given a trusted root: they recorded no false price, although traitors can cut servers off. "
         "With 6 random traitors on the torus, the share of true entries is {merkle!i:.0%} with proofs, {signed!i:.0%} "
         "with a signed quorum, {quorum!i:.0%} with a quorum of neighbours, {trimmed!i:.0%} with trimmed averaging and "
-        "{plain!i:.0%} with averaging. If the traitors are the hubs of the scale-free network, it is "
+        "{plain!i:.0%} with averaging. If the traitors are the hubs of the Barabási-Albert network, it is "
         "{merkle_hubs!i:.0%} with proofs against {signed_hubs!i:.0%} with a signed quorum. In the full study, with "
         "6 traitors on the torus, a quorum of neighbours is right more often than trimmed averaging, but errs by more.",
         forged=cell("false_share", mechanism="merkle", of_rows="greatest"),

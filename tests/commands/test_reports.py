@@ -33,7 +33,8 @@ def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     called("sweep", "averaging", "--set", *QUICK, "--out", "first")
     capsys.readouterr()
     assert called("plot", "first") == 0
-    answer, *_, measures, figures = capsys.readouterr().out.splitlines()
+    means, answer, *_, measures, figures = capsys.readouterr().out.splitlines()
+    assert means.startswith("means    The time to convergence is ")
     assert answer.startswith("answer   Time to convergence (steps): ")
     assert measures.startswith("measures ")
     assert "tolerance" in measures
@@ -156,7 +157,7 @@ def test_a_column_of_the_runs_can_be_the_measure(called: Called, capsys: pytest.
     assert all(
         each in report
         for each in (
-            "\nMean final honest opinion with `traitors = 1`",
+            "\n- Mean final honest opinion with 1 traitor",
             "(figures/final-mean.png)",
             "### Validity",
         )

@@ -8,6 +8,7 @@ from ...runs.points import rebuild_points
 from ...runs.replicates import describe_replicates
 from ...runs.setting_columns import find_model_class
 from ...vocabulary.factor_labels import define_named_levels, factor_labels
+from ...vocabulary.levels import name_levels_in_words
 from ..choices import find_paper_choices
 from ..circumstances import describe_runs_outside_bounds
 from ..network_sizes import describe_networks
@@ -36,6 +37,10 @@ def list_factors(result: Result) -> list[str]:
         texts = [
             f"{label} = {definitions[label]}" if label in definitions else label for label in labels.values()
         ]
+        if any(
+            "#" in text for text in texts
+        ):  # the checksum of an object from Python means nothing to a reader
+            texts = list(name_levels_in_words(result, factor).values())
         count = f" ({len(texts):,} levels)" if len(texts) > _MAX_LISTED_LEVELS else ""
         lines.append(f"{factor}{count}: {'; '.join(texts[:_MAX_LISTED_LEVELS])}")
     return [*lines, _list_defaults(result)]
@@ -52,6 +57,7 @@ def _list_defaults(result: Result) -> str:
         values = [getattr(scenario, field) for scenario in points.scenarios.values()]
         is_known = not any(field in unknown for unknown in points.unknown.values())
         texts = [text for text in dict.fromkeys(map(_spell_fully, values)) if text not in ("None", "{}", "")]
+        texts = [text for text in texts if "#" not in text]
         has_parts = any(isinstance(value, Parameters) for value in values)
         if is_known and 0 < len(texts) <= _MAX_LISTED_PARTS and (has_parts or field not in result.factors):
             shown = [shortened(without_folders(text), _MAX_VALUE_LENGTH) for text in texts]

@@ -30,7 +30,6 @@ from ...vocabulary.definitions import define_result, explain_heading
 from ...vocabulary.level_phrases import write_setting_phrase
 from ...vocabulary.results import name_result, name_time
 from ...vocabulary.setting_sentences import state_settings
-from ...vocabulary.settings import describe_named_levels
 from ...vocabulary.title import lower_first_word
 from .arrangement import Arrangement, Means
 from .content import Table, contain_intervals, split_cell
@@ -98,7 +97,6 @@ def _rank_sentences(
     if not {"rule", "protocol"}.isdisjoint(means.levels.columns):  # some of them may have no threshold
         threshold = threshold.replace("The fault", "Any fault")
     ranked.append((Rank.SETTING, threshold))
-    ranked.append((Rank.DEFINITION, describe_named_levels(result, list(means.levels.columns))))
     return ranked
 
 

@@ -177,5 +177,5 @@ def test_a_wide_table_uses_both_columns(servers, ledger, tmp_path):
     for name in ("means", "tolerance"):
         assert rf"\label{{tab:{name}}}" in tables[name]
     assert "{table}" not in "".join(tables.values())
-    assert tables["many"].count(r"\begin{table*}") < servers.latex(results).count(r"\begin{table}")
+    assert len(read_rows(tables["many"])[0]) > len(read_rows(servers.latex(results))[0])
     assert compile_tables(tables, tmp_path, has_two_columns=True) == {}

@@ -186,7 +186,7 @@ def test_all_readers_of_a_folder_get_the_typed_network():
 def test_the_figures_of_an_unfinished_sweep_say_what_is_missing(blank_figures, no_suggestions):
     sweep_half("market", MARKET, replicates=4).report()
     lines = Path("half/report.md").read_text().splitlines()
-    caption = next(line for line in lines if line.startswith("**Allocative efficiency.**"))
+    caption = next(line for line in lines if line.startswith("**Allocative efficiency**"))
     assert "The sweep is unfinished: it lacks 4 of its 8 runs." in caption
 
 

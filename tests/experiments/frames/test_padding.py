@@ -197,9 +197,9 @@ def test_plain_intervals_equal_those_of_scipy_and_only_padded_ones_have_a_note(c
 @pytest.mark.parametrize("interval", ["auto", "t"])
 def test_a_report_has_the_chosen_intervals(result, tmp_path, interval):
     text = result.report(tmp_path, interval=interval).read_text(encoding="utf-8")
-    assert (PADDED in text) == (interval == "auto")
-    caption = next(line for line in text.splitlines() if "figures/true-share.pdf" in line)
-    assert (PADDED in caption) == (interval == "auto")
+    assert text.count(PADDED) == (1 if interval == "auto" else 0)
+    means = text.partition("## Means")[2].partition("## Changes")[0]
+    assert ("widened for rare outcomes" in means) == (interval == "auto")
     assert ("plain t intervals" in text) == (interval == "t")
     expected = result.summary("true_share", interval=interval)[ENDS].to_numpy()
     written = pd.read_csv(tmp_path / "tables" / "means.csv")[ENDS].to_numpy()
