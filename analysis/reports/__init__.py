@@ -4,8 +4,8 @@ A `Result` and its `Study` go in. Out come ``report.md``, ``report.html``, and t
 `report.write_report` takes three steps:
 
 1. `findings` computes the facts, and saves their tables and figures. `sections` does this for the measures and figures
-   that the study names. Without measures, `overview` compares the model's main results between the settings. The
-   answer, its cautions, one figure and one table form the `first_screen`.
+   that the study names. Without measures, `overview` compares the model's main results between the settings, and
+   `main_means` states its answer. The answer, its cautions, one figure and one table form the `first_screen`.
 2. The facts become lines of Markdown. `methods` adds what was run, and `sources` the works to cite.
 3. `document` writes the Markdown file, and converts it to HTML.
 

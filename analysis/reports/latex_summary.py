@@ -160,8 +160,8 @@ def build_paper_table(
 def _set_aside_constants(means: Means, wanted: Arrangement) -> tuple[Arrangement, list[str]]:
     """Leave out the empty results, and move those that are always 0 or always 1 to the note. The first stays."""
     rows = means.rows
-    filled = [name for name in wanted.names if rows[means.columns[name]].notna().any()] or wanted.names
-    lead, *others = filled
+    filled = [name for name in wanted.names if rows[means.columns[name]].notna().any()]
+    lead, *others = filled or wanted.names
     kept = [lead]
     titles_by_value: dict[float, list[str]] = {}
     for name in others:
@@ -224,7 +224,8 @@ def _write_caption(means: Means, arrangement: Arrangement) -> str:
     unit = name_result(runs, arrangement.names[0]).unit
     if arrangement.across and not others and unit not in ("", SHARE_OF_RUNS):  # no heading has it
         caption += f" ({unit})"
-    separator = "," if is_clear_list and (others or "of runs" in lead) else ""
+    is_long = bool(others) or "of runs" in lead
+    separator = "," if is_clear_list and is_long else ""
     if "versus" in attrs:
         caption = f"differences in differences of {caption}"
     elif "against" in attrs:

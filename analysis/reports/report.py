@@ -124,8 +124,9 @@ def write_report(
 
     # describe the runs
     lines += [Heading("What was run"), "", *describe_design(result), ""]
-    for circumstance in first_screen.circumstances if first_screen.sections else ():
-        lines += [escape_markdown(circumstance), ""]
+    if first_screen.sections:  # otherwise, the first screen has the circumstances
+        for circumstance in first_screen.circumstances:
+            lines += [escape_markdown(circumstance), ""]
     lines += _describe_study(study, selected, findings.answer_error)
     lines += _describe_expected_cautions(selected)
     lines += _write_factor_table(result, folder)

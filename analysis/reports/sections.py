@@ -27,6 +27,7 @@ from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
 from ..sweep_plots import main_effects
 from ..vocabulary.cautions import list_paper_cautions
+from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.text_forms import show_names
 from .column_words import attach_words
 from .escaping import escape_markdown, format_code_block
@@ -34,6 +35,7 @@ from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels
 from .latex.notes import remove_advice
 from .latex.settings import state_choices
+from .latex.short_note import Rank, fit_note, rank_settings
 from .line_kinds import Heading
 from .parallel import call_in_parallel
 
@@ -118,7 +120,7 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
             with suppress(Exception):  # its section shows the error
                 catalogue[name]
     full_labels = find_full_labels(result) if study.measures else None
-    assumptions = state_choices(result) if study.measures else []
+    assumptions = _state_assumptions(result) if study.measures else []
 
     # figures take longest, so they come first
     tasks: list[Callable[[], MeasureSection | FigureSection]] = []
@@ -131,6 +133,13 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
     measure_sections = [section for section in sections if isinstance(section, MeasureSection)]
     figure_sections = [section for section in sections if isinstance(section, FigureSection)]
     return Sections(measure_sections, figure_sections)
+
+
+def _state_assumptions(result: Result) -> list[str]:
+    """Return the main fixed settings in words, followed by the exact choices."""
+    settings = state_settings(result, result.runs)
+    sentences, _ = fit_note([(rank, text) for rank, text in rank_settings(settings) if rank < Rank.DEFAULT])
+    return [*sentences, *state_choices(result)]
 
 
 def _write_measure(

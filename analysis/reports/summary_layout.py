@@ -67,7 +67,8 @@ class SummaryLayout:
     def build_grid(self, rows: pd.DataFrame, width: float) -> Printout | None:
         """Return the worst attacks for the requested results or the first one; None if there is no such grid."""
         names = self.results if self.is_requested else self.results[:1]
-        ends = {name: end for name, end in (self.worst_ends or {}).items() if name in names}
+        known_ends = self.worst_ends or {}
+        ends = {name: known_ends[name] for name in names if name in known_ends}
         if not self.attacks or len(ends) < len(names):
             return None
         texts = pd.DataFrame(
@@ -92,7 +93,7 @@ class SummaryLayout:
         """Return the printout of `build_blocks`."""
         blocks, legend = self.build_blocks(rows, width)
         cells = {name: block[name] for block in blocks for name in self.results if name in block}
-        with_intervals = [name for name, texts in cells.items() if any(" to " in text for text in texts)]
+        with_intervals = [name for name, texts in cells.items() if " to " in "".join(texts)]
         return Printout(blocks, legend, shown=list(cells), with_intervals=with_intervals)
 
     def shorten_note(self, note: str, printout: Printout) -> str:

@@ -154,8 +154,8 @@ def typeset_table(
     r"""Return the excerpt of a table in LaTeX. The document needs the package booktabs.
 
     The first sentence of `caption` stands above the table. The note below it has the other sentences, unless they
-    concern only the `complete` table that this one condenses. It ends with the `cautions`, and the
-    `assumptions` stand in comments.
+    concern only the `complete` table that this one condenses. It ends with the `assumptions` and the `cautions`.
+    Assumptions with code become comments.
 
     With `equal_decimals`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
 
@@ -184,7 +184,7 @@ def typeset_table(
     headings = write_headings(table, format_cells(drop_empty_columns(table)))
     shown = {str(column): heading for column, heading in headings.items()}
     notes = list(select_explanations(explanations, shown, known=[*table.columns, *complete.columns]))
-    comments = list(assumptions)
+    comments = [sentence for sentence in assumptions if "`" in sentence]
     if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
         if contain_intervals([*content.keys, *content.values]):
             notes.append("Brackets contain 95 % confidence intervals.")
@@ -197,7 +197,8 @@ def typeset_table(
     if len(table) * level_count < len(complete):
         notes.append(f"Of the {len(complete):,} rows of the full results, some are left out or combined.")
 
-    content = content._replace(notes=[*notes, *content.notes], cautions=list(cautions), comments=comments)
+    notes += [*content.notes, *(sentence for sentence in assumptions if "`" not in sentence)]
+    content = content._replace(notes=notes, cautions=list(cautions), comments=comments)
     return typeset_floats(content, label or f"tab:{name}")
 
 

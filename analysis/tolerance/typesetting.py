@@ -116,6 +116,7 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
 
 
 def _explain_marks(columns: Mapping[str, Column]) -> Iterator[str]:
+    text = "|".join("|".join(columns[name].cells) for name in _NUMBERS if name in columns)
     for mark, meaning in _MEANINGS_OF_MARKS.items():
-        if any(mark in cell for name in _NUMBERS if name in columns for cell in columns[name].cells):
+        if mark in text:
             yield meaning

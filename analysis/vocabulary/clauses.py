@@ -220,11 +220,12 @@ def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, 
     clause = re.sub(r"\ba (?=[AEIOaeio])", "an ", clause)
     clause = re.sub(r"( (?:of|by) 1 \w+)s$", r"\1", clause)
 
-    others = [parameter for parameter in values if parameter in shown and f"{{{parameter}}}" not in template]
-    settings = [f"{parameter}={_write_value(values[parameter])}" for parameter in others]
-    short_settings = [
-        setting for setting in settings if len(setting) <= _MAX_VALUE_LENGTH and "<" not in setting
-    ]
+    short_settings = []
+    for parameter in [name for name in values if name in shown]:
+        setting = f"{parameter}={_write_value(values[parameter])}"
+        is_readable = len(setting) <= _MAX_VALUE_LENGTH and "<" not in setting
+        if is_readable and f"{{{parameter}}}" not in template:
+            short_settings.append(setting)
     words = write_text_form(f"part({', '.join(short_settings)})", ["part"])
     return clause + words.removeprefix("Part")
 
@@ -238,7 +239,8 @@ def write_value_clause(title: Title, value: object, words: str) -> str:
     'the deadline is 20 rounds'
     """
     templates = _TEMPLATES_OF_VALUES.get(title.words, {})
-    if value is not None and (template := templates.get(str(value)) or templates.get("")):
+    template = templates.get(str(value), templates.get(""))
+    if template and value is not None:
         return re.sub(r"( 1 \w+)s$", r"\1", template.format(value=words, lower=words.lower()))
     if title.is_own or len(title.words) == 1:
         return f"{title.words} = {words}"

@@ -6,29 +6,23 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from ...agents.conducts import conducts
 from ...core.parameters import Parameters, get_public_name, is_of_accord, list_changed_parameters
 from ...experiments.frames.outcomes import find_model_of_runs
 from ...experiments.result import Result
-from ...models.declarations import TRAITOR_COUNTS
-from ...models.records import has_traitors
 from ...models.shares import SHARE
-from ...models.society.run import SocietyRun
-from ..labels import join_names, number, plural, share
+from ..labels import join_names, number, share
 from ..runs.fault_thresholds import find_fixed_threshold
-from ..runs.points import rebuild_points
 from ..runs.stored_fields import read_field_values
 from .clauses import name_part, put_in_singular, write_decisive_clause, write_part_clause, write_value_clause
 from .factor_labels import factor_labels, find_level_label
-from .factors import find_declaring_model, name_factor
+from .factors import name_factor
+from .fixed_values import read_fixed_values
 from .levels import name_levels_in_words, write_value
 from .results import name_time
-from .text_forms import write_text_form
+from .size_sentence import count_nodes, count_traitors, state_size
 
 __all__ = ["SettingSentences", "state_settings", "write_sentence"]
 
-_MINOR_DEFAULTS = ("channel", "head_start", "relative_tolerance", "shouts", "weights")
-_FURTHER_DEFAULTS = ("valuation", "initial", "clients", "commands")  # reports do not list them as assumptions
 _MECHANISMS = (
     "institution",
     "mechanism",
@@ -37,7 +31,6 @@ _MECHANISMS = (
     "rivals",
 )  # as important as the user's settings
 _IN_OWN_SENTENCES = ("network", "traitors", SHARE, "conduct", "placement")
-_MAX_LISTED_SIZES = 4
 
 
 class SettingSentences(NamedTuple):
@@ -62,7 +55,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     >>> sentences.chosen, sentences.defaults  # doctest: +ELLIPSIS
     (['the protocol is Bracha', 'messages are lost with probability 0.2'], ['the fault threshold is f = 1', ...])
     """
-    values_by_field = _read_fixed_values(result, runs, shown)
+    values_by_field = read_fixed_values(result, runs, shown)
     clauses = {
         field: _write_clauses(
             result, runs, field, values, _find_users(field, values_by_field, result.factors)
@@ -76,16 +69,16 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
     others.sort(key=lambda field: field not in _MECHANISMS or field == "rivals")
 
-    defaults = [clause for field in others if field not in set_fields for clause in clauses[field]]
-    chosen = [clause for field in others if field in set_fields for clause in clauses[field]]
-    if "outcome_count" in runs and runs["tables"].max() > 1:
-        chosen.insert(0, "each link has its own session")
-    defaults[:0] = _list_derived_settings(result, runs)
+    chosen = ["each link has its own session"] if "outcome_count" in runs and runs["tables"].max() > 1 else []
+    defaults = list(_list_derived_settings(result, runs))
+    for field in others:
+        group = chosen if field in set_fields else defaults
+        group += clauses[field]
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
     deeds = [*clauses.get("placement", ()), *clauses.get("conduct", ())]
     return SettingSentences(
-        size=_state_size(result, runs, clauses.get("network", []), _count_traitors(values_by_field, noun)),
+        size=state_size(result, runs, clauses.get("network", []), count_traitors(values_by_field, noun)),
         traitors=_state_deeds(runs, noun, deeds),
         chosen=chosen,
         defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
@@ -106,64 +99,6 @@ def write_sentence(clauses: Sequence[str]) -> str:
     return text if re.match(r"\S+ = ", text) else text[0].upper() + text[1:]
 
 
-def _read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> dict[str, list[Any]]:
-    """Return the values that each unvaried field has at the points where it matters.
-
-    If the scenarios do not have the field, the list has the one level of its factor.
-    """
-    fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
-    values = {factor: runs[factor].head(1).tolist() for factor in fixed if factor not in shown}
-    model = find_model_of_runs(runs)
-    if model is None or runs.empty:
-        return values | _read_stored_conduct(result, runs)
-
-    declared = model.reported_assumptions
-    points = rebuild_points(model, runs)
-    unknown = {field for fields in points.unknown.values() for field in fields}
-    set_fields = [factor.partition(".")[0] for factor in result.factors]
-    main_defaults = [field for field in declared.list_choices() if field not in _MINOR_DEFAULTS]
-    for field in dict.fromkeys([*set_fields, "traitors", "conduct", *main_defaults, *_FURTHER_DEFAULTS]):
-        is_varied = field in shown or (field in result.factors and field not in fixed)
-        if is_varied or field in unknown or field not in model.Scenario.model_fields or not points.scenarios:
-            continue
-        affected = [
-            scenario
-            for point, scenario in points.scenarios.items()
-            if declared.can_affect_runs(field, scenario, points.unknown[point])
-        ]
-        found = [getattr(scenario, field) for scenario in affected]
-        if field in set_fields:
-            is_stated = bool(found) or field not in TRAITOR_COUNTS
-        else:
-            is_stated = _is_notable(found, declared.neutral_values.get(field))
-            is_stated = is_stated and declared.is_worth_stating(field, affected)
-        has_only_own_parts = any(
-            isinstance(value, Parameters) and not is_of_accord(type(value)) for value in found
-        )
-        if not is_stated:
-            values.pop(field, None)
-        elif found and not has_only_own_parts:
-            # the clause of a part also has its parameters, such as "channel.p"
-            values = {name: kept for name, kept in values.items() if not name.startswith(f"{field}.")}
-            values[field] = found
-    if issubclass(model, SocietyRun) and str(values.get("conduct", [""])[0]) == "honest":
-        del values["conduct"]  # the society's own code says what traitors do
-    return values
-
-
-def _read_stored_conduct(result: Result, runs: pd.DataFrame) -> dict[str, list[Any]]:
-    """Return the default conduct that a folder has stored for readers who lack the model's class."""
-    stored = re.search(r"Traitors: `([^`]+)`\.", str(result.manifest.get("choices", {}).get("paper", "")))
-    is_needed = has_traitors(runs) and not any(factor.startswith("conduct") for factor in result.factors)
-    return {"conduct": [write_text_form(stored[1], list(conducts))]} if stored and is_needed else {}
-
-
-def _is_notable(defaults: Sequence[Any], neutral_value: object) -> bool:
-    if not defaults or str(defaults[0]) in ("0", "0.0", "none", str(neutral_value)):
-        return False
-    return isinstance(defaults[0], Parameters) or type(defaults[0]) in (int, float)
-
-
 def _write_clauses(
     result: Result, runs: pd.DataFrame, field: str, values: Sequence[Any], users: str
 ) -> list[str]:
@@ -172,9 +107,8 @@ def _write_clauses(
     first = values[0]
     if not isinstance(first, Parameters):
         words = _write_words(result, runs, field, first)
-        if len(set(map(str, values))) > 1 or re.search(
-            r"[{\[#]|^\(", words
-        ):  # a list or a mapping has no words
+        is_collection = re.search(r"[{\[#]|^\(", words)  # a list or a mapping has no words
+        if is_collection or len(set(map(str, values))) > 1:
             return []
         if field == "network":
             return [f"the network “{words}”"]
@@ -206,7 +140,7 @@ def _write_clauses(
         shown = {*typed, *changed}
         if field == "domain":  # its lists of points say little without the issues
             shown = {name for name in shown if not isinstance(shared.get(name), tuple)}
-        if field == "network" and _count_nodes(runs):
+        if field == "network" and count_nodes(runs):
             shown.discard("n")
         name = get_public_name(type(components[0]))
         if name in ("file", "given"):  # their parameters are data
@@ -278,7 +212,8 @@ def _write_words(result: Result, runs: pd.DataFrame, field: str, value: object) 
 def _read_shared_parameters(parts: Sequence[Parameters]) -> dict[str, Any]:
     first = vars(parts[0])
     names = [name for name in type(parts[0]).model_fields if name in first]
-    return {name: first[name] for name in names if len({str(vars(part)[name]) for part in parts}) == 1}
+    texts = {name: {str(vars(part)[name]) for part in parts} for name in names}
+    return {name: first[name] for name in names if len(texts[name]) == 1}
 
 
 def _state_deeds(runs: pd.DataFrame, noun: str, deeds: Sequence[str]) -> str:
@@ -292,50 +227,3 @@ def _state_deeds(runs: pd.DataFrame, noun: str, deeds: Sequence[str]) -> str:
         return f"{subject} {', '.join(deeds)}."
     conjunction = ", and " if "," in deeds[0] else " and "
     return f"{subject} {conjunction.join(deeds)}."
-
-
-def _count_traitors(values_by_field: dict[str, list[Any]], noun: str) -> str:
-    """Return words such as ", including 2 traitors"; empty if there are none, or if their number varies."""
-    counts = set(values_by_field.get("traitors", ()))
-    if len(counts) == 1 and isinstance(count := counts.pop(), int) and count:
-        return f", including {count:,} {noun if count > 1 else noun.removesuffix('s')}"
-    (fraction, *_) = values_by_field.get(SHARE, [None])
-    return f", including {share(fraction)} {noun}" if isinstance(fraction, float) and fraction > 0 else ""
-
-
-def _count_nodes(runs: pd.DataFrame) -> str:
-    """Return words such as "12" or "4 to 7"; empty if the runs do not record the number."""
-    if "nodes" not in runs or not pd.api.types.is_numeric_dtype(runs["nodes"]) or runs["nodes"].isna().all():
-        return ""
-    ends = dict.fromkeys(f"{int(end):,}" for end in (runs["nodes"].min(), runs["nodes"].max()))
-    return " to ".join(ends)
-
-
-def _state_size(result: Result, runs: pd.DataFrame, networks: Sequence[str], traitors: str) -> str:
-    """Return the number of parties, unless the levels in a table show it, with any fixed network and traitors."""
-    model = find_declaring_model(runs)
-    noun = "agents" if model is None or issubclass(model, SocietyRun) else model.party_nouns[1]
-    count = "" if model is None or "nodes" in result.factors else _count_nodes(runs)
-    if runs.filter(["network.n", "valuation.buyers", "valuation.sellers"]).nunique().max() > 1:
-        count = ""
-    elif count and runs.filter(["network"]).nunique().max() > 1:
-        labels = name_levels_in_words(result, "network")
-        unsized = {level: label for level, label in labels.items() if not re.search(r"\bn = ", label)}
-        groups = [group for level, group in runs.groupby("network", sort=False) if level in unsized]
-        if not groups:
-            count = ""
-        elif " to " in count and len(groups) <= _MAX_LISTED_SIZES and not traitors:
-            sizes = [
-                f"“{unsized[group['network'].iloc[0]]}” has {_count_nodes(group)} {noun}" for group in groups
-            ]
-            return f"{join_names(sizes)}."
-
-    place = f" on {networks[0]}" if networks else ""
-    if place == " on a given network" and runs.filter(["edges"]).nunique().max() == 1:
-        place += f" with {plural(int(runs['edges'].max()), 'link')}"
-    if count:
-        return f"There are {count} {noun}{place}{traitors}."
-    if traitors:
-        location = f" are{place}, and" if place else ""
-        return f"The {noun}{location}{traitors.replace(', including', ' include')}."
-    return f"The {noun} are{place}." if place else ""

@@ -34,7 +34,8 @@ class Table(NamedTuple):
         [['a', '1'], ['', '2'], ['b', '2']]
         """
         texts = [column.cells[row] for column in self.keys]
-        if not (row and follows_row) or (self.panels and self.panels[row] != self.panels[row - 1]):
+        begins_panel = bool(self.panels) and self.panels[row] != self.panels[row - 1]
+        if row == 0 or begins_panel or not follows_row:
             return texts
         for position, column in enumerate(self.keys[:-1]):
             if column.cells[row] != column.cells[row - 1]:

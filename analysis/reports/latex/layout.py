@@ -130,7 +130,8 @@ def divide_table(table: Table, *, wide: bool = False) -> list[Part]:
 
 def _is_ragged(column: Column) -> bool:
     """Return whether the means of a column would not stand below each other if their details followed them."""
-    return column.is_numeric and len({len(cell.partition("(")[2]) for cell in column.cells if cell}) > 1
+    lengths = {len(cell.partition("(")[2]) for cell in column.cells if cell}
+    return column.is_numeric and len(lengths) > 1
 
 
 def _divide_in_style(table: Table, style: _Style, page_width: float) -> list[Part]:

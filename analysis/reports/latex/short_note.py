@@ -57,10 +57,10 @@ def fit_note(ranked: Sequence[tuple[Rank, str]]) -> tuple[list[str], list[str]]:
     >>> fit_note([(Rank.DEFAULT, "we try"), (Rank.DEFAULT, "we see"), (Rank.SETTING, "So long. " * 50)])[0]
     ['We try, and we see.']
     """
-    texts = [text for text in dict.fromkeys(text for _, text in ranked) if text]
+    texts = list(dict.fromkeys(text for _, text in ranked if text))
     kept: set[str] = set()
     for rank, text in sorted(ranked, key=lambda pair: pair[0]):
-        trial = _form_sentences([other for other in texts if other in kept or other == text])
+        trial = _form_sentences([other for other in texts if other in {*kept, text}])
         if rank == Rank.NEEDED or len(" ".join(trial).split()) <= MAX_WORDS:
             kept.add(text)
     note = _form_sentences([text for text in texts if text in kept])

@@ -185,15 +185,15 @@ def _name_limit(runs: pd.DataFrame) -> str:
 def _list_warnings(means: Means, names: Sequence[str]) -> list[str]:
     """Return what makes some means misleading."""
     result, runs = means.result, means.result.runs
-    gaps = {name: count for name in names if (count := means.count_uniform_gap(name))}
-    return [
-        *(describe_misleading_times(runs, name, f"the {name_result(runs, name).phrase}") for name in names),
-        CHANGING_PARTIES if describe_composition_effect(runs, names) else "",
-        *describe_missing_values(runs, [name for name in names if name not in gaps], for_paper=True),
-        *(_describe_uniform_gap(means, name, count) for name, count in gaps.items()),
-        *describe_populations(result, names),
-        describe_missing_runs(result),
+    warnings = [
+        describe_misleading_times(runs, name, f"the {name_result(runs, name).phrase}") for name in names
     ]
+    if describe_composition_effect(runs, names):
+        warnings.append(CHANGING_PARTIES)
+    uniform = list(filter(means.count_uniform_gap, names))
+    warnings += describe_missing_values(runs, [name for name in names if name not in uniform], for_paper=True)
+    warnings += [_describe_uniform_gap(means, name, means.count_uniform_gap(name)) for name in uniform]
+    return [*warnings, *describe_populations(result, names), describe_missing_runs(result)]
 
 
 def _describe_uniform_gap(means: Means, name: str, count: int) -> str:
@@ -215,7 +215,8 @@ def _explain_intervals(means: Means, names: Sequence[str]) -> Iterator[tuple[Ran
             phrase = name_result(result.runs, name).phrase
             yield Rank.DEFINITION, f"The {phrase} has no interval where the settings rule out a false price."
 
-    hidden = [column for name, column in means.columns.items() if name in explained or name not in names]
+    unexplained = set(names) - set(explained)
+    hidden = [column for name, column in means.columns.items() if name not in unexplained]
     for sentence in explain_missing_intervals(rows.drop(columns=hidden), brief=True):
         yield Rank.DEFINITION, sentence
     if _is_padded(means, names):

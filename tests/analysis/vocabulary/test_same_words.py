@@ -114,5 +114,8 @@ def test_the_table_of_a_measure_has_the_words_for_its_factors(result: Result, tm
     (section,) = compute_sections(result, study, tmp_path, workers=1).measures
     assert f"| {FACTOR} |" in "\n".join(section.to_markdown())
     # the short table of a measure has parameters only where they tell levels apart
+    note = read_note((tmp_path / "tables" / "agreement-time.tex").read_text(encoding="utf-8"))
+    assert "There are 7 parties on a complete network." in note
+    assert "texttt" not in note
     assert "& W-MSR &" in (tmp_path / "tables" / "agreement-time.tex").read_text(encoding="utf-8")
     assert "w-msr(f=2)" in (tmp_path / "tables" / "agreement-time.csv").read_text(encoding="utf-8")

@@ -74,7 +74,7 @@ def test_the_answer_quotes_random_traitors_and_lying_hubs_with_intervals():
     assert "right more often than trimmed averaging, but errs by more" in answer
     random, hubs = STUDY.factors["placement"]
     for mechanism, placement, words in (
-        ("averaging", random, "with averaging. If the traitors are the hubs of the scale-free network"),
+        ("averaging", random, "with averaging. If the traitors are the hubs of the Barabási-Albert network"),
         ("merkle", hubs, "with proofs against"),
         ("signed-quorum", hubs, "with a signed quorum."),
     ):
