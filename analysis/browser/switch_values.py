@@ -36,7 +36,7 @@ _WHEEL = "wheel(n={n})"
 _STAR = "star(n={n})"
 _RING = "ring(n={n})"
 
-SWITCHES: dict[str, dict[str, tuple[str, ...]]] = {
+_VALUES: dict[str, dict[str, tuple[str, ...]]] = {
     "price-ledger": {
         "mechanism": (),
         "network": (
@@ -74,7 +74,13 @@ SWITCHES: dict[str, dict[str, tuple[str, ...]]] = {
         "traitors": ("0", "1", "2", "3"),
     },
 }
-"""The values of the buttons, by core model and field. A field without values offers its whole catalogue.
+SWITCHES = {
+    model: tuple(
+        Switch(field, field, dict(zip(values, values, strict=True))) for field, values in rows.items()
+    )
+    for model, rows in _VALUES.items()
+}
+"""The buttons of each core model, with the names in code. A switch without values offers its whole catalogue.
 
 Topologies keep the run's size `{n}`; those of `price-ledger` have 36 servers.
 """
@@ -94,7 +100,7 @@ def _list_button_values(scenario: Scenario, field: str) -> list[str]:
     model = next((name for name in SWITCHES if type(scenario) is models[name].Scenario), None)
     if model is None or getattr(scenario, "network", None) is None:
         return []
-    return list(SWITCHES[model].get(field, ()))
+    return list(_VALUES[model].get(field, ()))
 
 
 def list_button_networks(scenario: Scenario, nodes: int) -> list[Topology]:

@@ -41,7 +41,7 @@ def list_switches(playback: Playback) -> list[Switch]:
 
     parts = tabulate_parts(playback.kind, [scenario])
     switches = []
-    for field, values in SWITCHES[name].items():
+    for _, field, values in SWITCHES[name]:
         sized = [value.format(n=model.network.n) for value in values or scenario.choices(field)]
         by_text = {write_value(parts, field, value.partition("(")[0]): value for value in sized}
         # The title of a figure's panel has the short form, such as "Traitors: 3", with which all rows fit in one line.

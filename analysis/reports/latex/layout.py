@@ -249,6 +249,9 @@ def _divide_rows(part: Part, reserved: float) -> Iterator[list[int]]:
     heights = [_LINE_HEIGHT * count + gap for count in line_counts]
 
     room = _PAGE_HEIGHT - _FRAME_HEIGHT - _measure_head(part)
+    title_count = len(list(groupby(panels)))
+    if sum(heights) + title_count * (_LINE_HEIGHT + _PANEL_GAP) > room - reserved:
+        room -= _measure_broken_overhangs(part)
     free = room - reserved
     page: list[int] = []
     for title, members in groupby(part.rows, key=lambda row: panels[row] if panels else ""):
@@ -262,19 +265,18 @@ def _divide_rows(part: Part, reserved: float) -> Iterator[list[int]]:
             if page and needed > free:
                 yield page
                 page = []
-                free = room - title_height - _measure_repeated_keys(part, row)
+                free = room - title_height
             page.append(row)
             free -= heights[row]
     yield page
 
 
-def _measure_repeated_keys(part: Part, row: int) -> float:
-    """Return the height that a row and those near the end of its page can add, because their headings lose room."""
-    counts = [
-        _count_lines(key.cells[row], width)
-        for key, width in zip(part.content.keys, part.widths, strict=False)
-    ]
-    return 2 * _LINE_HEIGHT * (max(counts, default=1) - 1)
+def _measure_broken_overhangs(part: Part) -> float:
+    """Return the height that the first and the last rows of a page can add, because their headings cannot overhang."""
+    line_counts = [1]
+    for key, width in zip(part.content.keys, part.widths, strict=False):
+        line_counts += [_count_lines(text, width) for text in set(key.cells)]
+    return 2 * _LINE_HEIGHT * (max(line_counts) - 1)
 
 
 def _measure_head(part: Part) -> float:
