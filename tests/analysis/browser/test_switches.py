@@ -21,7 +21,7 @@ def test_every_button_of_the_first_scene_opens_a_run_with_36_servers(rendered: C
     pressed = [text for text, button in offered.items() if button.attributes["aria-pressed"] == "true"]
     assert pressed == ["Quorum", "Grid", "6"]
     assert offered["Barabási-Albert"].attributes["title"] == "network=barabasi-albert(n=36, m=2)"
-    assert tuple(SWITCHES["price-ledger"]) == scene.settings
+    assert tuple(switch.field for switch in SWITCHES["price-ledger"]) == scene.settings
     for button in offered.values():
         button.fire_event("click", {})
     assert len({str(run.address) for run in shown}) == len(offered) - len(pressed)
