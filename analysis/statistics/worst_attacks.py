@@ -110,9 +110,8 @@ def list_mergeable_attacks(runs: pd.DataFrame, factors: Sequence[str], summary: 
     if not attacks or baseline - {"traitors", SHARE}:
         return []
     attacked = runs[marks(runs["traitor_nodes"] != "")] if "traitor_nodes" in runs else runs
-    settings = number_groups(
-        attacked, [factor for factor in factors if factor in runs and factor not in attacks]
-    )
+    others = attacked.columns.intersection(list(factors)).difference(attacks)
+    settings = number_groups(attacked, others)
     choices = number_groups(attacked, attacks)
     return attacks if choices.groupby(settings).nunique().eq(choices.nunique()).all() else []
 

@@ -84,7 +84,8 @@ def _drop_surplus_columns(
     table: Table, columns: Mapping[str, Column], factors: Sequence[str], wide: bool
 ) -> Table:
     """Leave out details of the failures if this lets a table fit one float, and name them in the console."""
-    details = [name for name in _DETAILS if name in columns and name not in factors]
+    findings = columns.keys() - set(factors)
+    details = [name for name in _DETAILS if name in findings]
     for count in range(len(details) + 1):
         kept = [column for name, column in columns.items() if name not in (*factors, *details[:count])]
         if kept and fits_one_float(table._replace(values=kept), wide=wide):
