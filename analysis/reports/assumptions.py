@@ -196,11 +196,7 @@ def _name_swept_part(name: str, points: Points) -> list[str]:
 
 def _describe_choice(declared: Assumptions[Any], name: str, points: Points, form: _Form) -> list[str]:
     """Return a text such as "`rule=linear`" if a parameter has the same value wherever it has an effect."""
-    affected = [
-        scenario
-        for point, scenario in points.scenarios.items()
-        if declared.can_affect_runs(name, scenario, points.unknown[point])
-    ]
+    affected = points.list_affected_scenarios(declared, name)
     values = [
         _format_threshold(declared, name, scenario) or declared.read_value(name, scenario)
         for scenario in affected

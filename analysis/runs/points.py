@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ...models.agreement import AgreementModel
+from ...models.declarations import Assumptions
 from ...models.scenario import Scenario
 from .frames import number_groups
 from .setting_columns import list_settings
@@ -30,6 +31,14 @@ class Points(NamedTuple):
     """
     first_run: Mapping[Any, Any]
     """The cells of the first run, which also have the names of such classes."""
+
+    def list_affected_scenarios(self, declared: Assumptions[Any], name: str) -> list[Scenario]:
+        """Return the scenarios in which a parameter can have an effect."""
+        return [
+            scenario
+            for point, scenario in self.scenarios.items()
+            if declared.can_affect_runs(name, scenario, self.unknown[point])
+        ]
 
 
 def rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> Points:

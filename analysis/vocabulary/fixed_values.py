@@ -42,11 +42,7 @@ def read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str]
         is_varied = field in shown or (field in result.factors and field not in fixed)
         if is_varied or field in unknown or field not in model.Scenario.model_fields or not points.scenarios:
             continue
-        affected = [
-            scenario
-            for point, scenario in points.scenarios.items()
-            if declared.can_affect_runs(field, scenario, points.unknown[point])
-        ]
+        affected = points.list_affected_scenarios(declared, field)
         found = [getattr(scenario, field) for scenario in affected]
         if field in set_fields:
             is_stated = bool(found) or field not in TRAITOR_COUNTS

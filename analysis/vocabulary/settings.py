@@ -72,11 +72,7 @@ def _list_defaults(result: Result, shown: Collection[str]) -> Iterator[str]:
     for name in ("conduct", *declared.list_choices()):
         if name in taken or name not in model.Scenario.model_fields:
             continue
-        affected = [
-            scenario
-            for point, scenario in points.scenarios.items()
-            if declared.can_affect_runs(name, scenario, points.unknown[point])
-        ]
+        affected = points.list_affected_scenarios(declared, name)
         values = [getattr(scenario, name) for scenario in affected]
         if len(set(map(str, values))) != 1 or not declared.is_worth_stating(name, affected):
             continue
