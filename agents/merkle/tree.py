@@ -117,6 +117,8 @@ class MerkleTree:
             if height + 1 == len(levels):
                 levels.append([])
             above = levels[height + 1]
+            if len(above) == len(levels[height]) // 2:  # no new pair, so the higher levels are complete, too
+                break
             above += self.hashing.nodes(levels[height][2 * len(above) :])
             height += 1
 

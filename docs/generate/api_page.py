@@ -197,7 +197,8 @@ def _details(path: str, value: Any) -> Iterator[str]:
         bases = bases[: bases.index(Party)]
     for name in sorted({name for base in bases if base is not Parameters for name in vars(base)}):
         member = inspect.getattr_static(value, name)
-        if name[0] != "_" and (inspect.isroutine(member) or isinstance(member, property)):
+        is_of_list = hasattr(list, name) and issubclass(value, list)  # it needs no second description
+        if name[0] != "_" and not is_of_list and (inspect.isroutine(member) or isinstance(member, property)):
             yield f"## {name}\n\n`.{name}{signature_of(getattr(value, name))}`"
             yield markdown(inspect.getdoc(getattr(value, name)) or "")
 

@@ -114,11 +114,39 @@ def test_a_growing_ledger_hashes_each_entry_once():
     assert leaf.call_count == 7
 
 
-def test_an_equal_entry_with_another_leaf_changes_the_root():
-    ledger = Ledger([0.1])
+TWIN = np.float32(0.1)  # equal to 0.1, but with another leaf
+SUBTLE_EDITS = {
+    "__init__": lambda ledger: ledger.__init__([0.1, 0.1]),
+    "__setitem__": lambda ledger: ledger.__setitem__(0, TWIN),
+    "a generator that reads the root": lambda ledger: ledger.__setitem__(
+        slice(1), (TWIN for _ in range(1) if ledger.root)
+    ),
+    "__delitem__": lambda ledger: (ledger.__delitem__(0), ledger.append(TWIN)),
+    "__imul__": lambda ledger: ledger.__imul__(0).__iadd__([TWIN, TWIN]),
+    "clear": lambda ledger: (ledger.clear(), ledger.extend([TWIN, TWIN])),
+    "insert": lambda ledger: ledger.insert(0, TWIN),
+    "pop": lambda ledger: (ledger.pop(), ledger.append(0.1)),
+    "remove": lambda ledger: (ledger.remove(0.1), ledger.append(TWIN)),
+    "reverse": lambda ledger: ledger.reverse(),
+    "sort": lambda ledger: ledger.sort(key=lambda entry: entry is not TWIN),
+}
+
+
+@pytest.mark.parametrize("edit", SUBTLE_EDITS)
+def test_an_equal_entry_with_another_leaf_changes_the_root(edit):
+    ledger = Ledger([0.1, TWIN])
     before = ledger.root
-    ledger[0] = np.float32(0.1)
+    SUBTLE_EDITS[edit](ledger)
     assert ledger.root == Ledger(ledger).root != before
+
+
+def test_an_edit_of_entries_that_were_not_yet_hashed_keeps_the_tree():
+    ledger = Ledger([5, 6])
+    tree = ledger._update_tree()
+    ledger.insert(2, 7)
+    ledger[-1] = 8
+    assert ledger._update_tree() is tree
+    assert ledger.root == Ledger([5, 6, 8]).root
 
 
 def test_a_ledger_recovers_from_a_refused_entry():
