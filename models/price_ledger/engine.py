@@ -135,13 +135,20 @@ class LedgerEngine(LedgerModel):
         if isinstance(rounds, ArrayRounds):
             return ()
         self._has_turn = True
-        return (self._find_server(rounds, node) for node in rounds.begin_round())
+        turns = self._turns_of_own_servers
+        return (turns.get(node) or self._find_server(rounds, node) for node in rounds.begin_round())
+
+    @cached_property
+    def _turns_of_own_servers(self) -> dict[int, _OwnTurn]:
+        """The turn of each server that follows a class of the user, by node."""
+        rounds = self.rounds
+        if not isinstance(rounds, ServerRounds):
+            return {}
+        followers = (node for node in range(self.network.n) if node not in rounds.lies)
+        return {node: _OwnTurn(rounds.follow_mechanism, node) for node in followers}
 
     def _find_server(self, rounds: Rounds, node: int) -> LedgerServer | LyingServer | _OwnTurn:
-        """Return the built-in agent on a node, or else the turn of the user's agent."""
-        if isinstance(rounds, ServerRounds) and node not in rounds.lies:
-            return _OwnTurn(rounds.follow_mechanism, node)  # this is always a server of the user
-
+        """Return the built-in agent on a node, or else the turn of the user's traitor."""
         server = self._agent_of_node.get(node)
         if isinstance(server, _BUILT_IN_SERVERS):
             return server

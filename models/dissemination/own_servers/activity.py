@@ -26,34 +26,27 @@ class ActivityWatch:
         The model whose generators the servers share.
     servers
         The servers to watch, by node.
-    give_turn
-        Lets the server at a node act.
     can_round_be_last
         Whether the run can still end with this round. The first new message rules this out, so most rounds need the
         states of only a few servers.
     """
 
     def __init__(
-        self,
-        model: NetworkModel,
-        servers: Mapping[int, Party],
-        give_turn: Callable[[int], None],
-        can_round_be_last: Callable[[], bool],
+        self, model: NetworkModel, servers: Mapping[int, Party], can_round_be_last: Callable[[], bool]
     ) -> None:
         self._model = model
         self._servers = servers
-        self._give_turn = give_turn
         self._can_round_be_last = can_round_be_last
-        self._is_needed = True
         self._shared_states = _read_shared_generators(model)
         self._states: dict[int, dict[str, object]] = {}
 
-    def give_turn(self, node: int) -> None:
-        """Note the state of a server, and let it act."""
-        self._is_needed = self._is_needed and self._can_round_be_last()
-        if self._is_needed and node in self._servers:
+    def note_state(self, node: int) -> bool:
+        """Note the state of a server before its turn, and return whether the watch is still needed."""
+        if not self._can_round_be_last():
+            return False
+        if node in self._servers:
             self._states[node] = _read_server_state(self._servers[node])
-        self._give_turn(node)
+        return True
 
     def has_seen_activity(self) -> bool:
         """Return whether a server has drawn a random number or changed a numeric attribute."""
