@@ -26,6 +26,9 @@ __all__ = ["Assignments", "HonestValues"]
 
 _MIN_AGENTS = 200  # fewer agents are read faster than they are watched
 _UNWATCHED_LIES = 4  # in each step, because it takes about as long to begin and end the watch
+# Each watch changes the classes twice, and Python 3.13 and later stop optimising a class after about 1,000 changes.
+# After a step with fewer lies than this number, the watch therefore begins only when it is reached.
+_MANY_LIES = 24
 _CHECKED_LIES = 20  # in each run, to find code that writes to `__dict__` before it affects a lie
 _IMMUTABLE = (int, float, str, tuple, Enum, NoneType, np.number, np.bool_)
 _CLASSES = Lock()  # the browser runs models in several threads
@@ -96,6 +99,8 @@ class HonestValues:
     If the values are not plain numbers, `encode` returns the number for each one, or NaN for silence.
     """
 
+    _had_few_lies = False  # in the previous step
+
     def __init__(
         self,
         name: str,
@@ -121,6 +126,7 @@ class HonestValues:
         """Return the present values, in the order of the nodes."""
         if self._step is not self._assignments.step:
             self._step = self._assignments.step
+            self._had_few_lies = 0 < self._lies < _MANY_LIES
             self._lies = 0
             self._places = {}
         self._lies += 1
@@ -128,7 +134,8 @@ class HonestValues:
         if not self._read_changes():
             self._values = self._read_all()
             self._ends = []
-            if self._may_watch and self._step is not None and self._lies > _UNWATCHED_LIES:
+            unwatched_lies = _MANY_LIES if self._had_few_lies else _UNWATCHED_LIES
+            if self._may_watch and self._step is not None and self._lies > unwatched_lies:
                 self._begin_watch()
         elif self._checks_left:
             self._checks_left -= 1

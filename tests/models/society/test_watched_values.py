@@ -56,6 +56,19 @@ def test_only_many_plain_agents_are_watched(step, settings, full_reads):
     assert values._read_all.call_count == full_reads
 
 
+@pytest.mark.parametrize(
+    ("earlier", "present", "is_watched"), [(10, 10, False), (10, 30, True), (30, 10, True)]
+)
+def test_steps_with_few_lies_leave_the_class_alone(earlier, present, is_watched):
+    assignments = Assignments()
+    with assignments.allow_watching_assignments():
+        _, values = watch_prices(assignments, reads=earlier)
+    with assignments.allow_watching_assignments():
+        for _ in range(present):
+            values.read_range()
+        assert ("__setattr__" in vars(Person)) == is_watched
+
+
 def test_nothing_is_watched_outside_a_step():
     watch_prices(Assignments(), reads=7)
     assert "__setattr__" not in vars(Person)
