@@ -6,10 +6,9 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Self
 
-from filelock import FileLock, Timeout
-
 from ...core.errors import InputError
 from ...core.files_in_use import retry_while_in_use
+from .file_locks import lock_file
 from .links import refuse_symbolic_links
 from .sessions import now
 
@@ -30,10 +29,9 @@ class Lock:
     def __init__(self, folder: Path) -> None:
         refuse_symbolic_links(folder)
         self._writer = folder / ".writer"
-        self._lock = FileLock(folder / ".lock")
         try:
-            self._lock.acquire(timeout=0)
-        except Timeout:
+            self._unlock = lock_file(folder / ".lock")
+        except TimeoutError:
             with suppress(OSError):
                 writer = self._writer.read_text(encoding="utf-8", errors="replace")
                 raise InputError(
@@ -54,7 +52,7 @@ class Lock:
         """Let other processes write to the folder."""
         with suppress(OSError):
             retry_while_in_use(self._writer.unlink, missing_ok=True)
-        self._lock.release()
+        self._unlock()
 
     def __enter__(self) -> Self:
         return self

@@ -6,6 +6,7 @@ while a user's constructor runs. Their numbers stay the same.
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache, wraps
 from random import Random, SystemRandom
 from threading import RLock
 from typing import Any
@@ -15,7 +16,8 @@ from numpy.random import bit_generator
 
 __all__ = ["UnseededGenerators"]
 
-_WATCHING = RLock()  # two threads would restore the replaced functions in the wrong order
+_WATCHING = RLock()  # only one thread watches at a time
+_watchers: list["UnseededGenerators"] = []
 
 
 class UnseededGenerators:
@@ -42,46 +44,42 @@ class UnseededGenerators:
         if not _WATCHING.acquire(blocking=False):
             yield
             return
+        _wrap_seeding()
+        _watchers.append(self)
         try:
-            with self._intercept_seeds():
-                yield
+            yield
         finally:
+            _watchers.pop()
             _WATCHING.release()
 
-    @contextmanager
-    def _intercept_seeds(self) -> Iterator[None]:
-        set_seed = Random.seed
-        set_state = Random.setstate
-        draw_entropy = vars(bit_generator)["randbits"]
 
-        def note_seed(generator: Random, a: Any = None, version: int = 2) -> None:
-            self._plain.pop(id(generator), None)
+@cache
+def _wrap_seeding() -> None:
+    """Wrap the functions for good. Python 3.13 and later stop optimising a class after about a thousand changes."""
+    set_seed = Random.seed
+    set_state = Random.setstate
+    draw_entropy = vars(bit_generator)["randbits"]
+
+    @wraps(set_seed)
+    def note_seed(self: Random, a: Any = None, version: int = 2) -> None:
+        for watcher in _watchers:
+            watcher._plain.pop(id(self), None)
             if a is None:
-                self._plain[id(generator)] = generator
-            set_seed(generator, a, version)
+                watcher._plain[id(self)] = self
+        set_seed(self, a, version)
 
-        def note_state(generator: Random, state: Any) -> None:  # a copy begins as an unseeded generator
-            self._plain.pop(id(generator), None)
-            set_state(generator, state)
+    @wraps(set_state)
+    def note_state(self: Random, state: Any) -> None:  # a copy begins as an unseeded generator
+        for watcher in _watchers:
+            watcher._plain.pop(id(self), None)
+        set_state(self, state)
 
-        def note_entropy(bits: int) -> int:
-            entropy: int = draw_entropy(bits)
-            self._entropies.add(entropy)
-            return entropy
+    def note_entropy(bits: int) -> int:
+        entropy: int = draw_entropy(bits)
+        for watcher in _watchers:
+            watcher._entropies.add(entropy)
+        return entropy
 
-        with (
-            _replace_attribute(Random, "seed", note_seed),
-            _replace_attribute(Random, "setstate", note_state),
-            _replace_attribute(bit_generator, "randbits", note_entropy),
-        ):
-            yield
-
-
-@contextmanager
-def _replace_attribute(owner: object, name: str, replacement: object) -> Iterator[None]:
-    original = getattr(owner, name)
-    setattr(owner, name, replacement)
-    try:
-        yield
-    finally:
-        setattr(owner, name, original)
+    for name, wrapper in {"seed": note_seed, "setstate": note_state}.items():
+        setattr(Random, name, wrapper)
+    vars(bit_generator)["randbits"] = note_entropy
