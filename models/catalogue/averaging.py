@@ -17,7 +17,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property, partial
 from math import inf
-from typing import Any
+from typing import Any, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -143,6 +143,15 @@ class Averaging(AgreementModel[AveragingScenario]):
             self.refresh_network_and_matrix()
         if not self._simulation.running:
             self.running = False
+
+    def run(self) -> Self:
+        """Make steps until the run is over, and return the model. Like a sweep, it may make many steps at once."""
+        is_plain = self.stage is None and self.network.changes is None and not self.has_own_code
+        # a leap keeps only the quotes of its last step, which can lie beyond the end of the run
+        if is_plain and self.running and self.can_skip_steps and self._simulation.opinions.has_fixed_quotes:
+            self._simulation.run_alone()
+            self._end_run_at_step(self._simulation.steps(0))
+        return super().run()
 
     def refresh_network_and_matrix(self) -> None:
         """Let `network` and `matrix` show the present links of the simulation."""

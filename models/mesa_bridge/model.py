@@ -100,7 +100,8 @@ class MesaBridge(HabitChecks):
         # `_has_additions` is true if the user has added a data collector, or agents with their own steps.
         is_changed = self._has_additions or has_other_steps
         has_events = MODELS_HAVE_EVENTS and len(self._event_list) > 1  # the next step is always an event
-        return self.has_original_steps() and not is_changed and not has_events
+        is_observed = bool(attributes.get("subscribers"))  # of Mesa's signals, such as a change of `time`
+        return self.has_original_steps() and not (is_changed or has_events or is_observed)
 
     if not TYPE_CHECKING and not MODELS_HAVE_STEPS:
         steps = property(count_steps_begun, doc="The number of steps that the model has begun.")

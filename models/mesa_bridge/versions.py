@@ -68,11 +68,11 @@ def counts_time_in_steps(model: mesa.Model) -> bool:
 def set_steps_begun(model: mesa.Model, steps: int) -> None:
     """Let Mesa count steps that were made without it. The model's only event must be its next step."""
     vars(model)["steps"] = steps
-    if MODELS_HAVE_TIME:
-        model.time = float(steps)
+    if MODELS_HAVE_TIME:  # `run_for` can stop between two steps, and each later step keeps this fraction
+        model.time = steps + model.time % 1.0
     if MODELS_HAVE_EVENTS:  # otherwise, the next call of `step` would make all these steps again
         next_step = model._event_list.pop_event()
-        next_step.time = model.time + 1
+        next_step.time = steps + 1.0
         model._event_list.add_event(next_step)
 
 

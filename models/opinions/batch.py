@@ -154,6 +154,11 @@ class Batch:
         while self.running:
             self.advance(self.choose_stride())
 
+    def run_alone(self) -> None:
+        """Step until the only run is over, and leave the statistics of its last step in the engine."""
+        self.run()
+        self.opinions.forget_leap(self._latest)
+
     def choose_stride(self, most: float = inf) -> int:
         """Return how many steps to make at once, but at most `most`. The results do not depend on this number."""
         most = int(

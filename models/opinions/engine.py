@@ -291,6 +291,12 @@ class Opinions:
             else:
                 self._leap_with_changing_quotes(clock, steps)
 
+    def forget_leap(self, final_measures: Values) -> None:
+        """After the end of all runs, free the states of the last leap, which can have gone beyond this end."""
+        self._state, self._before, self._states = self._state.copy(), self._before.copy(), None
+        self.measures = final_measures[:, None]
+        self.low, self.high, self.mean, self.disagreement = final_measures
+
     def _leap_with_fixed_quotes(self, clock: int, steps: int) -> None:
         """Ask the traitors once, and then compute all states and their statistics together."""
         self._update_quotes(clock)

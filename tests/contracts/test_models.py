@@ -16,9 +16,11 @@ from accord.core.parameters import get_public_name
 from accord.experiments import sweep
 from accord.models import models
 from accord.models.agreement import AgreementModel
+from accord.models.mesa_bridge.versions import MODELS_HAVE_EVENTS
 from accord.models.seeds import Seed
 from accord.models.stores.base import StoreModel
 
+from ..stepping import run_by_steps
 from ..tiers import QUICK_MODELS
 
 MODELS = [name if name in QUICK_MODELS else pytest.param(name, marks=pytest.mark.slow) for name in models]
@@ -129,9 +131,9 @@ def test_many_runs_are_single_runs_to_the_last_bit(model: type[AgreementModel]) 
     seeds = [Seed(3, replicate) for replicate in range(3)]
     record = ["steps", "trajectories"]
     scenario = model.Scenario(max_steps=30)
-    assert model.run_many(scenario, seeds, record) == [
-        model(scenario, rng=seed, record=record).run().recorded() for seed in seeds
-    ]
+    stepped = [run_by_steps(model(scenario, rng=seed, record=record)).recorded() for seed in seeds]
+    assert model.run_many(scenario, seeds, record) == stepped
+    assert model(scenario, rng=seeds[0], record=record).run().recorded() == stepped[0]
 
 
 _LISTS = ("traitor_nodes", "biased_nodes", "odd_cycle")
@@ -171,6 +173,17 @@ def test_mesa_counts_the_steps_that_a_run_skips(model, monkeypatch):
     run.running = True
     run.step()
     assert (run.clock, run.steps, getattr(run, "time", last + 1)) == (last + 1,) * 3
+
+
+@pytest.mark.skipif(not MODELS_HAVE_EVENTS, reason="only Mesa 3.5 can stop between two steps")
+@pytest.mark.parametrize("duration", [0.5, 3.5])
+def test_a_run_that_stopped_between_two_steps_ends_at_the_time_of_single_steps(model, duration):
+    whole, stepped = (model(rng=1, max_steps=100) for _ in range(2))
+    whole.run_for(duration)
+    stepped.run_for(duration)
+    whole.run()
+    run_by_steps(stepped)
+    assert (whole.time, whole.steps) == (stepped.time, stepped.steps)
 
 
 @pytest.mark.slow

@@ -17,6 +17,8 @@ from accord.experiments.user_code.own_parts import import_classes_and_rename_lev
 from accord.models import Averaging, Generals
 from accord.models.seeds import Seed
 
+from ..stepping import run_by_steps
+
 PARTS = '''
 import random
 
@@ -224,7 +226,7 @@ def test_code_without_random_numbers_still_runs_together(monkeypatch: pytest.Mon
             return (np.nanmin(known, axis=0) + np.nanmax(known, axis=0)) / 2
 
     scenario, seeds = Averaging.Scenario(rule=Midrange(), network="ring(n=7)"), [Seed(1, k) for k in range(4)]
-    alone = [Averaging(scenario, rng=seed).run().recorded().run for seed in seeds]
+    alone = [run_by_steps(Averaging(scenario, rng=seed)).recorded().run for seed in seeds]
     monkeypatch.setattr(Averaging, "run", None)
     assert [each.run for each in Averaging.run_many(scenario, seeds)] == alone
 

@@ -13,6 +13,8 @@ from accord.models import Averaging, models
 from accord.models.networks.topologies import topologies
 from accord.models.seeds import Seed
 
+from ..stepping import run_by_steps
+
 # the nodes have 2 to 5 neighbours
 NETWORK = nx.Graph(
     [(0, 1), (0, 2), (0, 3), (0, 4), (0, 5), (1, 2), (2, 3), (3, 4), (4, 5), (5, 6), (1, 6), (1, 4)]
@@ -132,7 +134,7 @@ def test_the_number_of_entries_is_the_degree_alone_and_in_a_batch(network):
     scenario = Averaging.Scenario(network=network, rule=Census(), max_steps=1)
     seeds = [Seed(5, replicate) for replicate in range(2)]
     for seed, record in zip(seeds, Averaging.run_many(scenario, seeds, ["parties"]), strict=True):
-        model = Averaging(scenario, rng=seed).run()
+        model = run_by_steps(Averaging(scenario, rng=seed))
         degrees = model.network.in_degrees.tolist()
         assert model.opinions.tolist() == degrees
         assert record.parties["opinion"][-len(degrees) :].tolist() == degrees
@@ -152,7 +154,7 @@ def test_a_rule_that_needs_padding_gets_it_with_one_warning(model):
 def test_each_run_of_a_batch_decides_alone_whether_it_needs_padding():
     scenario = Averaging.Scenario(network="gnm(n=8, m=18)", rule=CountingThird(), max_steps=3)
     seeds = [Seed(2, replicate) for replicate in range(8)]
-    runs = [Averaging(scenario, rng=seed).run() for seed in seeds]
+    runs = [run_by_steps(Averaging(scenario, rng=seed)) for seed in seeds]
     singles = [run.recorded() for run in runs]
 
     assert Averaging.run_many(scenario, seeds) == singles

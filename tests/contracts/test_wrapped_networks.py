@@ -6,6 +6,8 @@ from accord.agents.opinions.rules import Contact, rules
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+from ..stepping import run_by_steps
+
 NEUTRAL_AND_ACTIVE = {
     "delayed": ("high=0", "high=4"),
     "failing": ("p=0", "p=0.4"),
@@ -35,7 +37,7 @@ def test_a_wrapper_keeps_the_promises_of_a_rule(name, wrapper):
     scenario = Averaging.Scenario(network=active, rule=name, tolerance=0.3, max_steps=12)
     seeds = [Seed(6, replicate) for replicate in range(3)]  # their longest delays differ
     record = ["steps", "trajectories"]
-    models = [Averaging(scenario, rng=seed, record=record).run() for seed in seeds]
+    models = [run_by_steps(Averaging(scenario, rng=seed, record=record)) for seed in seeds]
     assert Averaging.run_many(scenario, seeds, record) == [model.recorded() for model in models]
 
     rule = scenario.rule

@@ -8,6 +8,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging, Exchange, Generals, Swarm
 from accord.models.seeds import Seed
 
+from ...stepping import run_by_steps
+
 
 def given(*conducts: str | None) -> dict[str, Any]:
     table = pd.DataFrame({"name": [*"abcdefg"][: len(conducts)], "conduct": conducts})
@@ -26,7 +28,7 @@ def test_batches_equal_single_runs() -> None:
         **given("random", "", "", "silent", "", "drift"), rule="median", max_steps=20
     )
     seeds = [Seed(1, replicate) for replicate in range(4)]
-    single = [Averaging(scenario, rng=seed).run().recorded().run for seed in seeds]
+    single = [run_by_steps(Averaging(scenario, rng=seed)).recorded().run for seed in seeds]
     assert repr([each.run for each in Averaging.run_many(scenario, seeds)]) == repr(single)
 
 

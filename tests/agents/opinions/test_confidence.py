@@ -6,6 +6,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+from ...stepping import run_by_steps
+
 
 def test_each_party_hears_the_opinions_within_its_own_bound() -> None:
     rule = "hegselmann-krause(epsilon=[0.1, 0.3, 1])"
@@ -39,7 +41,7 @@ def test_batches_equal_single_runs(rule: str, network: str) -> None:
     bounds = np.linspace(0.05, 0.6, 8)
     scenario = Averaging.Scenario(network=network, rule={"name": rule, "epsilon": bounds}, max_steps=30)
     seeds = [Seed(1, replicate) for replicate in range(4)]
-    single = [Averaging(scenario, rng=seed).run().recorded().run for seed in seeds]
+    single = [run_by_steps(Averaging(scenario, rng=seed)).recorded().run for seed in seeds]
     assert repr([each.run for each in Averaging.run_many(scenario, seeds)]) == repr(single)
 
 

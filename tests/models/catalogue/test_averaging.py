@@ -17,6 +17,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+from ...stepping import run_by_steps
+
 # measured contraction of a long run, against the published spectral rate
 RATES = [
     ("petersen", "best-constant", 0.428571),
@@ -218,7 +220,7 @@ def test_networks_of_unlike_sizes_can_run_together() -> None:
     seeds = [Seed(1, replicate) for replicate in range(6)]
     records = Averaging.run_many(scenario, seeds)
     assert len({record.run["nodes"] for record in records}) > 1
-    assert records == [Averaging(scenario, rng=seed).run().recorded() for seed in seeds]
+    assert records == [run_by_steps(Averaging(scenario, rng=seed)).recorded() for seed in seeds]
 
 
 # directed networks

@@ -8,6 +8,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging, Exchange, Generals
 from accord.models.seeds import Seed
 
+from ...stepping import run_by_steps
+
 NETWORKS = [
     "failing(of=karate, p=0.3)",
     "switching(of=karate, parts=3)",
@@ -31,7 +33,7 @@ def test_many_runs_are_single_runs_with_every_kind_of_rule(network: str, rule: s
         network=network, rule=rule, traitors=traitors, conduct="random", max_steps=12
     )
     seeds, record = [Seed(1, k) for k in range(3)], ["steps", "trajectories"]
-    alone = [Averaging(scenario, rng=seed, record=record).run().recorded() for seed in seeds]
+    alone = [run_by_steps(Averaging(scenario, rng=seed, record=record)).recorded() for seed in seeds]
     assert Averaging.run_many(scenario, seeds, record) == alone
     assert alone[0].run["steps"] > 1
 

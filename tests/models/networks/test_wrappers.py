@@ -10,6 +10,8 @@ from accord.models.networks.topologies.delayed import Delayed
 from accord.models.networks.topologies.failing import Failing
 from accord.models.seeds import Seed
 
+from ...stepping import run_by_steps
+
 LED = nx.path_graph(3, nx.DiGraph)
 WEIGHTED = [("a", "b", 5), ("b", "c", 1)]
 
@@ -117,7 +119,7 @@ def test_a_run_that_draws_no_delay_is_the_same_in_a_batch():
         network="delayed(of=complete(n=3), high=1)", rule="hegselmann-krause(epsilon=1)", max_steps=3
     )
     seeds = [Seed(1, replicate) for replicate in range(30)]
-    alone = [Averaging(scenario, rng=seed, record=["steps"]).run().recorded() for seed in seeds]
+    alone = [run_by_steps(Averaging(scenario, rng=seed, record=["steps"])).recorded() for seed in seeds]
     assert Averaging.run_many(scenario, seeds) == alone
 
 

@@ -13,6 +13,8 @@ from accord.models import Averaging
 from accord.models.seeds import Seed
 from accord.models.verdict import Status
 
+from ...stepping import run_by_steps
+
 HELD, VIOLATED, INCONCLUSIVE = Status.HELD, Status.VIOLATED, Status.INCONCLUSIVE
 
 
@@ -74,7 +76,7 @@ def test_runs_in_a_batch_have_their_own_default_limits() -> None:
     scenario = Averaging.Scenario(network="watts-strogatz(n=28, k=2, p=0.05)")
     seeds = [Seed(1, replicate) for replicate in range(2)]
     together = Averaging.run_many(scenario, seeds)
-    assert together == [Averaging(scenario, rng=seed).run().recorded() for seed in seeds]
+    assert together == [run_by_steps(Averaging(scenario, rng=seed)).recorded() for seed in seeds]
     fewer, more = sorted(record.run["steps"] for record in together)
     assert 1000 < fewer < more
 
@@ -286,6 +288,20 @@ def test_the_number_of_steps_at_once_changes_nothing(
     assert many == Averaging.run_many(scenario, seeds, record)
 
 
+@pytest.mark.parametrize("conduct", ["extreme", "silent", "equivocating", "crash(at=20)", "drift"])
+@pytest.mark.parametrize("rule", ["linear", "w-msr(f=1)"])
+def test_a_single_run_ends_as_if_it_made_each_step(rule: str, conduct: str) -> None:
+    settings = {"network": "petersen", "traitors": 1, "max_steps": 150, "rng": 1}
+    whole, stepped = (Averaging(rule=rule, conduct=conduct, **settings) for _ in range(2))
+    whole.run()
+    run_by_steps(stepped)
+    assert whole.recorded() == stepped.recorded()
+    assert (whole.steps, whole.disagreement) == (stepped.steps, stepped.disagreement)
+    np.testing.assert_array_equal(
+        [whole.opinions, whole.mean_quotes], [stepped.opinions, stepped.mean_quotes]
+    )
+
+
 class Exploding(Rule):
     """Let an opinion grow slowly up to 500, and then so fast that it overflows in four steps."""
 
@@ -298,7 +314,7 @@ def test_opinions_that_overflow_after_the_end_of_a_run_cost_no_messages() -> Non
     scenario = Averaging.Scenario(
         network="ring(n=5)", initial=[1, 2, 3, 4, 5], rule=Exploding(), conduct={"0": "colluding"}
     )
-    record, _ = Averaging.run_many(scenario, [Seed(1, 0), Seed(1, 1)], ())  # a single run would not leap
+    record, _ = Averaging.run_many(scenario, [Seed(1, 0), Seed(1, 1)], ())
     # 5 * 1.1**49 is the first opinion above 500, and the ring has ten arcs
     assert (record.run["steps"], record.run["messages"]) == (50, 500)
 

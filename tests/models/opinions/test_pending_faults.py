@@ -9,6 +9,8 @@ from accord.agents.opinions.rules import Contact, Coordinates, rules
 from accord.models import Averaging, Vectors
 from accord.models.seeds import Seed
 
+from ...stepping import run_by_steps
+
 IRREGULAR = "barabasi-albert(n=9, m=2, seed=3)"
 NETWORKS = [
     IRREGULAR,
@@ -219,5 +221,5 @@ def test_a_batch_gives_the_single_runs(rule, network):
     scenario = Averaging.Scenario(**settings, traitors=2, conduct="crash(at=7)")
     seeds = [Seed(4, replicate) for replicate in range(6)]
     record = ["steps", "trajectories"]
-    singles = [Averaging(scenario, rng=seed, record=record).run().recorded() for seed in seeds]
+    singles = [run_by_steps(Averaging(scenario, rng=seed, record=record)).recorded() for seed in seeds]
     assert Averaging.run_many(scenario, seeds, record) == singles

@@ -8,6 +8,8 @@ from accord.models.networks.network import Network
 from accord.models.placements.worst import Worst
 from accord.models.seeds import Seed
 
+from ...stepping import run_by_steps
+
 STAR = {"network": "star(n=8)", "traitors": 1, "conduct": "silent", "max_steps": 200}
 
 
@@ -26,7 +28,7 @@ def test_it_finds_the_hub() -> None:
 def test_side_by_side_equals_alone() -> None:
     scenario = Averaging.Scenario(**STAR, placement="worst(draws=5)")
     seeds = [Seed(1, replicate) for replicate in range(4)]
-    alone = [Averaging(scenario, rng=seed).run().recorded() for seed in seeds]
+    alone = [run_by_steps(Averaging(scenario, rng=seed)).recorded() for seed in seeds]
     assert Averaging.run_many(scenario, seeds) == alone
 
 
