@@ -1,18 +1,29 @@
 """The baselines of `own_servers.py` in plain Mesa. They record their shares in every round, but store nothing.
 
-With `like`, a model takes its witnesses, traitors and guesses from a model of accord, so that their results are equal.
+With `like`, a model takes its witnesses, traitors and guesses from a run of accord, so that their results are equal.
+A ledger then also plays the same number of rounds.
 """
 
 from collections import Counter
 from collections.abc import Collection
 from math import ceil, floor, inf
 from statistics import fmean
-from typing import Any
+from typing import Any, NamedTuple
 
 import mesa
 
 LIE = 1.5
 TOLERANCE = 0.01
+
+
+class Original(NamedTuple):
+    """What a plain ledger takes from a run of accord."""
+
+    price: float
+    witnesses: list[int]
+    liars: list[int]
+    guesses: list[float]
+    rounds: int
 
 
 def negotiate_price(value: float, cost: float, low: float, high: float, deadline: int = 100) -> float | None:
@@ -113,26 +124,24 @@ class PlainNetwork(mesa.Model):
 
 
 class PlainLedger(PlainNetwork):
-    def __init__(
-        self, graph: Any, server: type[PlainServer], traitors: int, seed: int | None = None, like: Any = None
-    ) -> None:
-        super().__init__(rng=seed)
-        self.price: Any = negotiate_price(self.random.uniform(60, 100), self.random.uniform(10, 50), 0, 100)
-        witnesses = self.random.sample(range(len(graph)), len(graph) // 3 + 1)
-        liars = self.random.sample(range(len(graph)), traitors)
-        if like:
-            self.price = like.prices[0]
-            witnesses = like.witness_nodes
-            liars = like.traitors.tolist()
-        self.create_servers(graph, server, set(witnesses), set(liars))
+    def __init__(self, graph: Any, server: type[PlainServer], like: Original) -> None:
+        super().__init__(rng=1)
+        # accord's runs also negotiate their price and draw their nodes
+        negotiate_price(self.random.uniform(60, 100), self.random.uniform(10, 50), 0, 100)
+        self.random.sample(range(len(graph)), len(like.witnesses))
+        self.random.sample(range(len(graph)), len(like.liars))
+
+        self.price = like.price
+        self.rounds = like.rounds
+        self.create_servers(graph, server, set(like.witnesses), set(like.liars))
         self.learners = [agent for agent in self.honest if not agent.is_witness]
-        if like:
-            for agent in self.learners:
-                agent.opinion = float(like.guesses[agent.node, 0])
+        for agent in self.learners:
+            agent.opinion = like.guesses[agent.node]
         self.datacollector = mesa.DataCollector({name: name for name in ("true_share", "false_share")})
 
     def step(self) -> None:
-        self.running = self.play_round()
+        self.play_round()
+        self.running = 1 + self.steps < self.rounds  # the liars' head start was the first round
         errors = [abs(agent.entry / self.price - 1) for agent in self.learners if agent.entry is not None]
         true = sum(error <= TOLERANCE for error in errors)
         self.true_share = true / len(self.learners)

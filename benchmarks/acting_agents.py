@@ -1,7 +1,6 @@
 """Negotiators with their own `step`, compared with the same model in plain Mesa."""
 
 from collections.abc import Iterator
-from typing import Any
 
 import accord
 import mesa
@@ -41,11 +40,11 @@ class PlainHaggler(mesa.Agent):
 class Plain(mesa.Model):
     """The model of an `Averaging` before its first step. It records nothing, and judges nothing."""
 
-    def __init__(self, model: Any) -> None:
+    def __init__(self, states: list[tuple[float, bool]], neighbours: list[list[int]]) -> None:
         super().__init__(rng=1)
-        self.people = [PlainHaggler(self, party.opinion, party.is_traitor) for party in model.agents]
-        for party, person in zip(model.agents, self.people, strict=True):
-            person.neighbours = [self.people[other.node] for other in party.neighbours]
+        self.people = [PlainHaggler(self, opinion, is_traitor) for opinion, is_traitor in states]
+        for person, nodes in zip(self.people, neighbours, strict=True):
+            person.neighbours = [self.people[node] for node in nodes]
 
     def step(self) -> None:
         self.agents.do("step")
@@ -63,11 +62,13 @@ def _create_model() -> Averaging:
 
 def measure() -> Iterator[str]:
     model = _create_model()
-    plain = Plain(model)
+    states = [(party.opinion, party.is_traitor) for party in model.agents]
+    neighbours = [[other.node for other in party.neighbours] for party in model.agents]
+    plain = Plain(states, neighbours)
     steps = model.run().clock
     plain.run(steps)
     assert all(plain.people[each.node].opinion == each.opinion for each in model.agents)
 
     ours = Work(Averaging.run, _create_model, units=steps)
-    theirs = Work(lambda peer: peer.run(steps), lambda: Plain(_create_model()), units=steps)
+    theirs = Work(lambda peer: peer.run(steps), lambda: Plain(states, neighbours), units=steps)
     yield compare_times("a step of 1,000 negotiators, with one stubborn traitor", ours, theirs)

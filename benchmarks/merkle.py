@@ -54,24 +54,22 @@ def _prove(leaves: list[bytes], indices: list[int]) -> Iterator[str]:
 
 def _compare_growing_ledgers(size: int) -> str:
     hash_leaf = MerkleHasher("sha256").hash_buff
-    roots = set()
 
-    def grow_ledger() -> None:
+    def grow_ledger() -> bytes:
         ledger = Ledger()
         for entry in range(size):
             ledger.append(entry)
             assert Ledger.check(ledger.root, entry, entry, ledger.proof(entry))
-        roots.add(ledger.root[0])
+        return ledger.root[0]
 
-    def grow_their_tree() -> None:
+    def grow_their_tree() -> bytes:
         tree = InmemoryTree("sha256")
         for entry in range(size):
             leaf = b"%d" % entry
             tree.append_entry(leaf)
             proof = tree.prove_inclusion(entry + 1)
             their_verify(hash_leaf(leaf), tree.get_root(), proof, index=entry + 1, size=entry + 1)
-        roots.add(tree.get_root())
+        return tree.get_root()
 
-    line = compare_times(f"a ledger that grows to {size:,} entries", Work(grow_ledger), Work(grow_their_tree))
-    assert len(roots) == 1
-    return line
+    assert grow_ledger() == grow_their_tree()
+    return compare_times(f"a ledger that grows to {size:,} entries", Work(grow_ledger), Work(grow_their_tree))

@@ -1,11 +1,13 @@
 """A synchronous averaging step, compared with plain Mesa agents."""
 
 from collections.abc import Iterator
+from functools import partial
 
 import mesa
 import numpy as np
 from accord.models import Averaging
 from accord.models.networks import network, weights
+from scipy.sparse import csr_array
 
 from ._turns import Work, compare_times
 
@@ -29,11 +31,9 @@ class Averager(mesa.Agent):
 
 
 class Crowd(mesa.Model):
-    def __init__(self) -> None:
+    def __init__(self, opinions: np.ndarray, matrix: csr_array) -> None:
         super().__init__(rng=1)
-        graph = network(SPEC)
-        matrix = weights(graph, "metropolis")
-        people = [Averager(self, opinion) for opinion in np.random.default_rng(1).random(graph.n)]
+        people = [Averager(self, opinion) for opinion in opinions]
         for i, person in enumerate(people):
             row = slice(matrix.indptr[i], matrix.indptr[i + 1])
             pairs = zip(matrix.indices[row], matrix.data[row], strict=True)
@@ -48,12 +48,15 @@ def _create_model() -> Averaging:
     return Averaging(network=SPEC, tolerance=1e-300, max_steps=100_000, rng=1)
 
 
-def _make_steps(model: Averaging) -> None:
+def _make_steps(model: Averaging | Crowd) -> None:
     for _ in range(STEPS):
         model.step()
     assert model.running
 
 
 def measure() -> Iterator[str]:
+    matrix = weights(network(SPEC), "metropolis")
+    opinions = np.random.default_rng(1).random(matrix.shape[0])
     ours = Work(_make_steps, _create_model, units=STEPS)
-    yield compare_times("a step of 10,000 parties with 8 neighbours", ours, Work(Crowd().step))
+    theirs = Work(_make_steps, partial(Crowd, opinions, matrix), units=STEPS)
+    yield compare_times("a step of 10,000 parties with 8 neighbours", ours, theirs)

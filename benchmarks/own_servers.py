@@ -1,12 +1,15 @@
 """Your own servers and societies, against the same models in plain Mesa.
 
-The cases are the README's `Sceptic`, a `Town` with the mechanism `quorum`, and a server that averages. Each ratio
-compares `accord.sweep(...).to_pandas()` with `mesa.batch_run`, without imports and compilation. The plain `Sceptic`
-stops after one silent round, whereas accord waits for `patience` rounds unless the class `settles`.
+The cases are the README's `Sceptic`, a server that averages, and a `Town` whose price spreads by the mechanism `quorum`
+or by `Sceptic`. Each ratio compares `accord.sweep(...).to_pandas()` with `mesa.batch_run`, without imports and
+compilation. Both sides play the same rounds. The time of a sweep with a single run is subtracted on both sides, and is
+reported separately.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from math import isclose
+from statistics import fmean
 from typing import Any
 
 import accord
@@ -16,10 +19,11 @@ import pandas as pd
 from accord.core.compiled import is_fast
 
 from ._batch_run import run_batch
-from ._plain_servers import LIE, PlainAverager, PlainLedger, PlainSceptic, PlainServer, PlainTown
+from ._plain_servers import LIE, Original, PlainAverager, PlainLedger, PlainSceptic, PlainServer, PlainTown
 from ._turns import Work, compare_times
 
 CONDUCT = f"misreport(factor={LIE})"
+MAX_ROUNDS = 2000
 
 
 class Sceptic(accord.Server):
@@ -51,17 +55,23 @@ class Averager(accord.Server):
 
 
 class Town(accord.Society[Any]):
+    mechanism: Any = "quorum"
+
     def step(self) -> None:
         seller, *buyers = self.at
-        ledger = self.spread(50, witnesses=buyers[:3], mechanism="quorum", prices=(0, 100))
+        ledger = self.spread(50, witnesses=buyers[:3], mechanism=self.mechanism, prices=(0, 100))
         for buyer in buyers:
             if ledger[buyer] and (sale := accord.bargain(buyer, seller, value=ledger[buyer], cost=40)):
                 buyer.gain += 50 - sale.price
 
 
+class ScepticalTown(Town):
+    mechanism = SettlingSceptic
+
+
 PLAIN: dict[type, type[PlainServer]] = {
-    Sceptic: PlainSceptic,
     SettlingSceptic: PlainSceptic,
+    Sceptic: PlainSceptic,
     Averager: PlainAverager,
 }
 
@@ -70,72 +80,90 @@ def _build_torus(rows: int, columns: int) -> Any:
     return nx.convert_node_labels_to_integers(nx.grid_2d_graph(rows, columns, periodic=True))
 
 
-def _check_equal_ledgers(graph: Any, seed: int) -> None:
+def _run_ledger(own: type, graph: Any, traitors: int, replicate: int) -> Any:
+    """Return a run of the sweep that `_sweep_ledgers` makes."""
+    settings = {"network": graph, "mechanism": own, "traitors": traitors, "max_steps": MAX_ROUNDS}
+    return accord.models.PriceLedger(**settings, rng=1, replicate=replicate).run()
+
+
+def _describe_run(model: Any) -> Original:
+    guesses = model.guesses[:, 0].tolist()
+    return Original(model.prices[0], list(model.witness_nodes), model.traitors.tolist(), guesses, model.clock)
+
+
+def _check_equal_ledgers(graph: Any, replicate: int) -> None:
     for own, server in PLAIN.items():
-        model = accord.models.PriceLedger(network=graph, mechanism=own, traitors=6, rng=seed).run()
-        plain = PlainLedger(graph, server, 6, like=model)
+        model = _run_ledger(own, graph, 6, replicate)
+        plain = PlainLedger(graph, server, _describe_run(model))
         plain.run_model()
-        assert own is Sceptic or abs(plain.steps + 1 - model.clock) <= 1
+        assert 1 + plain.steps == model.clock
         for agent in plain.learners:
             assert isclose(agent.entry or 0, model.ledger(agent.node)[0] or 0, rel_tol=1e-4)
 
 
 def _check_equal_gains(graph: Any, seed: int) -> None:
-    town = Town(network=graph, traitors=6, conduct=CONDUCT, rng=seed)
-    plain = PlainTown(graph, 6, like=town)
-    town.step()
-    plain.step()
-    for agent in plain.honest:
-        assert isclose(agent.gain, town.at[agent.node].gain, abs_tol=1e-9)
+    for own in (Town, ScepticalTown):
+        town = own(network=graph, traitors=6, conduct=CONDUCT, rng=seed)
+        plain = PlainTown(graph, 6, like=town)
+        town.step()
+        plain.step()
+        for agent in plain.honest:
+            assert isclose(agent.gain, town.at[agent.node].gain, abs_tol=1e-9)
 
 
-def _compare_sweeps(own: type, graph: Any, *, traitors: int, runs: int, rounds: int = 2000) -> str:
-    factors: dict[str, Any] = {"network": graph, "traitors": traitors}
-    parameters: dict[str, Any] = {"graph": graph, "traitors": traitors}
-    if own is Town:
-        factors |= {"conduct": CONDUCT, "max_steps": 1}
-    else:
-        factors |= {"mechanism": own, "max_steps": rounds}
-        parameters["server"] = PLAIN[own]
-
-    def sweep_in_accord() -> None:
-        model = Town if own is Town else "price-ledger"
-        accord.sweep(model, factors, replicates=runs, seed=1, progress=False).to_pandas()
-
-    def sweep_in_mesa() -> None:
-        model = PlainTown if own is Town else PlainLedger
-        steps = rounds - 1  # the liars' head start is no step here
-        pd.DataFrame(run_batch(lambda run: model(**parameters, seed=run), runs, steps))
-
-    case = f"a run of {own.__name__} with {len(graph):,} agents"
-    return compare_times(case, Work(sweep_in_accord, units=runs), Work(sweep_in_mesa, units=runs))
+def _sweep_ledgers(own: type, graph: Any, traitors: int, runs: int) -> pd.DataFrame:
+    factors = {"network": graph, "mechanism": own, "traitors": traitors, "max_steps": MAX_ROUNDS}
+    return accord.sweep("price-ledger", factors, replicates=runs, seed=1, progress=False).to_pandas()
 
 
-def _compare_idle_rounds(graph: Any, *, traitors: int) -> str:
-    model = accord.models.PriceLedger(
-        network=graph, mechanism=Sceptic, traitors=traitors, patience=10**7, max_steps=10**7, rng=1
+def _sweep_plain_ledgers(own: type, graph: Any, originals: list[Original], runs: int) -> None:
+    pd.DataFrame(run_batch(lambda run: PlainLedger(graph, PLAIN[own], originals[run]), runs, MAX_ROUNDS))
+
+
+def _sweep_towns(own: type, graph: Any, traitors: int, runs: int) -> None:
+    factors = {"network": graph, "traitors": traitors, "conduct": CONDUCT, "max_steps": 1}
+    accord.sweep(own, factors, replicates=runs, seed=1, progress=False).to_pandas()
+
+
+def _sweep_plain_towns(graph: Any, traitors: int, runs: int) -> None:
+    pd.DataFrame(run_batch(lambda run: PlainTown(graph, traitors, seed=run), runs, 2))
+
+
+def _describe_further_runs(sweep: Callable[[int], Any], runs: int) -> Work:
+    """Return the work that some runs add to a sweep of a single run."""
+    return Work(partial(sweep, 1 + runs), units=runs, overhead=partial(sweep, 1))
+
+
+def _compare_ledgers(own: type, graph: Any, *, traitors: int, runs: int) -> str:
+    originals = [_describe_run(_run_ledger(own, graph, traitors, each)) for each in range(1 + runs)]
+    rounds = [each.rounds for each in originals]
+    assert _sweep_ledgers(own, graph, traitors, 1 + runs)["steps"].tolist() == rounds
+
+    ours = _describe_further_runs(partial(_sweep_ledgers, own, graph, traitors), runs)
+    theirs = _describe_further_runs(partial(_sweep_plain_ledgers, own, graph, originals), runs)
+    case = f"a run of {own.__name__} with {len(graph):,} agents and {fmean(rounds[1:]):.0f} rounds"
+    return compare_times(case, ours, theirs)
+
+
+def _compare_towns(own: type, graph: Any, *, traitors: int, runs: int) -> str:
+    ours = _describe_further_runs(partial(_sweep_towns, own, graph, traitors), runs)
+    theirs = _describe_further_runs(partial(_sweep_plain_towns, graph, traitors), runs)
+    return compare_times(f"a run of {own.__name__} with {len(graph):,} agents", ours, theirs)
+
+
+def _compare_smallest_sweeps(graph: Any) -> str:
+    originals = [_describe_run(_run_ledger(SettlingSceptic, graph, 6, 0))]
+    ours = Work(partial(_sweep_ledgers, SettlingSceptic, graph, 6, 1))
+    theirs = Work(partial(_sweep_plain_ledgers, SettlingSceptic, graph, originals, 1))
+    return compare_times("a sweep with a single run of SettlingSceptic", ours, theirs)
+
+
+def _compare_with_settling(graph: Any, *, traitors: int, runs: int) -> str:
+    waiting = _describe_further_runs(partial(_sweep_ledgers, Sceptic, graph, traitors), runs)
+    settling = _describe_further_runs(partial(_sweep_ledgers, SettlingSceptic, graph, traitors), runs)
+    return compare_times(
+        f"a run of Sceptic with {len(graph):,} agents, against SettlingSceptic", waiting, settling
     )
-    stage = model.stage
-    assert stage is not None
-
-    def play_rounds() -> None:
-        for _ in range(40):
-            model.advance()  # unlike a sweep, `step` would exchange the global generators in each round
-
-    def call_steps() -> None:
-        for _ in range(40):
-            for server in stage.followers.values():
-                stage.turn = server
-                type(server).step(server)
-        stage.turn = None
-
-    for _ in range(40):
-        model.step()
-    case = f"an idle round of Sceptic with {len(graph):,} agents, against its calls of step"
-    line = compare_times(case, Work(play_rounds, units=40), Work(call_steps, units=40))
-    assert model.running
-    assert model.outcome()["rounds"] < 40
-    return line
 
 
 def measure() -> Iterator[str]:
@@ -148,13 +176,12 @@ def measure() -> Iterator[str]:
         _check_equal_ledgers(small_torus, seed)
         _check_equal_gains(small_town, seed)
 
-    for sceptic in (SettlingSceptic, Sceptic):
-        yield _compare_sweeps(sceptic, small_torus, traitors=6, runs=40)
-        yield _compare_sweeps(sceptic, large_torus, traitors=100, runs=3)
-    yield _compare_idle_rounds(small_torus, traitors=6)
-    yield _compare_idle_rounds(large_torus, traitors=100)
-    yield _compare_sweeps(Averager, small_torus, traitors=6, runs=16)
-    # the limit gives both sides the same number of rounds
-    yield _compare_sweeps(Averager, large_torus, traitors=100, runs=1, rounds=25)
-    yield _compare_sweeps(Town, small_town, traitors=6, runs=40)
-    yield _compare_sweeps(Town, large_town, traitors=100, runs=3)
+    yield _compare_smallest_sweeps(small_torus)
+    for server in PLAIN:
+        yield _compare_ledgers(server, small_torus, traitors=6, runs=40)
+        yield _compare_ledgers(server, large_torus, traitors=100, runs=2)
+    for town in (Town, ScepticalTown):
+        yield _compare_towns(town, small_town, traitors=6, runs=80)
+        yield _compare_towns(town, large_town, traitors=100, runs=6)
+    yield _compare_with_settling(small_torus, traitors=6, runs=40)
+    yield _compare_with_settling(large_torus, traitors=100, runs=2)

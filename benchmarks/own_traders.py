@@ -1,6 +1,7 @@
 """A call auction of traders with their own `name_price`, compared with the same market in plain Mesa."""
 
 from collections.abc import Iterator
+from functools import partial
 from math import ceil, floor
 from typing import Any
 
@@ -44,10 +45,10 @@ class PlainShader(mesa.Agent):
 class Plain(mesa.Model):
     """The market of a `Market` before its first period. Like that, it records deals, prices and gains."""
 
-    def __init__(self, market: Market) -> None:
+    def __init__(self, low: float, high: float, traders: list[tuple[int, bool]]) -> None:
         super().__init__(rng=1)
-        self.low, self.high = market.schedules.low, market.schedules.high
-        for (ticks,), buys in zip(market.session.claims, market.session.buys.tolist(), strict=True):
+        self.low, self.high = low, high
+        for ticks, buys in traders:
             PlainShader(self, ticks * TICK, buys)
         self.deals: list[tuple[int, int, float]] = []
         self.datacollector = mesa.DataCollector({"price": "price"}, {"gain": "gain"})
@@ -79,11 +80,14 @@ def _create_market() -> Market:
 
 def measure() -> Iterator[str]:
     market = _create_market()
-    plain = Plain(market)
+    roles = zip(market.session.claims, market.session.buys.tolist(), strict=True)
+    traders = [(ticks, buys) for (ticks,), buys in roles]
+    create_plain = partial(Plain, market.schedules.low, market.schedules.high, traders)
+    plain = create_plain()
     market.run()
     plain.run()
     assert [round(deal.outcome, 6) for deal in market.deals] == [round(deal[2], 6) for deal in plain.deals]
 
     ours = Work(Market.run, _create_market, units=PERIODS)
-    theirs = Work(Plain.run, lambda: Plain(_create_market()), units=PERIODS)
+    theirs = Work(Plain.run, create_plain, units=PERIODS)
     yield compare_times("a period of 1,000 traders", ours, theirs)

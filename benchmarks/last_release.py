@@ -1,0 +1,66 @@
+"""The main study, a report and a figure, compared with the previous release. This needs Git, and Linux or macOS.
+
+Each job runs in new processes, which alternate between the versions. The time is that of the processor, including the
+imports and any child processes. The first turn of each version fills its caches, and is not measured.
+"""
+
+import os
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from statistics import median
+from tempfile import TemporaryDirectory
+
+from ._turns import TURNS
+
+RELEASE, COMMIT = "0.13.0", "ef78739a"
+ROOT = Path(__file__).parents[1]
+SWEEP = "sweep price-ledger traitors=0,3,6,9 mechanism=averaging,quorum,merkle --replicates 10 --seed 1 --out ledgers"
+PLOTTING = """
+import accord
+result = accord.Result.open("ledgers")
+for _ in range(5):
+    result.plot("true_share").savefig("figure.pdf")
+"""
+JOBS = {
+    "accord run mechanisms --small": [
+        "-m",
+        "accord",
+        "run",
+        "mechanisms",
+        "--small",
+        "--out",
+        "study",
+        "--overwrite",
+    ],
+    "accord plot": ["-m", "accord", "plot", "ledgers"],
+    "a script that saves result.plot() five times": ["-c", PLOTTING],
+}
+
+
+def _time_python(folder: Path, arguments: list[str]) -> float:
+    """Run Python in a folder, from which it imports accord. Return the processor time."""
+    before = os.times()
+    subprocess.run([sys.executable, *arguments], cwd=folder, check=True, capture_output=True)
+    after = os.times()
+    return after.children_user + after.children_system - before.children_user - before.children_system
+
+
+def measure() -> Iterator[str]:
+    with TemporaryDirectory() as present_name, TemporaryDirectory() as earlier_name:
+        present, earlier = Path(present_name), Path(earlier_name)
+        (present / "accord").symlink_to(ROOT)
+        archive = subprocess.check_output(["git", "archive", "--prefix=accord/", COMMIT], cwd=ROOT)
+        subprocess.run(["tar", "-x"], input=archive, cwd=earlier, check=True)
+        for folder in (present, earlier):
+            _time_python(folder, ["-m", "accord", *SWEEP.split()])
+
+        for job, arguments in JOBS.items():
+            turns = [
+                (_time_python(present, arguments), _time_python(earlier, arguments)) for _ in range(1 + TURNS)
+            ]
+            pairs = turns[1:]
+            ratios = [own / other for own, other in pairs]
+            seconds = median(other for _, other in pairs)
+            yield f"{job}: {min(ratios):.2f} to {max(ratios):.2f} times as long as in {RELEASE} ({seconds:.1f} s)"
