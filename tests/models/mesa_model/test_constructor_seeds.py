@@ -11,6 +11,7 @@ import pytest
 from accord.agents import SettingWarning
 from accord.analysis.reports.report import write_report
 from accord.experiments import Result, Study
+from accord.models.mesa_model.unseeded import UnseededGenerators
 
 ACTIONS = {
     "numpy": lambda model, seed: np.random.seed(42),
@@ -114,8 +115,18 @@ def test_derived_seeds_give_no_warning():
 
 @pytest.mark.parametrize("action", ["unseeded-random", "system-random", "unseeded-rng", "legacy-rng"])
 def test_an_unseeded_generator_warns_once(action):
-    methods = dict(vars(random.Random))
     with pytest.warns(SettingWarning, match=f"replaces self.{action.partition('-')[2]} with") as caught:
         sweep_harvest(action)
     assert len(caught) == 1
+
+
+def test_the_class_random_is_changed_only_once():
+    with UnseededGenerators().watch():
+        methods = dict(vars(random.Random))
+    watcher = UnseededGenerators()
+    with watcher.watch():
+        assert vars(random.Random) == methods
+        inside = random.Random()
     assert vars(random.Random) == methods
+    assert inside in watcher
+    assert random.Random() not in watcher
