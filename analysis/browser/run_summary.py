@@ -141,7 +141,9 @@ def _summarise_averaging(model: Averaging) -> RunSummary:
     remark = f"At the start, the mean honest opinion was {number(outcome['initial_mean'], short=True)}"
     if verdict.validity is Status.VIOLATED:
         step = verdict["validity"].step
-        remark += f", and at step {step}, the first honest party left the range of the initial opinions"
+        remark += (
+            f", and at step {step}, the first honest party left the range of the initial honest opinions"
+        )
     return RunSummary(_state_counts(model, clause), f"{remark}.")
 
 

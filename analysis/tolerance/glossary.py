@@ -25,6 +25,7 @@ __all__ = ["define_attacks_and_placements"]
 # the catalogue describes these conducts by what they do to opinions
 _LIES_IN_MESSAGES = {
     "colluding": "jointly tell two halves of the honest parties different things",
+    "equivocating": "run two honest copies with different inputs, each for one half of the parties",
     "random": "replace each message by a random one",
 }
 _NAME = re.compile(r"(?:^|(?<= \+ )|(?<=\(of=))[a-z][a-z-]*(?=$|[(),]| \+ )")

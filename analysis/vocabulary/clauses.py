@@ -47,10 +47,10 @@ _TEMPLATES_OF_PARTS = {
         "breach": "break the deals that they sign",
         "colluding": "collude",
         "corrupting": "corrupt their messages",
-        "crash": "crash[ at {step} {at}][ and recover at {step} {recover}]",
+        "crash": "crash[ after {at} {step}s][ and restart {recover} {step}s later]",
         "delaying": "delay their messages[ by {by} {step}s]",
         "drift": "let their quotes drift",
-        "equivocating": "tell each neighbour something different",
+        "equivocating": "equivocate",
         "extreme": "quote extreme values",
         "forging": "forge messages",
         "honest": "act honestly",
@@ -72,7 +72,7 @@ _TEMPLATES_OF_PARTS = {
         "": "have the {name} placement",
         "around": "surround one victim",
         "buyer": "are buyers",
-        "cut": "occupy a smallest cut",
+        "cut": "occupy a smallest cut, if there is one",
         "first": "occupy the first nodes",
         "given": "occupy given nodes",
         "highest-degree": "occupy the best-connected nodes",
@@ -81,7 +81,7 @@ _TEMPLATES_OF_PARTS = {
         "random": "are placed at random",
         "seller": "are sellers",
         "spare-witnesses": "are never witnesses or the sender",
-        "witnesses": "are witnesses",
+        "witnesses": "take the places of witnesses first",
         "worst": "have the worst of[ {draws}] random placements, which can miss the hubs",
     },
     "channel": {
@@ -100,7 +100,7 @@ _TEMPLATES_OF_PARTS = {
         "bits": "initial values are random bits",
         "categories": "initial values are[ {k}] random categories",
         "given": "initial values are given",
-        "halves": "the parties start in two equal camps[, at {low} and {high}]",
+        "halves": "the parties start in two camps[, at {low} and {high}]",
         "normal": "initial values are normally distributed",
         "ramp": "initial values are evenly spaced",
         "uniform": "initial values are uniform[ between {low} and {high}]",
@@ -172,11 +172,12 @@ _TEMPLATES_OF_VALUES = {
 _SINGULARS = {
     "^buyers": "a buyer",
     "^sellers": "a seller",
-    "witnesses": "a witness",
+    "never witnesses": "never a witness",
+    "the places of witnesses first": "the place of a witness",
     "their": "its",
     "they sign": "it signs",
     "they become": "it becomes",
-    "and recover": "and recovers",
+    "and restart": "and restarts",
     "given nodes": "a given node",
     "(first|last|best-connected) nodes": r"\1 node",
 }
@@ -204,7 +205,7 @@ def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, 
 
     >>> values = {"at": 3.0, "reach": 0.5, "step": "round"}
     >>> write_part_clause("conduct", Title("Conduct"), "crash", values, {"at", "reach"})
-    'crash at round 3 (reach = 0.5)'
+    'crash after 3 rounds (reach = 0.5)'
     >>> write_part_clause("institution", Title("Institution"), "english", {}, set())
     'trade takes place in an English auction'
     """
@@ -218,7 +219,7 @@ def write_part_clause(field: str, title: Title, name: str, values: Mapping[str, 
     )
     clause = template.format_map(known | {"name": name_part(name)})
     clause = re.sub(r"\ba (?=[AEIOaeio])", "an ", clause)
-    clause = re.sub(r"( (?:of|by) 1 \w+)s$", r"\1", clause)
+    clause = re.sub(rf"( 1 {known.get('step')})s\b", r"\1", clause)
 
     short_settings = []
     for parameter in [name for name in values if name in shown]:

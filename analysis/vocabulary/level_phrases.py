@@ -85,6 +85,8 @@ def _write_plain_phrase(title: Title, words: str, *, is_number: bool) -> str:
         return f"{'with' if words == 'Yes' else 'without'} {title.phrase}"
     if words in ("None", "none"):
         return f"with no {title.phrase}"
+    if words == "Unlimited":
+        return f"with an unlimited {title.phrase}"
     if words == "Default":
         return f"with the default {title.phrase}"
     if not is_number:

@@ -21,9 +21,11 @@ from .title import Title
 __all__ = ["name_levels_in_words", "show_level_words", "write_setting", "write_value"]
 
 _MAX_EXACT_LENGTH = 8  # a longer number is rounded
-# the built-in parameters for which None does not mean that something is absent
+# For all other built-in parameters, None is the default, and lets accord choose a value.
 _WORDS_FOR_NONE = {
-    **dict.fromkeys(("f", "max_events", "max_steps", "relay", "witnesses"), "Default"),
+    **dict.fromkeys(("capacity", "ceiling", "deadline", "floor", "opponent", "parties", "quota"), "None"),
+    **dict.fromkeys(("reserve", "timeout", "weight"), "None"),
+    **dict.fromkeys(("every", "forget", "recover", "rename"), "Unlimited"),
     "network": "Unrestricted",
     "sellers": "Same as buyers",
 }
@@ -50,7 +52,7 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
         if str(level) in named:
             words[level] = label
         elif typed is None:
-            words[level] = _WORDS_FOR_NONE.get(factor.rpartition(".")[2], "None") if fields else "None"
+            words[level] = _WORDS_FOR_NONE.get(factor.rpartition(".")[2], "Default") if fields else "None"
         else:
             words[level] = _write_level(typed, label, choices)
     nameless = [level for level in words if str(level).startswith("given(given#") and str(level) not in named]

@@ -51,7 +51,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     >>> sentences.size
     'There are 4 parties on a complete network, including 1 traitor.'
     >>> sentences.traitors
-    'The traitor is placed at random and crashes at round 2.'
+    'The traitor is placed at random and crashes after 2 rounds.'
     >>> sentences.chosen, sentences.defaults  # doctest: +ELLIPSIS
     (['the protocol is Bracha', 'messages are lost with probability 0.2'], ['the fault threshold is f = 1', ...])
     """
@@ -69,7 +69,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
     others.sort(key=lambda field: field not in _MECHANISMS or field == "rivals")
 
-    chosen = ["each link has its own session"] if "outcome_count" in runs and runs["tables"].max() > 1 else []
+    chosen = _describe_sessions(runs)
     defaults = list(_list_derived_settings(result, runs))
     for field in others:
         group = chosen if field in set_fields else defaults
@@ -153,6 +153,13 @@ def _write_clauses(
         if (field, name) == ("domain", "trade"):
             clauses += _describe_drawn_values(shared)
     return clauses
+
+
+def _describe_sessions(runs: pd.DataFrame) -> list[str]:
+    if "outcome_count" not in runs or not runs["tables"].max() > 1:
+        return []
+    has_idle_links = (runs["tables"] + runs["outbid"] < runs["edges"]).any()
+    return [f"each link {'between different roles ' if has_idle_links else ''}has its own session"]
 
 
 def _describe_drawn_values(trade: Mapping[str, Any]) -> list[str]:

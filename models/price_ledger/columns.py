@@ -58,7 +58,7 @@ RUN_COLUMNS = {
         "int64",
         "messages",
         "messages of all servers except liars, each with one price for one neighbour; lost messages count too",
-        title="Number of messages",
+        title="Number of messages, excluding liars",
     ),
     "rounds": Column(
         "int64",

@@ -44,7 +44,7 @@ _MEANINGS_OF_COUNTS = {
     "error": "failed, and gave no result",
     "no value": "lacked this result",
     "not tested": "gave no evidence",
-    "unfinished": "ended too early",
+    "unfinished": "ended before this result was known",
 }
 
 

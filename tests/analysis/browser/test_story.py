@@ -81,7 +81,7 @@ def test_a_changed_run_asks_for_an_expectation_until_it_has_ended(
             9,
             "So far, the 14 honest parties do not agree: their opinions range from 0.787 to 1.64. At the start, "
             "the mean honest opinion was 0.59, and at step 2, the first honest party left the range of the "
-            "initial opinions.",
+            "initial honest opinions.",
         ),
         ("last-messenger", 8, "At step 8, one general attacked alone."),
         (

@@ -6,6 +6,7 @@ from string import Formatter
 import accord
 import pytest
 from accord.analysis.vocabulary.clauses import _TEMPLATES_OF_PARTS
+from accord.analysis.vocabulary.level_phrases import write_level_phrase
 from accord.analysis.vocabulary.setting_sentences import state_settings
 from accord.core.catalogue import _CATALOGUES
 from accord.core.fields import list_entry_names
@@ -57,7 +58,26 @@ def state(model, factors):
         ("averaging", {"network": "harary(k=3, n=8)"}, "There are 8 parties on a Harary network (k = 3)."),
         ("averaging", {"network": ["karate", "ring(n=5)"]}, "“Karate club” has 34 parties."),
         ("averaging", {"rule": "w-msr", "traitors": 2, "max_steps": 1}, "the fault threshold is f = 2"),
-        ("servers", {"traitors": 1, "conduct": "crash(at=3)", "commands": 2}, "crashes at round 3."),
+        ("servers", {"traitors": 1, "conduct": "crash(at=3)", "commands": 2}, "crashes after 3 rounds."),
+        (
+            "servers",
+            {"traitors": 1, "conduct": "crash(at=20, recover=1)", "commands": 2},
+            "crashes after 20 rounds and restarts 1 round later.",
+        ),
+        (
+            "servers",
+            {"traitors": 1, "conduct": "hunting", "placement": "last", "commands": 2},
+            "The faulty server crashes when it becomes leader.",
+        ),
+        ("generals", {"traitors": 1, "placement": "cut"}, "occupies a smallest cut, if there is one, and"),
+        ("price-ledger", {"traitors": 1, "placement": "spare-witnesses"}, "is never a witness or the sender"),
+        ("price-ledger", {"traitors": 1, "placement": "witnesses"}, "takes the place of a witness"),
+        ("negotiation", {"network": "path(n=3)", "domain": "trade"}, "each link has its own session"),
+        (
+            "negotiation",
+            {"network": "complete(n=4)", "domain": "trade", "roles": [{0: "seller", "*": "buyer"}]},
+            "each link between different roles has its own session",
+        ),
         ("servers", {"clients": 3, "commands": 2}, "each of 3 clients sends 2 commands"),
     ],
 )
@@ -65,6 +85,30 @@ def test_a_fixed_setting_has_its_sentence(model, factors, phrase):
     text = state(model, factors)
     assert phrase in text
     assert not re.search(r"\w=|_|[{}]|10 %", text)
+
+
+@pytest.mark.parametrize(
+    ("model", "fixed", "factor", "level", "phrase"),
+    [
+        ("generals", {"traitors": 1, "conduct": "crash"}, "conduct.recover", 5, "with an unlimited downtime"),
+        (
+            "servers",
+            {"commands": 1, "protocol": "raft"},
+            "protocol.quorum",
+            3,
+            "with the default quorum size",
+        ),
+        ("market", {"periods": 1}, "ceiling", 2, "with no price ceiling"),
+    ],
+)
+def test_the_level_none_is_described_by_its_meaning(model, fixed, factor, level, phrase):
+    result = accord.sweep(model, {**fixed, factor: [None, level]}, seed=1, workers=1)
+    assert write_level_phrase(result, factor, result.runs[factor].iloc[0]).startswith(phrase)
+
+
+def test_a_placement_that_an_adaptive_conduct_ignores_gets_a_caution():
+    with pytest.warns(accord.agents.SettingWarning, match="placement=last has no effect"):
+        models["generals"](traitors=1, conduct="adaptive", placement="last")
 
 
 @pytest.mark.parametrize(
