@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from accord.analysis.styles.fitting import check_place, fit
@@ -59,3 +60,19 @@ def test_a_single_name_that_is_wider_than_its_panel_is_broken():
         ax.set_xticks([0.5], ["the only level has a long name that is a good deal wider than its panel"])
         fit(page, [ax], 0.7)
     assert "\n" in ax.get_xticklabels()[0].get_text()
+
+
+@pytest.mark.parametrize(("repeats", "layouts"), [(1, 3), (9, 5)])
+def test_the_layout_is_repeated_only_if_texts_have_changed(
+    repeats: int, layouts: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with style():
+        page = Page(figsize=(3.4, 2), layout="constrained")
+        ax = page.add_subplot(ylabel="A label " * repeats)
+        ax.plot([0, 1], label="A line")
+        if repeats > 1:  # this legend must move below the panel
+            ax.legend()
+        execute = Mock(wraps=page.get_layout_engine().execute)
+        monkeypatch.setattr(page.get_layout_engine(), "execute", execute)
+        fit(page, [ax], 0.75)
+    assert execute.call_count == layouts
