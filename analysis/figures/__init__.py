@@ -13,13 +13,8 @@ If a setting varies that the drawing does not separate, the figure shows only ru
 The names of the figures are the names of the files, so listing them does not import matplotlib or pandas.
 """
 
-from typing import TYPE_CHECKING
-
 from ...core.catalogue import Catalogue
 from ._base import Figure, FigureOptions, Overview, figure
-
-if TYPE_CHECKING:
-    pass
 
 __all__ = ["Figure", "FigureOptions", "Overview", "figure", "figures"]
 

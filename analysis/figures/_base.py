@@ -245,9 +245,8 @@ class Figure:
 
         require_rows_and_columns(frame, self.needs, f"figure {self._name}")
         if ax is None:
-            usual_width = (
-                PAGE if self._wide else COLUMN
-            )  # the widths of a printed page and of one of its columns
+            # the widths of a printed page and of one of its columns
+            usual_width = PAGE if self._wide else COLUMN
             ax = axes(width or usual_width, self.aspect)
 
         frame = _convert_unordered_categories(frame.reset_index(drop=True))

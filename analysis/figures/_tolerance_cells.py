@@ -1,6 +1,6 @@
 """The cells and the key of maps that show the share of runs that agreed and stayed valid."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -12,7 +12,7 @@ from pandas import DataFrame, Series
 from ..labels import plural
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome
-from ..styles.heat_map import heat_map
+from ..styles.heat_map import add_colour_bar, heat_map
 from ..styles.style import GREY
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
 from ..vocabulary.text_forms import level_labels
@@ -50,21 +50,18 @@ def tabulate_worst_attacks(
 def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _TOLERATED.mean_title) -> None:
     """Add a colour bar, and explain the colour of undecided runs if there are any."""
     mesh = drawn[0].collections[0]  # the coloured cells of the first map
-    bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
-    bar.set_label(title)
-    bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
-    bar.outline.set_visible(False)
+    shrink = 0.8 if len(drawn) == 1 else 0.5
+    add_colour_bar(page, drawn, mesh, title, shrink=shrink, format=PercentFormatter(1))
     if any(patch.get_label() == UNDECIDED_LABEL for ax in drawn for patch in ax.patches):
         label = f"{UNDECIDED_LABEL}: inconclusive (range) or not tested (?)"
         page.legend([Patch(**UNDECIDED_LOOK)], [label], loc="outside lower center")
 
 
-def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFrame, ax: Axes) -> None:
-    """Draw tables with a row for each level of a factor, and a column for each number of traitors.
-
-    `share` and `upper` are the two ends of the share of successes. `undecided` is the part of each cell to cover, and
-    is missing if the cell has no runs.
-    """
+def draw_tolerance_cells(cells: DataFrame, order: Collection[str], ax: Axes) -> None:
+    """Draw the table of `tabulate_worst_attacks`. Its rows get an order, and its columns are the traitors."""
+    share, upper, undecided = (
+        cells[name].unstack("traitors").reindex(list(order)) for name in ("lower", "upper", "undecided")
+    )
     labels = level_labels(share.index)
     percent = 100 * np.array([share, upper], dtype=float)
     # Only shares of exactly 0 and 1 are written as 0 and 100. All others stay between 1 and 99.

@@ -10,7 +10,8 @@ from ...experiments.result import Result
 from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
-from ..styles.style import GREY, colour_of, marker_of
+from ..styles.levels import draw_means
+from ..styles.style import GREY
 from ..subjects.negotiation import with_seller
 from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
@@ -55,15 +56,10 @@ def alternatives(runs: DataFrame, *, ax: Axes) -> None:
     for place, (name, label) in enumerate(level_labels(lies).items()):
         part = runs[lies == name].sort_values("buyers")
         kind = int(part["lie"].iloc[0]) if "lie" in part.columns else place
-        look: dict[str, Any] = {"color": colour_of(kind), "linewidth": 1.1}
         points = summarise(part, ["buyers"], means={"gain": "seller_gain"})
-        ax.vlines(points["buyers"], points["gain_low"], points["gain_high"], **look)
         # the marks of honest runs are larger, so that they stay visible if a lie changes nothing
-        size = 6 if name == _HONEST else 3
-        ax.plot(
-            points["buyers"], points["gain"], marker=marker_of(kind), markersize=size, label=label,
-            zorder=2 + kind / 100, **look,
-        )  # fmt: skip
+        look: dict[str, Any] = {"markersize": 6 if name == _HONEST else 3, "zorder": 2 + kind / 100}
+        draw_means(ax, points["buyers"], points, "gain", kind, label, bar_width=1.1, line_width=1.1, **look)
     if "least_stable" in runs.columns:
         ends = runs.groupby("buyers")[["least_stable", "most_stable"]].mean()
         ax.fill_between(ends.index, *ends.to_numpy().T, color=GREY, alpha=0.25, label="Stable range")

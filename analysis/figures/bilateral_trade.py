@@ -7,7 +7,8 @@ from pandas import DataFrame
 from ...experiments.result import Result
 from ..measures.bilateral_trade import bilateral_trade as measured
 from ..runs.scenarios import require_finished_runs
-from ..styles.style import BLACK, BLUE, VERMILION
+from ..styles.levels import draw_means
+from ..styles.style import BLACK, colour_of
 from ..subjects.bargaining import auction_weight
 from ..theory import bilateral_trade as theory
 from . import Overview, figure
@@ -44,13 +45,10 @@ def bilateral_trade(runs: DataFrame, *, ax: Axes) -> None:
         `procedure`, `tactic`, `rivals`, `domain`, `deals` and `welfare`, one row for each run.
     """
     table, weights = measured(runs), np.linspace(0, 1, 101)
-    for name, column, law, colour, marker in (
-        ("Gains", "efficiency", theory.efficiency, BLUE, "o"),
-        ("Trades", "traded", theory.trade_probability, VERMILION, "s"),
-    ):
-        ax.vlines(table["k"], table[f"{column}_low"], table[f"{column}_high"], color=colour, linewidth=1.2)
-        ax.plot(table["k"], table[column], marker, color=colour, markersize=3.5, label=name)
-        ax.plot(weights, [law(k) for k in weights], "--", color=colour, linewidth=0.9, zorder=1)
+    lines = [("Gains", "efficiency", theory.efficiency), ("Trades", "traded", theory.trade_probability)]
+    for place, (name, column, law) in enumerate(lines):
+        draw_means(ax, table["k"], table, column, place, name, bar_width=1.2)
+        ax.plot(weights, [law(k) for k in weights], "--", color=colour_of(place), linewidth=0.9, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Equilibrium")
     ax.set_ylim(0, max(1.0, 1.05 * table["efficiency"].max()))
     ax.set_xlabel("Weight k of the bid in the price")

@@ -1,20 +1,17 @@
 """Cost of a command in a ledger, by number of servers, compared with the formulas."""
 
-from collections.abc import Sequence
-from typing import Any
+from functools import partial
 
 from matplotlib.axes import Axes
-from matplotlib.figure import Figure as Page
-from matplotlib.lines import Line2D
-from matplotlib.ticker import LogLocator, NullFormatter, StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import heading
 from ..measures.command_cost import command_cost as measured
 from ..runs.scenarios import require_finished_runs
-from ..styles.levels import log_axis
-from ..styles.style import GREY, colour_of, marker_of
+from ..styles.levels import draw_points, label_log_axis, log_axis
+from ..styles.pages import add_legend
+from ..styles.style import GREY, colour_of
 from ..subjects.messages import label_complete_network_theory
 from ..vocabulary.results import name_result
 from ..vocabulary.text_forms import level_labels
@@ -37,21 +34,6 @@ def _cases(result: Result) -> DataFrame:
     return concat([runs.assign(cost=cost) for cost in _COLUMNS], ignore_index=True)
 
 
-def _explain(page: Page, drawn: Sequence[Axes]) -> None:
-    """Add a legend of the protocols and of the formula."""
-    marks: dict[str, Any] = {
-        label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)
-    }
-    formula_labels = [label for label in marks if label.startswith("Formula")]
-    for label in formula_labels or ["Formula"]:
-        marks.pop(label, None)  # the formula comes last, and in grey
-        marks[label] = Line2D([], [], color=GREY, linestyle="--", linewidth=0.9)
-    if len(drawn) == 1:
-        drawn[0].legend(marks.values(), marks.keys())
-    else:
-        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=len(marks))
-
-
 @figure(
     features=("store",),
     needs=("protocol", "nodes", "asked", "answered", "latency", "messages", "bytes", "replicate"),
@@ -60,7 +42,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     separates=("protocol", "nodes", "traitors"),
     # the cost of another command is the difference between runs with few and with many
     combines=("commands",),
-    key=_explain,
+    key=partial(add_legend, columns=12),
     aspect=0.95,
     overview=Overview("messages", columns="network.n", rows="protocol"),
 )
@@ -85,20 +67,16 @@ def command_cost(runs: DataFrame, *, ax: Axes) -> None:
     formula_label = label_complete_network_theory("Formula", runs)
     for place, (protocol, label) in enumerate(labels.items()):
         part = table[table["protocol"] == protocol].sort_values("nodes")
-        colour, marker = colour_of(place), marker_of(place)
-        ax.plot(part["nodes"], part[measured_column], marker, color=colour, markersize=3.4, label=label)
+        draw_points(ax, part["nodes"], part[measured_column], place, label, markersize=3.4)
         if formula is not None:
-            ax.plot(
-                part["nodes"], part[formula], "--", color=colour, linewidth=0.9, zorder=1, label=formula_label
-            )
+            ax.plot(part["nodes"], part[formula], "--", color=colour_of(place), linewidth=0.9, zorder=1)
+    ax.plot([], [], "--", color=GREY, linewidth=0.9, label=formula_label)
     log_axis(ax, table["nodes"].astype(int))
     if cost == _DELAYS:
         ax.set_ylim(0, 1.1 * table[measured_column].max())
     else:
         ax.set_yscale("log")
-        ax.yaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))
-        ax.yaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
-        ax.yaxis.set_minor_formatter(NullFormatter())
+        label_log_axis(ax.yaxis, "{x:,g}")
     ax.set_xlabel(str(name_result(runs, "nodes")))
     if "cost" not in runs.columns:  # otherwise the panel's title names the cost
         ax.set_ylabel(heading(cost))

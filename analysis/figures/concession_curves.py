@@ -1,5 +1,7 @@
 """Offers of both parties by round, with the aspiration levels of their tactics."""
 
+from typing import Any
+
 import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
@@ -45,18 +47,9 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
         # `worth(profile)` is the utility of each offer for this party; the axis counts rounds from 1
         made = bids(table, seat)
         received = bids(table, 1 - seat)
-        ax.plot(
-            made.rounds + 1, made.worth(profile), "-", color=colour, linewidth=1.2, label=f"{name}'s offers"
-        )
-        ax.plot(
-            received.rounds + 1,
-            received.worth(profile),
-            "-",
-            color=colour,
-            linewidth=0.8,
-            alpha=0.35,
-            zorder=1,
-        )
+        look: dict[str, Any] = {"color": colour, "linestyle": "-"}
+        ax.plot(made.rounds + 1, made.worth(profile), linewidth=1.2, label=f"{name}'s offers", **look)
+        ax.plot(received.rounds + 1, received.worth(profile), linewidth=0.8, alpha=0.35, zorder=1, **look)
         aspiration = _compute_aspiration_levels(table, seat)
         if aspiration is not None:
             rounds, levels = aspiration

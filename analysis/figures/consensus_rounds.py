@@ -11,6 +11,7 @@ from ..runs.scenarios import require_finished_runs
 from ..statistics.ending_notes import describe_gaps
 from ..statistics.summary import summarise
 from ..statistics.tallies import build_duration, count_gaps
+from ..styles.levels import draw_means
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
 from ..subjects.messages import label_complete_network_theory
@@ -65,13 +66,11 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
     runs = runs.assign(f=to_numeric(runs["f"], errors="coerce").fillna(runs.get("traitors", 0)).astype(int))
     levels = level_labels(runs["scheduler"])
     for place, (scheduler, label) in enumerate(levels.items()):
-        colour, marker = colour_of(place), marker_of(place)
         means = summarise(runs[runs["scheduler"] == scheduler], ["f"], means=rounds)
         x = means["f"].astype(float) + 0.1 * (place - (len(levels) - 1) / 2)
-        ax.vlines(x, means["rounds_low"], means["rounds_high"], color=colour, linewidth=1.6)
-        ax.plot(x, means["rounds"], marker, color=colour, markersize=3.5, label=label)
+        draw_means(ax, x, means, "rounds", place, label, bar_width=1.6)
         is_open = count_gaps(means, "rounds", "unfinished") > 0
-        mark_undecided(ax, x, means["rounds"], is_open, marker, colour)
+        mark_undecided(ax, x, means["rounds"], is_open, marker_of(place), colour_of(place))
     fs = sorted(set(runs["f"]))
     first = runs.head(1)
     points = [predicted.of(first.assign(f=f)).iloc[0] for f in fs]

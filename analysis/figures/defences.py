@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 import numpy as np
 from matplotlib.axes import Axes
-from matplotlib.figure import Figure as Page
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, Series, concat
 
@@ -18,6 +18,7 @@ from ..runs.spelling import spell_out_objects
 from ..runs.stored_fields import UNKNOWN, read_field_values
 from ..statistics.intervals import compute_ratio_terms
 from ..statistics.summary import summarise
+from ..styles.pages import add_legend
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from ..vocabulary.text_forms import level_labels
@@ -106,20 +107,6 @@ def _compute_coordinates(runs: DataFrame) -> DataFrame:
     return DataFrame({"defences": named_defences(runs), "traitors": runs["traitors"]})
 
 
-def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
-    """Explain the sets of defences, below the panels if there are several."""
-    handle_by_label: dict[str, Any] = {}  # a label that occurs in several panels gets only one entry
-    for ax in drawn:
-        panel_handles, panel_labels = ax.get_legend_handles_labels()
-        handle_by_label.update(zip(panel_labels, panel_handles, strict=True))
-
-    handles, labels = handle_by_label.values(), handle_by_label.keys()
-    if len(drawn) == 1:
-        drawn[0].legend(handles, labels, handlelength=3)
-    else:
-        page.legend(handles, labels, loc="outside lower center", ncols=_MAX_LINES, handlelength=3)
-
-
 def _summarise_ratio(runs: DataFrame, by: list[str]) -> DataFrame:
     """Return the ratio of `part` and `whole` with its interval, or the efficiency if the runs lack these columns."""
     if "part" not in runs.columns:
@@ -139,7 +126,7 @@ def _summarise_ratio(runs: DataFrame, by: list[str]) -> DataFrame:
     separates=_compute_coordinates,
     combines=("conduct", "placement"),
     compares=True,
-    key=_add_key,
+    key=partial(add_legend, handlelength=3),
     aspect=0.62,
     shared="xy",
     overview=Overview("efficiency", columns="traitors", rows="rule"),

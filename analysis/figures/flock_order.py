@@ -5,7 +5,8 @@ from pandas import DataFrame
 
 from ..labels import plural
 from ..statistics.summary import summarise
-from ..styles.style import GREY, colour_of, marker_of
+from ..styles.levels import draw_means
+from ..styles.style import GREY
 from ..theory.flocks import random_order
 from . import Overview, figure
 
@@ -35,17 +36,8 @@ def flock_order(runs: DataFrame, *, ax: Axes) -> None:
         points = summarise(
             part.sort_values("noise"), ["noise"], means=["order"], ranges={"order": (0.0, 1.0)}
         )
-        colour = colour_of(place)
-        ax.vlines(points["noise"], points["order_low"], points["order_high"], color=colour, linewidth=1.2)
-        ax.plot(
-            points["noise"],
-            points["order"],
-            color=colour,
-            marker=marker_of(place),
-            markersize=3.5,
-            linewidth=1.0,
-            label=plural(int(str(traitors)), "traitor"),
-        )
+        label = plural(int(str(traitors)), "traitor")
+        draw_means(ax, points["noise"], points, "order", place, label, bar_width=1.2, line_width=1.0)
     honest = int((runs["robots"] - runs["traitors"]).max())
     ax.axhline(random_order(honest), color=GREY, linestyle="--", linewidth=0.9, label="Random directions")
     ax.set_ylim(0, 1.03)

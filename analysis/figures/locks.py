@@ -8,8 +8,8 @@ from ...experiments.result import Result
 from ..labels import heading
 from ..measures.locks import locks as locks_measure
 from ..runs.scenarios import require_finished_runs
-from ..styles.levels import log_axis
-from ..styles.style import colour_of, marker_of
+from ..styles.levels import draw_points, log_axis
+from ..styles.style import colour_of
 from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
@@ -58,11 +58,10 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
     for index, (lock, label) in enumerate(labels.items()):
         of_lock = table[table["lock"] == lock].sort_values("threads")
         x = of_lock["threads"].astype(float) * _MARK_DISTANCE ** (index - (len(labels) - 1) / 2)
-        colour, marker = colour_of(index), marker_of(index)
-        line = "" if shown == _VARIANCE else "-"  # the dashed lines of the theory connect the variances
-        ax.plot(x, of_lock[column], marker + line, color=colour, linewidth=0.6, markersize=3.4, label=label)
+        width = 0 if shown == _VARIANCE else 0.6  # the dashed lines of the theory connect the variances
+        draw_points(ax, x, of_lock[column], index, label, line_width=width, markersize=3.4)
         if shown == _VARIANCE:
-            ax.plot(x, of_lock["variance_theory"], "--", color=colour, linewidth=0.9, zorder=1)
+            ax.plot(x, of_lock["variance_theory"], "--", color=colour_of(index), linewidth=0.9, zorder=1)
 
     log_axis(ax, table["threads"])
     ax.set_yscale("symlog", linthresh=1)  # fair locks have the variance 0

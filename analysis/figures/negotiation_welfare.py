@@ -12,7 +12,8 @@ from ..labels import plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.stored_fields import read_field_values
 from ..statistics.summary import summarise
-from ..styles.style import colour_of, marker_of
+from ..styles.levels import draw_points
+from ..styles.style import colour_of
 from ..subjects.tournaments import require_two_sides
 from ..vocabulary.results import name_result
 from . import Overview, figure
@@ -87,16 +88,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
         x = points["opposition"]
         _draw_intervals(ax, x, points, colour)
         label = plural(issues, "issue") if issues else "Other domains"
-        ax.plot(
-            x,
-            points["efficiency"],
-            "-",
-            marker=marker_of(index),
-            color=colour,
-            markersize=3,
-            linewidth=0.9,
-            label=label,
-        )
+        draw_points(ax, x, points["efficiency"], index, label, line_width=0.9, markersize=3)
 
     ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
     ax.set_xlabel(str(name_result(runs, "opposition")))

@@ -5,17 +5,16 @@ from collections.abc import Sequence
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
-from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..labels import plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
+from ..styles.levels import label_log_axis
 from ..styles.pages import add_legend
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
-from ..styles.undecided import note
+from ..styles.undecided import explain_unanswered_commands
 from ..subjects.stores import nemeses
 from ..vocabulary.results import name_result
 from ..vocabulary.text_forms import level_labels
@@ -86,16 +85,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
                 _draw_mean(ax, shown, quantity, y, colour, marker)
         ax.plot([], [], marker, color=colour, markersize=4, label=label)
 
-    incomplete_count = int((runs["answered"] < runs["asked"]).sum())
-    if incomplete_count:
-        if quantity == "latency":
-            note(
-                ax,
-                f"Lower bounds: commands got no answer in {incomplete_count:,} of {plural(len(runs), 'run')}.",
-            )
-        ax.plot(
-            [], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered"
-        )
+    explain_unanswered_commands(ax, runs, quantity)
     if runs["unsafe"].any():
         ax.plot([], [], "x", color=BLACK, markersize=3.5, markeredgewidth=0.8, label="Safety violated")
 
@@ -105,9 +95,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylim(len(nemesis_names) - 0.5, -0.5)  # the first nemesis is at the top
     if quantity != "throughput" and (runs[quantity] > 0).any():
         ax.set_xscale("log")
-        ax.xaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))
-        ax.xaxis.set_major_formatter("{x:g}")
-        ax.xaxis.set_minor_formatter(NullFormatter())
+        label_log_axis(ax.xaxis)
     else:
         ax.set_xlim(left=0)
     ax.set_xlabel(str(name_result(runs, quantity)))

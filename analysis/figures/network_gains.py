@@ -1,6 +1,7 @@
 """Gains from bargaining at each position of a network, compared with theory."""
 
 from collections.abc import Sequence
+from typing import Any
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -10,6 +11,7 @@ from pandas import DataFrame
 
 from ...models.networks.network import Network
 from ..runs.scenarios import require_finished_runs
+from ..styles.heat_map import add_colour_bar
 from ..styles.node_link import draw_links, ends_of_run, name_nodes, node_size
 from ..styles.style import GREY, VALUES, VERMILION
 from . import Overview, figure
@@ -22,9 +24,8 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     collections = [collection for ax in drawn for collection in ax.collections]
     dots = next(collection for collection in collections if collection.get_label() == "gain")
     row_positions = {ax.get_position().y0 for ax in drawn}
-    bar = page.colorbar(dots, ax=list(drawn), shrink=max(0.8 / len(row_positions), 0.25), aspect=25, pad=0.02)
-    bar.set_label("Inside: gain; ring: theory (grey: none)")
-    bar.outline.set_visible(False)
+    shrink = max(0.8 / len(row_positions), 0.25)
+    add_colour_bar(page, drawn, dots, "Inside: gain; ring: theory (grey: none)", shrink=shrink)
 
     traitors = [collection for collection in collections if collection.get_label() == "traitor"]
     if traitors:
@@ -70,17 +71,9 @@ def network_gains(parties: DataFrame, *, ax: Axes, network: Network | None = Non
     # a large dot shows the gain in theory (`due`), and the smaller dot of the gain leaves only a ring of it
     has_theory = ~np.isnan(dues)
     x, y = positions.T
-    ax.scatter(x[~has_theory], y[~has_theory], c=GREY, s=2.8 * size, linewidths=0, zorder=2)
-    ax.scatter(
-        x[has_theory],
-        y[has_theory],
-        c=dues[has_theory],
-        cmap=VALUES,
-        norm=scale,
-        s=2.8 * size,
-        linewidths=0,
-        zorder=2,
-    )
+    ring: dict[str, Any] = {"s": 2.8 * size, "linewidths": 0, "zorder": 2}
+    ax.scatter(x[~has_theory], y[~has_theory], c=GREY, **ring)
+    ax.scatter(x[has_theory], y[has_theory], c=dues[has_theory], cmap=VALUES, norm=scale, **ring)
     ax.scatter(
         x, y, c=gains, cmap=VALUES, norm=scale, s=1.1 * size, edgecolors="white", linewidths=0.7, zorder=3,
         label="gain",

@@ -1,16 +1,17 @@
 """Throughput and latency of a store by the number of commands that clients send per round."""
 
+from typing import Any
+
 from matplotlib.axes import Axes
-from matplotlib.ticker import LogLocator, NullFormatter
 from pandas import DataFrame, concat
 
 from ...core.errors import InputError
 from ...experiments.result import Result
-from ..labels import plural
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
-from ..styles.style import BLACK, GREY, colour_of, marker_of
-from ..styles.undecided import note
+from ..styles.levels import draw_points, label_log_axis
+from ..styles.style import GREY
+from ..styles.undecided import explain_unanswered_commands
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import name_result
 from ..vocabulary.text_forms import level_labels
@@ -60,52 +61,24 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
         ax.plot(loads, loads, "--", color=GREY, linewidth=0.8, zorder=1)
 
     for index, (protocol, label) in enumerate(level_labels(runs["protocol"]).items()):
-        colour = colour_of(index)
-        marker = marker_of(index)
         of_protocol = runs[(runs["protocol"] == protocol) & runs[quantity].notna()]
         if not len(of_protocol):
             continue
         means = summarise(of_protocol, ["rate"], means={"mean": quantity}).sort_values("rate")
-        ax.plot(
-            means["rate"],
-            means["mean"],
-            color=colour,
-            linewidth=0.8,
-            marker=marker,
-            markersize=4,
-            label=label,
-        )
+        draw_points(ax, means["rate"], means["mean"], index, label, line_width=0.8, markersize=4)
 
         is_complete = of_protocol["answered"] == of_protocol["asked"]
         is_complete_by_rate = is_complete.groupby(of_protocol["rate"]).all()
         incomplete = means[~means["rate"].map(is_complete_by_rate)]
-        ax.plot(
-            incomplete["rate"],
-            incomplete["mean"],
-            marker,
-            color=colour,
-            markerfacecolor="white",
-            markersize=4,
-            zorder=3,
-        )
+        hollow: dict[str, Any] = {"markerfacecolor": "white", "markersize": 4, "zorder": 3}
+        draw_points(ax, incomplete["rate"], incomplete["mean"], index, "", **hollow)
 
-    incomplete_count = int((runs["answered"] < runs["asked"]).sum())
-    if incomplete_count:
-        if quantity == "latency":
-            note(
-                ax,
-                f"Lower bounds: commands got no answer in {incomplete_count:,} of {plural(len(runs), 'run')}.",
-            )
-        ax.plot(
-            [], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered"
-        )
+    explain_unanswered_commands(ax, runs, quantity)
 
     ax.set_xscale("log")
     ax.set_yscale("log")
     for axis in (ax.xaxis, ax.yaxis):
-        axis.set_major_locator(LogLocator(subs=(1, 2, 5)))
-        axis.set_major_formatter("{x:g}")
-        axis.set_minor_formatter(NullFormatter())
+        label_log_axis(axis)
     ax.set_xlabel(str(name_factor(runs, "rate")))
     if not panel_title:  # otherwise the panel's title names the quantity
         ax.set_ylabel(str(name_result(runs, "throughput")))

@@ -14,6 +14,7 @@ from ...experiments.result import Result
 from ...models.networks.network import Network
 from ..runs.scenarios import join_run_settings
 from ..runs.selections import select_typical_runs
+from ..styles.heat_map import add_colour_bar
 from ..styles.node_link import draw_links, ends_of_run, name_nodes, node_size
 from ..styles.style import PURPLE, VALUES, VERMILION
 from ..subjects.opinions import hull, rounding, trajectory
@@ -34,9 +35,7 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of opinions and a legend of the traitors' mark."""
     collections = [collection for ax in drawn for collection in ax.collections]
     dots = next(collection for collection in collections if collection.get_label() == "honest")
-    bar = page.colorbar(dots, ax=list(drawn), extend="both", shrink=0.6, aspect=25, pad=0.02)
-    bar.set_label("Opinion (purple: outside initial range)")
-    bar.outline.set_visible(False)
+    add_colour_bar(page, drawn, dots, "Opinion (purple: outside initial range)", extend="both", shrink=0.6)
 
     traitors = [collection for collection in collections if collection.get_label() == "traitor"]
     if traitors and len(drawn) == 1:

@@ -16,6 +16,7 @@ from pandas import DataFrame
 
 from ..runs.verdicts import ATTACK_FACTORS, JUDGED, is_unsafe
 from ..statistics.endings import read_outcome
+from ..styles.heat_map import add_colour_bar
 from ..styles.style import BLACK, GREY, VERMILION
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
 from ..subjects.messages import label_complete_network_theory, proven_bound
@@ -46,10 +47,9 @@ _OUTLINE = [withStroke(linewidth=2.2, foreground=BLACK)]
 def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of shares, and a legend of the line, the crosses and the empty cells."""
     mesh = drawn[0].collections[0]
-    bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
-    bar.set_label("Problem solved under the worst attack (share of runs)")
-    bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
-    bar.outline.set_visible(False)
+    title = "Problem solved under the worst attack (share of runs)"
+    shrink = 0.8 if len(drawn) == 1 else 0.5
+    add_colour_bar(page, drawn, mesh, title, shrink=shrink, format=PercentFormatter(1))
 
     handles: dict[str, Artist] = {}
     for ax in drawn:

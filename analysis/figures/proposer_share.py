@@ -10,8 +10,8 @@ from ...experiments.result import Result
 from ..labels import number
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
-from ..styles.levels import log_axis
-from ..styles.style import BLACK, colour_of, marker_of
+from ..styles.levels import draw_means, log_axis
+from ..styles.style import BLACK, colour_of
 from ..subjects.bargaining import proposer_share as equilibrium_share
 from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
@@ -111,7 +111,6 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
 
     for index, line in enumerate(lines):
         colour = colour_of(index)
-        marker = marker_of(index)
         first_run = line.iloc[0]
         words = [f"{_SYMBOLS[name]} = {number(first_run[name])}" for name in varied]
         # with many lines, long labels would cover the marks, so a rule that all lines share is left out
@@ -122,12 +121,8 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
         shift = _MARK_DISTANCE ** (index - (len(lines) - 1) / 2) if by_members else 1
         means = summarise(line, [axis], means=["proposer_share"])
         x = means[axis].to_numpy(dtype=float) * shift
-        width = 1.6 if by_members else 0.6
-        low, high = means["proposer_share_low"], means["proposer_share_high"]
-        ax.vlines(x, low, high, color=colour, linewidth=width)
-        ax.plot(
-            x, means["proposer_share"], marker, color=colour, markersize=3 if by_members else 2, label=label
-        )
+        width, size = (1.6, 3) if by_members else (0.6, 2)
+        draw_means(ax, x, means, "proposer_share", index, label, bar_width=width, markersize=size)
 
         points = line.drop_duplicates(axis).sort_values(axis)
         # without a proposer, the theory returns the mean over all proposers

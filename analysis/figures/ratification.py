@@ -75,22 +75,25 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
     note(ax, describe_gaps(summarise(runs, ["traitors"], shares={"one_deal": _one_deal(runs)}), "one_deal"))
     if len(quorums) > _FEW:
         _by_quorum(runs, ax)
-        return
+    else:
+        _by_traitors(runs, quorums, ax)
+    if (runs["deals"] > 1).any():
+        ax.plot([], [], "o", color=BLACK, label="Two deals", **_OPEN)
+    ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
+    ax.set_ylim(-0.06, 1.06)
+    ax.xaxis.set_major_locator(MaxNLocator(integer=True))
+    ax.set_ylabel("Share of runs")
+
+
+def _by_traitors(runs: DataFrame, quorums: list[tuple[int, int]], ax: Axes) -> None:
+    """Draw the shares against the number of traitors, with a colour for each number of parties and quorum."""
     for place, (n, quorum) in enumerate(quorums):
         part = runs[(runs["nodes"] == n) & (runs["needed"] == quorum)].sort_values("traitors")
         colour, marker = colour_of(place), marker_of(place)
         shift = _APART * (place - (len(quorums) - 1) / 2)
-        _mark(
-            ax,
-            part,
-            judge_awaited_event(part, part["deals"] > 1),
-            shift,
-            color=colour,
-            marker=marker,
-            **_OPEN,
-        )
-        one = _one_deal(part)
-        _mark(ax, part, one, shift, color=colour, marker=marker, markersize=_SIZE, always=True)
+        look: dict[str, Any] = {"color": colour, "marker": marker}
+        _mark(ax, part, judge_awaited_event(part, part["deals"] > 1), shift, **look, **_OPEN)
+        _mark(ax, part, _one_deal(part), shift, markersize=_SIZE, always=True, **look)
         ax.plot([], [], marker, color=colour, markersize=_SIZE, label=f"{quorum} of {n} votes")
         points = part.drop_duplicates("traitors")
         theory = ratified.of(points).astype(float)
@@ -98,13 +101,8 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
         if (part["deals"] > 1).any():
             ax.axvline(most_safe(n, quorum) + 0.5, linestyle=":", color=colour, linewidth=0.9, zorder=0)
     if (runs["deals"] > 1).any():
-        ax.plot([], [], "o", color=BLACK, label="Two deals", **_OPEN)
         ax.plot([], [], ":", color=BLACK, linewidth=0.9, label="Safety limit")
-    ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
-    ax.set_ylim(-0.06, 1.06)
-    ax.xaxis.set_major_locator(MaxNLocator(integer=True))
     ax.set_xlabel(str(name_factor(runs, "traitors")))
-    ax.set_ylabel("Share of runs")
 
 
 def _one_deal(runs: DataFrame) -> Outcome:
@@ -131,11 +129,7 @@ def _by_quorum(runs: DataFrame, ax: Axes) -> None:
         ax.plot(at[two], points["two"][two], "o", color=colour, markerfacecolor="none", markersize=_SIZE)
         known = part.drop_duplicates("needed").sort_values("needed")
         ax.plot(known["needed"], ratified.of(known).astype(float), "--", color=colour, linewidth=0.9)
-    if (runs["deals"] > 1).any():
-        ax.plot([], [], "o", color=BLACK, label="Two deals", **_OPEN)
-    ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
-    ax.xaxis.set_major_locator(MaxNLocator(integer=True))
-    ax.set(xlabel="Votes that a deal needs", ylabel="Share of runs", ylim=(-0.06, 1.06))
+    ax.set_xlabel("Votes that a deal needs")
 
 
 def _mark(

@@ -42,11 +42,7 @@ def rule_tolerance(runs: DataFrame, *, ax: Axes) -> None:
     attacks = number_groups(runs, ["conduct"])
     cells = tabulate_worst_attacks(tolerated, runs["rule"].map(str), runs["traitors"], attacks)
     ranking = cells["lower"].groupby("rule").mean().sort_values(ascending=False, kind="stable").index
-    shares, upper_shares, undecided = (
-        cells[name].unstack("traitors").reindex(ranking) for name in ("lower", "upper", "undecided")
-    )
-
-    draw_tolerance_cells(shares, upper_shares, undecided, ax)
+    draw_tolerance_cells(cells, ranking, ax)
     for text in ax.texts:  # with many rules, a cell is too low for two lines
         text.set_text(text.get_text().replace("\n", ""))
     worst = " (worst attack)" if runs["conduct"].nunique() > 1 else ""

@@ -1,14 +1,12 @@
 """Share of runs in which all voters decide by repeated sampling, by the number of liars."""
 
-from typing import Any
-
 import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ..labels import plural
 from ..measures.sampling import sampling as measured
-from ..styles.style import colour_of, marker_of
+from ..styles.levels import draw_means
 from ..styles.undecided import note
 from . import Overview, figure
 
@@ -36,12 +34,7 @@ def sampling(runs: DataFrame, *, ax: Axes) -> None:
     for place, voters in enumerate(sorted(set(table["voters"]))):
         part = table[table["voters"] == voters].sort_values("traitors")
         at = part["traitors"] / np.sqrt(voters)
-        look: dict[str, Any] = {"color": colour_of(place)}
-        ax.vlines(at, part["decided_low"], part["decided_high"], linewidth=1.2, **look)
-        marker = marker_of(place)
-        ax.plot(
-            at, part["decided"], marker=marker, markersize=3.5, linewidth=0.8, label=f"n = {voters:,}", **look
-        )
+        draw_means(ax, at, part, "decided", place, f"n = {voters:,}", bar_width=1.2, line_width=0.8)
     ax.set_ylim(-0.03, 1.03)
     ax.set_xlabel("Liars / √n")
     ax.set_ylabel("Share of runs with a decision in time")

@@ -7,7 +7,8 @@ from ...experiments.result import Result
 from ..labels import plural
 from ..measures.shards import shards as shards_measure
 from ..runs.scenarios import require_finished_runs
-from ..styles.style import colour_of, marker_of
+from ..styles.levels import draw_points
+from ..styles.style import colour_of
 from . import Overview, figure
 
 __all__ = ["shards"]
@@ -49,17 +50,8 @@ def shards(runs: DataFrame, *, ax: Axes) -> None:
     for index, liars in enumerate(sorted(set(table["traitors"]))):
         rows = table[table["traitors"] == liars].sort_values("shards")
         x = rows["any_unsafe_theory"].clip(lower=_LEAST_RISK) if is_by_risk else rows["shards"]
-        colour = colour_of(index)
-        marker = marker_of(index)
-        ax.plot(
-            x,
-            rows["throughput"],
-            marker,
-            markersize=3.5,
-            label=plural(int(liars), "liar"),
-            color=colour,
-        )
-        ax.plot(x, rows["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour)
+        draw_points(ax, x, rows["throughput"], index, plural(int(liars), "liar"))
+        ax.plot(x, rows["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour_of(index))
 
     ax.set_xscale("log")
     ax.set_yscale("log")

@@ -11,8 +11,8 @@ from pandas import DataFrame
 
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import require_finished_runs
-from ..styles.market_curves import band, controls, curves
-from ..styles.style import BLACK, GREY, SMALL, VERMILION, font_size
+from ..styles.market_curves import BROKEN_DEAL, KEPT_DEAL, band, controls, curves
+from ..styles.style import GREY, SMALL, font_size
 from ..subjects.market import DealPrices
 from . import Overview, figure
 
@@ -82,13 +82,11 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
     x = deals_start + deal_width * (np.arange(deal_count) + 0.5)
     for first, last in pairwise(ends):
         honoured = np.arange(first, last)[is_honoured[first:last]]
-        ax.plot(x[honoured], prices[honoured], ".-", color=BLACK, linewidth=0.7, markersize=3)
+        ax.plot(x[honoured], prices[honoured], markersize=3, **KEPT_DEAL)
         ax.axvline(deals_start + deal_width * first, color=GREY, linewidth=0.5, linestyle=":", zorder=0)
-    ax.plot([], [], ".-", color=BLACK, linewidth=0.7, markersize=3, label="Price of a deal")
+    ax.plot([], [], markersize=3, label="Price of a deal", **KEPT_DEAL)
     if not is_honoured.all():
-        ax.plot(
-            x[~is_honoured], prices[~is_honoured], "x", color=VERMILION, markersize=4, label="Broken deal"
-        )
+        ax.plot(x[~is_honoured], prices[~is_honoured], label="Broken deal", **BROKEN_DEAL)
 
     # a new band of equilibrium prices begins in each period in which supply and demand can change
     band_periods = range(1, model.clock + 1) if schedules.redrawn else [period for period, _ in markets]

@@ -13,8 +13,7 @@ from ...models.declarations import Theory
 from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
-from ..styles.market_curves import band, controls, curves
-from ..styles.style import BLACK, VERMILION
+from ..styles.market_curves import BROKEN_DEAL, KEPT_DEAL, band, controls, curves
 from ..subjects.market import DealPrices
 from . import figure
 
@@ -76,19 +75,9 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
     x = np.arange(len(prices)) + 0.5
 
     curves(ax, schedules, model.scenario.tax)
-    ax.plot(
-        x[is_honoured],
-        prices[is_honoured],
-        ".-",
-        color=BLACK,
-        linewidth=0.7,
-        markersize=4,
-        label="Price of a deal",
-    )
+    ax.plot(x[is_honoured], prices[is_honoured], markersize=4, label="Price of a deal", **KEPT_DEAL)
     if not is_honoured.all():
-        ax.plot(
-            x[~is_honoured], prices[~is_honoured], "x", color=VERMILION, markersize=4, label="Broken deal"
-        )
+        ax.plot(x[~is_honoured], prices[~is_honoured], label="Broken deal", **BROKEN_DEAL)
     band(ax, schedules, model.equilibrium)
     controls(ax, model.scenario.interventions)  # draws the ceiling, the floor and the reserve price
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))

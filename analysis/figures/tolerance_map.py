@@ -114,14 +114,8 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     )
     tolerated = _read_tolerated(runs)
     cells = tabulate_worst_attacks(tolerated, networks, runs["traitors"], attacks)
-    share, upper, undecided = (
-        cells[name].unstack("traitors").reindex(networks.unique()) for name in ("lower", "upper", "undecided")
-    )
-
-    draw_tolerance_cells(share, upper, undecided, ax)
-    ax.set_yticks(
-        ax.get_yticks(), [label.replace(" (", "\n(") for label in level_labels(share.index).values()]
-    )
+    draw_tolerance_cells(cells, networks.unique().tolist(), ax)
+    ax.set_yticks(ax.get_yticks(), [label.replace(" (", "\n(") for label in level_labels(networks).values()])
     worst = "\n(worst attack)" if attacks.nunique() > 1 else ""
     if (runs.filter(["placement", "weak_spot"]).nunique() > 1).any():
         worst = "\n(worst attack and placement)"

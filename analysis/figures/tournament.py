@@ -11,7 +11,7 @@ from matplotlib.patches import Rectangle
 from matplotlib.patheffects import withStroke
 from pandas import DataFrame
 
-from ..styles.heat_map import heat_map
+from ..styles.heat_map import add_colour_bar, heat_map
 from ..styles.style import BLACK, VERMILION
 from ..subjects.tournaments import encounters, payoffs
 from ..vocabulary.text_forms import level_labels
@@ -24,9 +24,7 @@ _MAX_NUMBERED_TACTICS = 16  # largest number of tactics for which the cells show
 
 def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of utilities, and a legend of the frames."""
-    bar = page.colorbar(drawn[0].collections[0], ax=list(drawn), shrink=0.8, aspect=25, pad=0.02)
-    bar.set_label("Mean utility of the row's tactic")
-    bar.outline.set_visible(False)
+    add_colour_bar(page, drawn, drawn[0].collections[0], "Mean utility of the row's tactic", shrink=0.8)
     box: dict[str, Any] = {"marker": "s", "linestyle": "none", "markerfacecolor": "none", "markersize": 7}
     handles = [
         Line2D([], [], **box, markeredgecolor=BLACK, markeredgewidth=0.9, label="Best response"),

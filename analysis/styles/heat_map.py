@@ -1,15 +1,19 @@
 """Heat maps: coloured cells with numbers that are easy to read on every colour."""
 
+from collections.abc import Sequence
+from typing import Any
+
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.colors import to_rgba
+from matplotlib.figure import Figure
 from matplotlib.patheffects import withStroke
 from numpy.typing import NDArray
 
 from .style import SMALL, colour_map, font_size, ink
 from .undecided import UNDECIDED_LOOK, cover_cells
 
-__all__ = ["heat_map"]
+__all__ = ["add_colour_bar", "heat_map"]
 
 
 def heat_map(
@@ -69,3 +73,10 @@ def heat_map(
             ha="center",
             va="center",
         )
+
+
+def add_colour_bar(page: Figure, drawn: Sequence[Axes], marks: Any, label: str, **options: Any) -> None:
+    """Explain the colours of some marks beside the drawn panels. The options are those of `Figure.colorbar`."""
+    options = {"aspect": 25, "pad": 0.02} | options
+    bar = page.colorbar(marks, ax=list(drawn), label=label, **options)
+    bar.outline.set_visible(False)

@@ -7,12 +7,14 @@ from matplotlib.axes import Axes
 
 from ...models.market.interventions import Interventions
 from ...models.market.supply_demand import Equilibrium, Schedules
-from .style import BLUE, ORANGE, PURPLE
+from .style import BLACK, BLUE, ORANGE, PURPLE, VERMILION
 
-__all__ = ["band", "controls", "curves", "limits", "side_curves"]
+__all__ = ["BROKEN_DEAL", "KEPT_DEAL", "band", "controls", "curves", "limits", "side_curves"]
 
 Line = tuple[Any, str, str, Any]
 """The kind of a line, its name, its colour, and its prices."""
+KEPT_DEAL: dict[str, Any] = {"color": BLACK, "linewidth": 0.7, "marker": "."}
+BROKEN_DEAL: dict[str, Any] = {"color": VERMILION, "linestyle": "none", "marker": "x", "markersize": 4}
 _DASHES = {"line": "-", "dashed": "--", "dotted": ":"}
 
 
@@ -57,8 +59,7 @@ def controls(ax: Axes, interventions: Interventions) -> None:
 
 def band(ax: Axes, schedules: Schedules, found: Equilibrium, first: float = 0, last: float = 1) -> None:
     """Draw the equilibrium prices as a grey band. `first` and `last` are its ends, as shares of the panel's width."""
-    half = 0.004 * (
-        schedules.high - schedules.low
-    )  # keeps the band visible if there is only one equilibrium price
+    # the margin keeps the band visible if there is only one equilibrium price
+    half = 0.004 * (schedules.high - schedules.low)
     look: Any = {"color": "#cccccc", "linewidth": 0, "zorder": 0, "label": "Equilibrium"}
     ax.axhspan(found.low - half, found.high + half, first, last, **look)

@@ -18,6 +18,7 @@ from ..vocabulary.text_forms import find_name, level_labels, panel_title
 from .fitting import NARROWEST, fit, panels_across, wrap_rows
 from .lettering import keep_as_text
 from .style import COLUMN, PAGE, SMALL, Page, font_size, recolour, style
+from .undecided import write_below
 
 __all__ = [
     "FOOTNOTE_HEIGHT",
@@ -95,18 +96,8 @@ def wrap_text(text: str, width: float) -> str:
 
 def add_footnote(ax: Axes, sentences: Sequence[str], *, below: Artist) -> None:
     """Write any sentences in small type below a part of a panel, such as its legend."""
-    if not sentences:
-        return
-    ax.annotate(
-        wrap_text(" ".join(sentences), 0.7 * COLUMN),
-        (0.5, 0),
-        xycoords=below,
-        xytext=(0, -3),
-        textcoords="offset points",
-        ha="center",
-        va="top",
-        fontsize=font_size(SMALL),
-    )
+    if sentences:
+        write_below(ax, wrap_text(" ".join(sentences), 0.7 * COLUMN), below)
 
 
 def draw_page(
@@ -192,14 +183,15 @@ def _list_row_names(ax: Axes) -> list[str]:
     return [label.get_text() for label in ax.get_yticklabels()] if has_rows else []
 
 
-def add_legend(page: Figure, drawn: Sequence[Axes]) -> None:
-    """Add a legend, inside a single panel or below several panels. Dashed and dotted lines come last."""
+def add_legend(page: Figure, drawn: Sequence[Axes], *, columns: int = 4, **look: Any) -> None:
+    """Add a legend, inside a single panel or in `columns` below several panels. Dashed and dotted lines come last."""
     pairs = [pair for ax in drawn for pair in zip(*ax.get_legend_handles_labels(), strict=True)]
     pairs.sort(key=lambda pair: isinstance(pair[0], Line2D) and pair[0].get_linestyle() in ("--", "-.", ":"))
     marks = {label: mark for mark, label in pairs}
     if not marks:
         return
     if len(drawn) == 1:
-        drawn[0].legend(marks.values(), marks.keys())
+        drawn[0].legend(marks.values(), marks.keys(), **look)
     else:
-        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=min(len(marks), 4))
+        columns = min(len(marks), columns)
+        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=columns, **look)

@@ -10,7 +10,8 @@ from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import write_setting
 from ..vocabulary.results import name_time
 from ..vocabulary.text_forms import level_labels
-from .style import colour_of, marker_of
+from .levels import draw_points
+from .style import colour_of
 
 __all__ = ["LINES", "period_bands"]
 
@@ -42,9 +43,7 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
         label = ", ".join(settings) or "Mean of the runs"
         values = rows[shown].astype(float).groupby(rows["step"])
         mean = values.mean()
-        ax.plot(
-            mean.index, mean, color=colour, marker=marker_of(index), markersize=3, linewidth=1.2, label=label
-        )
+        draw_points(ax, mean.index, mean, index, label, line_width=1.2, color=colour, markersize=3)
 
         low, high = values.quantile(0.05), values.quantile(0.95)
         ax.fill_between(mean.index, low, high, color=colour, alpha=0.18, linewidth=0)

@@ -11,9 +11,19 @@ from matplotlib.transforms import Bbox
 from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
 
-from .style import SMALL, font_size
+from ..labels import plural
+from .style import BLACK, SMALL, font_size
 
-__all__ = ["UNDECIDED_LABEL", "UNDECIDED_LOOK", "cover_cells", "mark_range", "mark_undecided", "note"]
+__all__ = [
+    "UNDECIDED_LABEL",
+    "UNDECIDED_LOOK",
+    "cover_cells",
+    "explain_unanswered_commands",
+    "mark_range",
+    "mark_undecided",
+    "note",
+    "write_below",
+]
 
 UNDECIDED_LABEL: Final = "Undecided runs"
 UNDECIDED_LOOK: Final[dict[str, Any]] = {"facecolor": "#e8c4da", "edgecolor": "white", "linewidth": 0.5}
@@ -26,16 +36,13 @@ def note(ax: Axes, *sentences: str) -> None:
     """Write small sentences below the label of the horizontal axis. Empty sentences are left out."""
     if text := " ".join(filter(None, sentences)):
         inches = ax.bbox.width / ax.figure.dpi
-        ax.annotate(
-            fill(text, max(int(_LETTERS * inches), 24)),
-            (0.5, 0),
-            xycoords=partial(_locate_label, ax),
-            xytext=(0, -3),
-            textcoords="offset points",
-            ha="center",
-            va="top",
-            fontsize=font_size(SMALL),
-        )
+        write_below(ax, fill(text, max(int(_LETTERS * inches), 24)), partial(_locate_label, ax))
+
+
+def write_below(ax: Axes, text: str, anchor: Any) -> None:
+    """Write a small text below an artist, or below the box that a function returns for a renderer."""
+    look: dict[str, Any] = {"ha": "center", "va": "top", "fontsize": font_size(SMALL)}
+    ax.annotate(text, (0.5, 0), xycoords=anchor, xytext=(0, -3), textcoords="offset points", **look)
 
 
 def _locate_label(ax: Axes, renderer: Any) -> Bbox:
@@ -58,17 +65,25 @@ def mark_undecided(
     ax: Axes, x: ArrayLike, y: ArrayLike, is_open: ArrayLike, marker: str, colour: Any
 ) -> None:
     """Draw open marks over the marks whose values leave out some runs. A missing value gets "?" at half height."""
-    at, values, flags = (
-        np.asarray(x, dtype=float),
-        np.asarray(y, dtype=float),
-        np.asarray(is_open, dtype=bool),
-    )
+    at = np.asarray(x, dtype=float)
+    values = np.asarray(y, dtype=float)
+    flags = np.asarray(is_open, dtype=bool)
     if (shown := flags & ~np.isnan(values)).any():
         look: dict[str, Any] = {"markerfacecolor": "white", "markersize": 4, "zorder": 3.5}
         ax.plot(at[shown], values[shown], marker, color=colour, **look)
     for place in at[np.isnan(values)].tolist():
         ax.update_datalim([(place, 1)], updatey=False)
         ax.text(place, 0.5, "?", color=colour, ha="center", va="center", transform=ax.get_xaxis_transform())
+
+
+def explain_unanswered_commands(ax: Axes, runs: DataFrame, quantity: str) -> None:
+    """Explain the open marks of a store whose commands did not all get an answer. Its latencies also get a note."""
+    count = int((runs["answered"] < runs["asked"]).sum())
+    if not count:
+        return
+    if quantity == "latency":
+        note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
+    ax.plot([], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered")
 
 
 def cover_cells(ax: Axes, parts: NDArray[np.float64], left: float = 0, lowest: float = 0) -> None:
