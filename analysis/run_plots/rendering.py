@@ -130,10 +130,8 @@ def _write(ax: Axes, mark: Mark) -> None:
     if mark.kind == "label":
         offset, size = (0, 0), font_size(SMALL * max(mark.size, 1))
     else:
-        size, look = (
-            font_size(SMALL),
-            {"va": up, "path_effects": [withStroke(linewidth=2.5, foreground=paper)]},
-        )
+        size = font_size(SMALL)
+        look = {"va": up, "path_effects": [withStroke(linewidth=2.5, foreground=paper)]}
         look["bbox"] = {"pad": 1, "color": paper} if mark.side == "inside" else None
     for point, text in zip(mark.xy.tolist(), mark.texts, strict=False):
         own = {"ha": across, "size": size, "zorder": 4, "annotation_clip": mark.kind != "label", **look}

@@ -20,7 +20,7 @@ from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ...agents.messages.machine import is_value
 from ...models.dissemination.evidence import Evidence
 from ...models.dissemination.rounds import Rounds
-from ..labels import number, party_name, plural
+from ..labels import join_names, number, party_name, plural
 
 if TYPE_CHECKING:
     from ...models.catalogue.price_ledger import PriceLedger
@@ -307,5 +307,4 @@ def _explain_waiting(entry: Entry, noun: str, needed: int) -> str:
 def _join_items(items: Sequence[str]) -> str:
     if len(items) > _MAX_ITEMS + 1:
         items = [*items[:_MAX_ITEMS], f"{len(items) - _MAX_ITEMS} more"]
-    *others, last = items
-    return f"{', '.join(others)} and {last}" if others else last
+    return join_names(items)

@@ -36,10 +36,8 @@ def offer_space(model: "Negotiation") -> Plot:
         for at in (0, 1)
     )
     digits, (first, second) = 4 - int(np.floor(np.log10(np.abs(space.outcomes).max() or 1))), space.no_deal
-    outcomes, frontier = (
-        space.outcomes.round(digits),
-        space.frontier[some(len(space.frontier), _OFFERS)].round(digits),
-    )
+    outcomes = space.outcomes.round(digits)
+    frontier = space.frontier[some(len(space.frontier), _OFFERS)].round(digits)
     marks = [
         Mark(
             "dot", "All outcomes", "#9a9a9a59", outcomes[some(len(outcomes), _OUTCOMES)], (), 0.3, "tooltip"

@@ -28,10 +28,8 @@ _MAX_LINKS_WITH_VOTES = 250
 _UNDER_WAY = 0.6  # a vote that has not yet arrived ends at this share of its link
 _NEAR = 0.1  # while servers average, false prices with at most this relative error have their own mark
 _STUB = 0.45  # length of each end of a link that wraps around a torus, in rows
-_STOP, _BAR = (
-    0.65,
-    0.022,
-)  # a failed claim ends at this share of its link, in a bar of twice this share of the picture
+_STOP = 0.65  # a failed claim ends at this share of its link
+_BAR = 0.022  # half the length of the bar at that end, as a share of the picture
 _PALE = "#b4b4b4"
 _TRANSPARENT = "#00000000"
 _TRUE, _FALSE, _CLOSE, _NONE = "True price", "False price", "False by at most 10 %", "No price yet"

@@ -36,10 +36,8 @@ def robots(model: "Swarm") -> Plot:
     middle, half = (low + high) / 2, 0.53 * float((high - low).max()) or 1
     where = where.round(4 - int(np.floor(np.log10(half))))
     velocities = model.velocities / max(float(np.hypot(*model.velocities.T).max()), 1e-9)
-    lies, size = (
-        np.isin(np.arange(len(where)), traitors_of(model)),
-        float(np.clip(16 / np.sqrt(len(where)), 0.5, 1.6)),
-    )
+    lies = np.isin(np.arange(len(where)), traitors_of(model))
+    size = float(np.clip(16 / np.sqrt(len(where)), 0.5, 1.6))
     marks = [Mark("dashed", "", GREY, square, size=0.5)]
     for name, colour, own in (("Honest robot", BLUE, ~lies), ("Traitor", VERMILION, lies)):
         names = [model.label(robot) for robot in np.flatnonzero(own).tolist()]

@@ -26,11 +26,9 @@ def _has_dealt(model: "AgreementModel") -> bool:
 def sales(model: "AgreementModel") -> list[Plot]:
     """Each symbol is one deal. Colours show whether it was kept, and whether the buyer or the seller lied."""
     frame = deals(model)
-    kept, broken, honest = (
-        frame["ending"] == "agreed",
-        frame["ending"] == "breached",
-        frame["liars"] == "none",
-    )
+    kept = frame["ending"] == "agreed"
+    broken = frame["ending"] == "breached"
+    honest = frame["liars"] == "none"
     agreed = frame.index[kept | broken]
     shown = frame.index.isin(agreed[some(len(agreed), 2 * POINTS)])
     prices, counts = [], []

@@ -37,10 +37,8 @@ def story(model: "Shards", liars: Any) -> str:
 def shard_boxes(model: "Shards") -> Plot:
     """Boxes are shards, and red diamonds are liars. A shard with a red border has more liars than it tolerates."""
     count, traitors = len(model.sizes), model.scenario.traitors  # liars have the lowest numbers
-    columns, side = (
-        ceil(sqrt(1.6 * count)),
-        ceil(sqrt(model.sizes.max())),
-    )  # boxes in a row, and nodes in a row of a box
+    columns = ceil(sqrt(1.6 * count))  # boxes in a row
+    side = ceil(sqrt(model.sizes.max()))  # nodes in a row of a box
     rows, liars = ceil(count / columns), np.bincount(model.places[:traitors], minlength=count)
     corners = np.column_stack(np.divmod(np.arange(count), columns)[::-1]) + np.array([0.06, 0.2])
     ranks = np.zeros(len(model.places), dtype=int)  # of the nodes within their shards
@@ -49,10 +47,8 @@ def shard_boxes(model: "Shards") -> Plot:
     where = (
         corners[model.places] + _SIZE * (np.column_stack(np.divmod(ranks, side)[::-1]) + 0.5) / side
     ).round(3)
-    names, dot = (
-        [f"node {node}" for node in range(len(where))],
-        float(np.clip(23 / max(columns, rows) / side, 0.2, 1.4)),
-    )
+    names = [f"node {node}" for node in range(len(where))]
+    dot = float(np.clip(23 / max(columns, rows) / side, 0.2, 1.4))
     marks = [
         Mark("dot", "Honest node", BLUE, where[traitors:], names[traitors:], dot, "tooltip"),
         Mark("diamond", "Liar", VERMILION, where[:traitors], names[:traitors], dot, "tooltip"),

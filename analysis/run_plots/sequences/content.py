@@ -2,11 +2,34 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from ...labels import party_name
 from .lines import Line
 
-__all__ = ["Content"]
+__all__ = ["MARKS", "Content"]
+
+
+class EventMark(NamedTuple):
+    """The mark of an event on a lifeline: its meaning, its sign in a terminal, and its marker in print."""
+
+    meaning: str
+    sign: str
+    marker: str
+
+
+MARKS = {
+    "start": EventMark("start", "○", "o"),
+    "timer": EventMark("timer", "◷", "s"),
+    "decision": EventMark("decides", "◆", "D"),
+    "entry": EventMark("enters", "■", "s"),
+    "answer": EventMark("is answered", "▲", "^"),
+    "leader": EventMark("leads", "★", "*"),
+    "crash": EventMark("crashes", "⊗", "X"),
+    "lost disk": EventMark("crashes and loses its disk", "⊖", "v"),
+    "restart": EventMark("restarts", "⊕", "P"),
+}
+"""The mark of each kind of line that has one."""
 
 
 @dataclass(frozen=True)

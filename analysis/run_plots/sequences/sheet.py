@@ -4,15 +4,16 @@ from collections.abc import Iterator
 from functools import cache
 from math import ceil
 from textwrap import wrap
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from matplotlib.axes import Axes
+from matplotlib.lines import Line2D
 
 from ...labels import shortened, stacked
-from .content import Content
+from ...styles.lettering import text_width
+from ...styles.style import BLACK, BLUE, COLUMN, GREEN, GREY, ORANGE, VERMILION
+from .content import MARKS, Content
 from .lines import CAME, FALLS, Line
-
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-
 
 __all__ = ["Sheet"]
 
@@ -27,8 +28,6 @@ class Sheet:
     """The layout of a chart, in inches from its upper left corner. The text of a message is above its arrow."""
 
     def __init__(self, chart: Content, width: float | None = None) -> None:
-        from ...styles.style import COLUMN
-
         self.chart = chart
         count = max(len(chart.parties), 1)
         longest = max((_width(line.text) for line in chart.lines if line.kind != "gap"), default=0.0)
@@ -47,10 +46,8 @@ class Sheet:
         self.end = self.bottom + 0.19 + 0.13 * (ceil(len(self.key) / max(self.columns, 1)) - 1)
         self.height = self.end + 0.11 * (len(self.notes) + 1)
 
-    def paint(self, ax: "Axes") -> None:
+    def paint(self, ax: Axes) -> None:
         """Draw the chart on Axes whose unit is the inch."""
-        from ...styles.style import BLACK, GREY, ORANGE, VERMILION
-
         for row, text in enumerate(self.title):
             ax.text(0.08, -0.11 - 0.13 * row, text, ha="left", va="center", size=_LARGE)
         ax.text(0.08, -self.names, "time\n(rounds)", ha="left", va="center", size=_SMALL, color=GREY)
@@ -122,7 +119,7 @@ class Sheet:
             name = shortened(name, len(name) - 1)
         return name
 
-    def _mark(self, ax: "Axes", y: float, line: Line) -> None:
+    def _mark(self, ax: Axes, y: float, line: Line) -> None:
         at = [self.place[party] for party in line.parties]
         ax.plot(at, [y] * len(at), **_mark(line.kind), zorder=3)
         text = "" if line.kind == "start" else line.text.removeprefix("timer ")
@@ -140,9 +137,7 @@ class Sheet:
             colour = _mark(line.kind)["mec"]
             ax.text(x + offset[0], y, text, ha=offset[1], va="center", size=_SIZE, color=colour)
 
-    def _arrow(self, ax: "Axes", y: float, line: Line) -> None:
-        from ...styles.style import BLACK, VERMILION
-
+    def _arrow(self, ax: Axes, y: float, line: Line) -> None:
         assert line.sender is not None
         colour = VERMILION if line.sender in self.chart.traitors else BLACK
         lost = line.kind == "lost"
@@ -164,10 +159,8 @@ class Sheet:
 
     def _key(self) -> dict[str, dict[str, Any]]:
         """Return the marks that the legend explains: the meaning and the look of each."""
-        from ...styles.style import BLACK, VERMILION
-
         kinds = {line.kind for line in self.chart.lines}
-        used = {name: _mark(kind) for kind, name in _NAMES.items() if kind in kinds}
+        used = {mark.meaning: _mark(kind) for kind, mark in MARKS.items() if kind in kinds}
         if "lost" in kinds:
             used["never arrives, drawn when sent"] = {
                 "color": BLACK,
@@ -187,9 +180,7 @@ class Sheet:
         widest = [max(map(_width, names[at : at + rows])) for at in range(0, len(names), rows)]
         return sum(widest) + 0.26 * len(widest) < self.width
 
-    def _legend(self, ax: "Axes") -> None:
-        from matplotlib.lines import Line2D
-
+    def _legend(self, ax: Axes) -> None:
         ax.legend(
             handles=[Line2D([], [], label=name, **look) for name, look in self.key.items()],
             loc="upper left",
@@ -208,9 +199,7 @@ class Sheet:
 
 def _mark(kind: str) -> dict[str, Any]:
     """Return the marker style for a kind of line."""
-    from ...styles.style import BLACK, BLUE, GREEN, VERMILION
-
-    look = {"marker": _SHAPES[kind], "ls": "", "ms": 6 if kind in ("leader", "crash") else 4, "mew": 0.8}
+    look = {"marker": MARKS[kind].marker, "ls": "", "ms": 6 if kind in ("leader", "crash") else 4, "mew": 0.8}
     if kind in CAME:
         return look | {"mfc": BLUE, "mec": BLUE}
     colour = {"leader": GREEN, "crash": VERMILION, "lost disk": VERMILION}.get(kind, BLACK)
@@ -220,31 +209,7 @@ def _mark(kind: str) -> dict[str, Any]:
 @cache
 def _width(text: str) -> float:
     """Return the width of a text, in inches."""
-    from ...styles.lettering import text_width
-
     return text_width(text, _SIZE) / 72 if text else 0.0
 
 
-_NAMES = {
-    "start": "start",
-    "timer": "timer",
-    "decision": "decides",
-    "entry": "enters",
-    "answer": "is answered",
-    "leader": "leads",
-    "crash": "crashes",
-    "lost disk": "crashes and loses its disk",
-    "restart": "restarts",
-}
-_SHAPES = {
-    "start": "o",
-    "timer": "s",
-    "decision": "D",
-    "entry": "s",
-    "answer": "^",
-    "leader": "*",
-    "crash": "X",
-    "lost disk": "v",
-    "restart": "P",
-}
 _BLANK = {"facecolor": "white", "edgecolor": "none", "pad": 0.4}

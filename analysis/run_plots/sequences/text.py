@@ -5,35 +5,16 @@ from textwrap import wrap
 from typing import Any
 
 from ...labels import shortened, stacked
-from .content import Content
+from .content import MARKS, Content
 from .lines import Line
 
 __all__ = ["Page"]
 
 _INDENTED: Any = {"initial_indent": "  ", "subsequent_indent": "  "}
-_MARKS = {
-    "start": "○",
-    "timer": "◷",
-    "decision": "◆",
-    "entry": "■",
-    "answer": "▲",
-    "leader": "★",
-    "crash": "⊗",
-    "lost disk": "⊖",
-    "restart": "⊕",
-}
 _ACROSS = "gap", "partition"  # kinds of lines that concern all lifelines
 _MARGIN = 8  # width of the margin with the times, in characters
 _KEY = {
-    "○": "start",
-    "◷": "timer",
-    "◆": "decides",
-    "■": "enters",
-    "▲": "is answered",
-    "★": "leads",
-    "⊗": "crashes",
-    "⊖": "crashes and loses its disk",
-    "⊕": "restarts",
+    **{mark.sign: mark.meaning for mark in MARKS.values()},
     "●": "sends to both sides",
     "✕": "never arrives, drawn when sent",
     "┊": "traitor",
@@ -114,7 +95,7 @@ class Page:
                 row[at] = "╪" if row[at] in "│┊" else "═"
         elif line.sender is None:
             for party in line.parties:
-                row[self.place[party]] = _MARKS[line.kind]
+                row[self.place[party]] = MARKS[line.kind].sign
                 if not side_text:
                     text = line.text if len(line.text) + 2 < self.step else line.brief
                     if len(text) + 2 < self.step:
