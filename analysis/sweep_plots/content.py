@@ -56,7 +56,7 @@ class Picture(NamedTuple):
     worst_ends: dict[str, WorstEnd]  # of the results that show the worst attack
     baseline: str  # the setting to which differences refer; empty if the picture shows means
     padding_note: str  # empty if no interval is padded
-    fixed_settings: str  # a sentence; empty if the user has fixed nothing
+    fixed_settings: str  # sentences on what all runs share; can be empty
     hints: list[str]  # for the user, and not for the readers of the picture
 
 

@@ -10,6 +10,7 @@ from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.shares import SHARE
 from ...models.society.run import SocietyRun
+from ..labels import join_names
 from ..questions.conditions import is_condition, list_names
 from ..questions.response_names import describe_covered_agents
 from ..reports.latex.characters import BREAK
@@ -39,6 +40,7 @@ __all__ = ["FACTOR_OF_COLUMN", "PaperNote", "write_paper_note"]
 FACTOR_OF_COLUMN = {"attack": "conduct", "weak_spot": "placement"}
 """The columns that name the level of a factor with which a run failed."""
 
+_LIMIT_FAILS = "A run that reached the step or event limit counts as a failure."
 _SIGNS = {"<=": " ≤ ", ">=": " ≥ ", "==": " = ", "!=": " ≠ ", "<": " < ", ">": " > ", "*": "×", "`": ""}
 
 
@@ -98,18 +100,23 @@ def _rank_sentences(trials: Trials, criterion: str | None, words: Words) -> list
     """Return when a run succeeds, what was tried, and the fixed settings."""
     result = trials.result.without_absolute_paths()
     success = _define_success(trials.model) if criterion is None else _state_criterion(result, criterion)
-    varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
-    settings = state_settings(result, result.runs, shown=[*varied, "traitors", SHARE])
+    shown = _list_shown_factors(result)
+    settings = state_settings(result, result.runs, shown)
     definition = f"Traitors are tolerated if all runs succeed. {success}"
     ranked = [(Rank.NEEDED, definition), (Rank.SETTING, summarise_trials(trials, words))]
     ranked += [(Rank.NEEDED, sentence) for sentence in describe_covered_agents(result, criterion or "")]
     if any(row.failure == LIMIT for row in trials.rows):
-        ranked.append((Rank.DEFINITION, "A run that reached the step or event limit counts as a failure."))
-    has_one_attack = "conduct" not in varied
+        ranked.append((Rank.DEFINITION, _LIMIT_FAILS))
+    has_one_attack = "conduct" not in shown
     for rank, text in rank_settings(settings):
         is_needed = has_one_attack and text == settings.traitors
         ranked.append((rank if is_needed else max(rank, Rank.SETTING), text))
     return [*ranked, (Rank.DEFINITION, write_threshold_note(result, result.runs))]
+
+
+def _list_shown_factors(result: Result) -> list[str]:
+    varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
+    return [*varied, "traitors", SHARE]
 
 
 def _state_criterion(result: Result, criterion: str) -> str:
@@ -142,10 +149,10 @@ def _describe_method(trials: Trials, criterion: str | None, words: Words) -> str
     hits_limit = any(row.failure == LIMIT for row in trials.rows)
     sentences = [
         _define_success(trials.model) if criterion is None else "",
-        "A run that hit the step or event limit counts as a failure." if hits_limit else "",
+        _LIMIT_FAILS if hits_limit else "",
         *describe_scope(trials, criterion, for_paper=True),
         *define_attacks_and_placements(trials, words),
-        describe_fixed_settings(result, shown=["traitors", *FACTOR_OF_COLUMN.values()]),
+        describe_fixed_settings(result, shown=_list_shown_factors(result)),
         write_threshold_note(result, result.runs),
     ]
     return " ".join(filter(None, sentences)).replace("`", "").replace(BREAK, "")
@@ -157,8 +164,7 @@ def _define_success(model: type[AgreementModel]) -> str:
     if criterion.meaning:
         return f"A run succeeds if {criterion.meaning}."
 
-    *first, last = list_success_columns(model)
-    clause = f"it satisfies {', '.join(first)} and {last}" if first else f"it satisfies {last}"
+    clause = f"it satisfies {join_names(list_success_columns(model))}"
     if criterion.optional:
         clause += f", and does not violate {' or '.join(criterion.optional)}"
     return f"A run succeeds if {clause.replace('_', ' ')}."

@@ -56,8 +56,8 @@ def test_the_caption_defines_the_result_and_the_method():
     assert grid.ax.get_ylabel() == "Median latency (rounds)"
     assert grid.caption == (
         "Median latency, by probability that a message is lost. Median latency: median time from a command to its "
-        "answer. Fixed settings: number of servers = 5; channel = Message loss; protocol = PBFT; number of commands "
-        "per client = 2; network = Complete (n = 5). Means with 95 % confidence intervals, from 4 replicates."
+        "answer. There are 5 servers on a complete network. The protocol is PBFT, and each of 2 clients sends 2 "
+        "commands. Means with 95 % confidence intervals, from 4 replicates."
     )
 
 

@@ -9,17 +9,21 @@ from accord.analysis.vocabulary.settings import describe_fixed_settings, describ
 
 def test_defaults_are_stated_only_where_they_have_an_effect():
     result = accord.sweep("averaging", network="ring(n=7)", traitors=[0, 1], max_steps=2, seed=1)
-    start = "Fixed settings: number of parties = 7; network = Ring (n = 7); fixed step limit = 2; "
-    assert describe_fixed_settings(result).startswith(f"{start}conduct of traitors = Stubborn")
-    assert describe_fixed_settings(result.select(traitors=0), shown=["weights"]) == (
-        "Fixed settings: number of parties = 7; network = Ring (n = 7); number of traitors = 0; fixed step limit = 2; "
-        "update rule = Linear."
+    start = (
+        "There are 7 parties on a ring. Updates follow the linear rule, runs have at most 2 steps, and initial values "
+        "are uniform between 0 and 1."
     )
+    deeds = "The traitor is placed at random and quotes a fixed value."
+    assert describe_fixed_settings(result) == f"{start} {deeds}"
+    assert describe_fixed_settings(result.select(traitors=0), shown=["weights"]) == start
 
 
 def test_a_part_with_a_varied_parameter_has_no_fixed_default():
     result = accord.sweep("negotiation", {"tactic.beta": [0.2, 1], "rivals.beta": [2, 3], "deadline": 4})
-    assert "tactic" not in describe_fixed_settings(result)
+    assert describe_fixed_settings(result) == (
+        "There are 2 parties. The deadline is 4 rounds, the first party uses the time-dependent tactic, opponents use "
+        "the time-dependent tactic, bargaining is by alternating offers, and preferences over 3 issues are random."
+    )
     assert [str(name_factor(result.runs, name)) for name in ("tactic.beta", "rivals.beta")] == [
         "First party's concession exponent β",
         "Opponents' concession exponent β",
@@ -58,4 +62,4 @@ def test_a_table_of_parties_is_known_by_its_file(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "people.csv").write_text("name,opinion\n0,0.1\n1,0.3\n2,0.8\n")
     settings = {"network": "ring(n=3)", "parties": "people.csv", "initial": "attribute(name=opinion)"}
-    assert "; table of parties = people.csv;" in describe_fixed_settings(accord.sweep("averaging", settings))
+    assert ": table of parties = people.csv." in describe_fixed_settings(accord.sweep("averaging", settings))
