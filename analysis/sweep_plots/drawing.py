@@ -167,9 +167,7 @@ def _fill_panel(
     """Draw some rows of a result's frame, and return the mark of each group by its label."""
     estimates = picture.estimates[y]
     if look.seaborn_options:
-        key = seaborn_marks(
-            ax, frame[rows], y, look.along, look.hue, look.shades, estimates, look.seaborn_options
-        )
+        key = seaborn_marks(ax, frame[rows], y, look, estimates)
         if look.along is not None and look.x_scale is not LINEAR:
             look.along.label_axis(ax, look.x_scale)
     else:

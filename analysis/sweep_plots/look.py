@@ -12,9 +12,10 @@ from .factors import Factor, colours
 from .panels import GRID_OPTIONS
 from .roles import FACTOR_OPTIONS
 from .scales import LINEAR, Scale, choose_level_scale, choose_result_scale
-from .seaborn_marks import KINDS
 
 __all__ = ["Look", "choose_look"]
+
+_KINDS = ("line", "scatter", "point", "bar", "box", "boxen", "violin", "strip", "swarm")
 
 
 class Look(NamedTuple):
@@ -44,8 +45,8 @@ def choose_look(picture: Picture, options: Mapping[str, Any], ax: Axes | None) -
 
     of_marks = {name: value for name, value in options.items() if name not in GRID_OPTIONS + FACTOR_OPTIONS}
     kind = of_marks.get("kind", "line")
-    if kind not in KINDS:
-        raise InputError(f"kind={quote_value(kind)} is unknown; use one of {', '.join(KINDS)}")
+    if kind not in _KINDS:
+        raise InputError(f"kind={quote_value(kind)} is unknown; use one of {', '.join(_KINDS)}")
     seaborn_options = {} if of_marks == {"errorbar": None} else of_marks
 
     # seaborn has numbers on its horizontal axis only for lines and dots

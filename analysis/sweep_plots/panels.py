@@ -114,9 +114,8 @@ class Panels(sns.FacetGrid):
         self._aspect = 1 / options.get("aspect", _ASPECT)  # height by width; seaborn's aspect is the inverse
         if width is None and "height" in options:
             width = across * options["height"] / self._aspect
-        if (
-            width is None
-        ):  # one or two columns of a journal, unless the names of the levels need more than one
+        # one or two columns of a journal, unless the names of the levels need more than one
+        if width is None:
             preferred = 0 if along is None else along.preferred
             width = min(max(COLUMN, preferred + _MARGIN), PAGE) if across == 1 else PAGE
         if options.keys().isdisjoint(["aspect", "height"]):

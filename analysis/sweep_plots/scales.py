@@ -23,9 +23,8 @@ _MIN_GAIN = 1.5  # a less familiar scale must move the closest levels this many 
 _DECADES_TO_ORIGIN = 0.5  # the distance between the origin of a logarithmic scale and the nearest level
 
 _MIN_MEAN_RATIO = 50  # means that differ by this factor can have a logarithmic axis
-_MAX_JUMP = (
-    1000  # a mean that is so many times smaller than the next one counts as 0, as a rounding error does
-)
+# a mean that is so many times smaller than the next one counts as 0, as a rounding error does
+_MAX_JUMP = 1000
 _FLAT = 0.05  # on a linear axis, means below this share of the greatest one look equal
 _MIN_FLAT_SHARE = 0.35
 

@@ -1,7 +1,7 @@
 """Marks that seaborn draws, if the picture of a sweep gets options such as ``kind="box"`` or ``marker="s"``."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
@@ -13,12 +13,11 @@ from ...core.errors import InputError, quote_value
 from ..runs.frames import number_groups
 from .estimates import STEP, Estimates
 from .factors import Factor
+from .look import Look
 from .marks import draw_rings
 
-__all__ = ["KINDS", "can_draw_rings", "observations", "seaborn_marks"]
+__all__ = ["can_draw_rings", "observations", "seaborn_marks"]
 
-KINDS = ("line", "scatter", "point", "bar", "box", "boxen", "violin", "strip", "swarm")
-"""The values of the option `kind`."""
 
 _DODGE = 0.3  # distance between the first and the last group at one level, with kind="point"
 
@@ -42,18 +41,13 @@ def can_draw_rings(options: Mapping[str, Any]) -> bool:
 
 
 def _draw_rings_around_means(
-    ax: Axes,
-    frame: pd.DataFrame,
-    numbers: pd.DataFrame,
-    along: Factor | None,
-    hue: Factor | None,
-    shades: Sequence[Any],
-    kind: str,
+    ax: Axes, frame: pd.DataFrame, numbers: pd.DataFrame, look: Look, kind: str
 ) -> None:
     """Draw a ring around each mean of a line plot or a point plot that has a run outside the proven bounds.
 
-    `numbers` is the result of `_look_up_estimates`. The other arguments are those of `seaborn_marks`.
+    `numbers` is the result of `_look_up_estimates`.
     """
+    along, hue, shades = look.along, look.hue, look.shades
     if along is None or (along.is_numeric and kind == "line"):
         x = frame[STEP if along is None else along.name]
     else:  # the levels stand at 0, 1, 2, ...; `places` gives -1 for a level that is not shown
@@ -82,20 +76,18 @@ def _look_up_estimates(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFram
     return numbers_by_id.reindex(observation_ids).set_axis(frame.index)
 
 
-def _choose_look(
-    kind: str, y: str, along: Factor | None, hue: Factor | None, shades: Sequence[Any]
-) -> dict[str, Any]:
+def _choose_arguments(kind: str, y: str, look: Look) -> dict[str, Any]:
     """Return the default arguments for seaborn's function of this kind: the columns, the markers and the colours."""
-    look: dict[str, Any] = {"x": STEP if along is None else along.name, "y": y}
-    if kind == "line" and along is not None:
-        look |= {"marker": "o", "err_style": "bars"}
+    arguments: dict[str, Any] = {"x": STEP if look.along is None else look.along.name, "y": y}
+    if kind == "line" and look.along is not None:
+        arguments |= {"marker": "o", "err_style": "bars"}
     if kind == "point":
-        look |= {"linestyle": "none", "dodge": _DODGE if len(shades) > 1 else False}
-    if hue is not None:
-        look |= {"hue": hue.name, "hue_order": hue.labels, "palette": list(shades)}
+        arguments |= {"linestyle": "none", "dodge": _DODGE if len(look.shades) > 1 else False}
+    if look.hue is not None:
+        arguments |= {"hue": look.hue.name, "hue_order": look.hue.labels, "palette": list(look.shades)}
     else:
-        look["color"] = shades[0]
-    return look
+        arguments["color"] = look.shades[0]
+    return arguments
 
 
 def _label_levels(frame: pd.DataFrame, along: Factor | None, hue: Factor | None, kind: str) -> pd.DataFrame:
@@ -126,19 +118,8 @@ def _refuse_unknown_option(error: Exception, options: Mapping[str, Any], kind: s
         ) from None
 
 
-def seaborn_marks(
-    ax: Axes,
-    frame: pd.DataFrame,
-    y: str,
-    along: Factor | None,
-    hue: Factor | None,
-    shades: Sequence[Any],
-    estimates: Estimates,
-    options: Mapping[str, Any],
-) -> dict[str, Any]:
+def seaborn_marks(ax: Axes, frame: pd.DataFrame, y: str, look: Look, estimates: Estimates) -> dict[str, Any]:
     """Draw observations with a function of seaborn, and return the mark of each group by its label."""
-    # `along` is the factor on the horizontal axis, or None for curves over the steps. The levels of `hue` are the
-    # groups, and `shades` has a colour for each of them. Without `hue`, there is one group.
     numbers = _look_up_estimates(frame, estimates)
     intervals = numbers[["low", "high"]]
 
@@ -150,14 +131,14 @@ def seaborn_marks(
             return mean, mean
         return min(float(low), mean), max(float(high), mean)
 
-    user_options = dict(options)
-    default_kind = "line" if along is None or along.is_numeric else "point"
+    user_options = dict(look.seaborn_options)
+    default_kind = "line" if look.along is None or look.along.is_numeric else "point"
     kind = user_options.pop("kind", default_kind)
-    look = _choose_look(kind, y, along, hue, shades)
+    arguments = _choose_arguments(kind, y, look)
     draws_means = kind in ("line", "point", "bar")
     if draws_means:
-        look["errorbar"] = get_interval
-    labelled = _label_levels(frame, along, hue, kind)
+        arguments["errorbar"] = get_interval
+    labelled = _label_levels(frame, look.along, look.hue, kind)
     if frame.empty:
         return {}
 
@@ -170,12 +151,12 @@ def seaborn_marks(
     if is_log:
         ax.set_yscale("linear")
     try:
-        getattr(sns, f"{kind}plot")(labelled, ax=ax, **(look | user_options))
+        getattr(sns, f"{kind}plot")(labelled, ax=ax, **(arguments | user_options))
     except (AttributeError, TypeError) as error:
         _refuse_unknown_option(error, user_options, kind)
         raise
-    if can_draw_rings(options):
-        _draw_rings_around_means(ax, frame, numbers, along, hue, shades, kind)
+    if can_draw_rings(look.seaborn_options):
+        _draw_rings_around_means(ax, frame, numbers, look, kind)
     if is_log:
         ax.set_yscale("log")
 
