@@ -1,8 +1,11 @@
 """Cost of a command in a ledger, by number of servers, compared with the formulas."""
 
-from functools import partial
+from collections.abc import Sequence
+from typing import Any
 
 from matplotlib.axes import Axes
+from matplotlib.figure import Figure as Page
+from matplotlib.lines import Line2D
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
@@ -10,7 +13,6 @@ from ..labels import heading
 from ..measures.command_cost import command_cost as measured
 from ..runs.scenarios import require_finished_runs
 from ..styles.levels import draw_points, label_log_axis, log_axis
-from ..styles.pages import add_legend
 from ..styles.style import GREY, colour_of
 from ..subjects.messages import label_complete_network_theory
 from ..vocabulary.results import name_result
@@ -34,6 +36,21 @@ def _cases(result: Result) -> DataFrame:
     return concat([runs.assign(cost=cost) for cost in _COLUMNS], ignore_index=True)
 
 
+def _explain(page: Page, drawn: Sequence[Axes]) -> None:
+    """Add a legend of the protocols and of the formula."""
+    marks: dict[str, Any] = {
+        label: mark for ax in drawn for mark, label in zip(*ax.get_legend_handles_labels(), strict=True)
+    }
+    formula_labels = [label for label in marks if label.startswith("Formula")]
+    for label in formula_labels or ["Formula"]:
+        marks.pop(label, None)  # the formula comes last, and in grey
+        marks[label] = Line2D([], [], color=GREY, linestyle="--", linewidth=0.9)
+    if len(drawn) == 1:
+        drawn[0].legend(marks.values(), marks.keys())
+    else:
+        page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=len(marks))
+
+
 @figure(
     features=("store",),
     needs=("protocol", "nodes", "asked", "answered", "latency", "messages", "bytes", "replicate"),
@@ -42,7 +59,7 @@ def _cases(result: Result) -> DataFrame:
     separates=("protocol", "nodes", "traitors"),
     # the cost of another command is the difference between runs with few and with many
     combines=("commands",),
-    key=partial(add_legend, columns=12),
+    key=_explain,
     aspect=0.95,
     overview=Overview("messages", columns="network.n", rows="protocol"),
 )
@@ -69,8 +86,8 @@ def command_cost(runs: DataFrame, *, ax: Axes) -> None:
         part = table[table["protocol"] == protocol].sort_values("nodes")
         draw_points(ax, part["nodes"], part[measured_column], place, label, markersize=3.4)
         if formula is not None:
-            ax.plot(part["nodes"], part[formula], "--", color=colour_of(place), linewidth=0.9, zorder=1)
-    ax.plot([], [], "--", color=GREY, linewidth=0.9, label=formula_label)
+            look: dict[str, Any] = {"color": colour_of(place), "linewidth": 0.9, "zorder": 1}
+            ax.plot(part["nodes"], part[formula], "--", label=formula_label, **look)
     log_axis(ax, table["nodes"].astype(int))
     if cost == _DELAYS:
         ax.set_ylim(0, 1.1 * table[measured_column].max())

@@ -183,8 +183,8 @@ def _list_row_names(ax: Axes) -> list[str]:
     return [label.get_text() for label in ax.get_yticklabels()] if has_rows else []
 
 
-def add_legend(page: Figure, drawn: Sequence[Axes], *, columns: int = 4, **look: Any) -> None:
-    """Add a legend, inside a single panel or in `columns` below several panels. Dashed and dotted lines come last."""
+def add_legend(page: Figure, drawn: Sequence[Axes], **look: Any) -> None:
+    """Add a legend, inside a single panel or below several panels. Dashed and dotted lines come last."""
     pairs = [pair for ax in drawn for pair in zip(*ax.get_legend_handles_labels(), strict=True)]
     pairs.sort(key=lambda pair: isinstance(pair[0], Line2D) and pair[0].get_linestyle() in ("--", "-.", ":"))
     marks = {label: mark for mark, label in pairs}
@@ -193,5 +193,5 @@ def add_legend(page: Figure, drawn: Sequence[Axes], *, columns: int = 4, **look:
     if len(drawn) == 1:
         drawn[0].legend(marks.values(), marks.keys(), **look)
     else:
-        columns = min(len(marks), columns)
+        columns = min(len(marks), 4)
         page.legend(marks.values(), marks.keys(), loc="outside lower center", ncols=columns, **look)

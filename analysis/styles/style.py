@@ -151,9 +151,8 @@ def _save_for_print(
     applied = {name: value for name, value in _PRINT_SETTINGS.items() if not _is_set_by_user(name)}
     if keeps_resolution or _is_set_by_user("figure.dpi"):
         applied.pop("savefig.dpi", None)  # by default, a file has the resolution of its figure
-    if isinstance(
-        fname, PdfPages
-    ):  # it embeds the fonts when it closes, and their type must match that of the pages
+    # `PdfPages` embeds the fonts when it closes, and their type must match that of the pages
+    if isinstance(fname, PdfPages):
         applied.pop("pdf.fonttype", None)
     with mpl.rc_context(cast(Any, applied)):
         savefig(fname, **options)

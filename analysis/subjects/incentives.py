@@ -170,9 +170,8 @@ def shares_of_liars(game: Game) -> list[dict[str, Any]]:
     ]
     if not game.matters:
         samples[0] = [Equilibrium("no effect", np.full(len(game.roles), np.nan), np.nan)]
-    if (
-        game.roles.any()
-    ):  # equilibria of several roles have no natural order, so their strategies identify them
+    # equilibria of several roles have no natural order, so their strategies identify them
+    if game.roles.any():
         patterns = [[f"{point.kind} {(point.shares > 0).tolist()}" for point in points] for points in samples]
     else:
         patterns = [[point.kind for point in points] for points in samples]

@@ -34,7 +34,7 @@ def describe_fixed_settings(result: Result, shown: Collection[str] = ()) -> str:
     """Return the sentences of `state_settings` for a caption. They also name the user's files."""
     runs = result.runs
     settings = state_settings(result, runs, shown)
-    fixed = [factor for factor in result.factors if factor not in shown and runs[factor].nunique() == 1]
+    fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
     files = [factor for factor in fixed if str(runs[factor].iloc[0]).startswith("file(")]
     others = write_sentence([*settings.chosen, *settings.defaults])
     sources = f"Files: {name_setting(result, files, 0)}." if files else ""
