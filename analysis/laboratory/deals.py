@@ -8,7 +8,7 @@ from ...core.cautions import Caution
 from ...core.errors import SettingWarning, UnknownNameError
 from ...core.user_line import warn_at_user_line
 from ..questions.fitting.acceptance import Codes
-from ..questions.fitting.reader import reading
+from ..questions.fitting.reader import ReadingOptions, reading
 from .markets import observed_markets
 from .negotiations import observed_negotiations
 from .tables import Frames
@@ -65,17 +65,10 @@ def observed_deals(
     unknown = parameters.keys() - _PARAMETERS[model]
     if unknown:
         raise UnknownNameError("parameter of observed deals", min(unknown), _PARAMETERS[model])
-    options: dict[str, Any] = {
-        "columns": columns,
-        "sheet": sheet,
-        "where": where,
-        "keep": keep,
-        "accepted": accepted,
-    }
+    options = ReadingOptions(columns=columns, sheet=sheet, where=where, keep=keep, accepted=accepted)
+    read_deals = observed_markets if model == "market" else observed_negotiations
     with reading(deals, sheet):
-        frames, table = (observed_markets if model == "market" else observed_negotiations)(
-            deals, options, parameters
-        )
+        frames, table = read_deals(deals, options, parameters)
     message = f"notes on {table.file.name}: {'; '.join(table.notes)}"
     if any(isinstance(note, Caution) for note in table.notes):
         warn_at_user_line(message, SettingWarning)

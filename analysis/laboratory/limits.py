@@ -3,11 +3,10 @@
 from dataclasses import replace
 from typing import Any
 
-from ...core.cautions import Caution, CautionKind
 from ...core.errors import UnknownNameError
 from ...models.bargaining.domains.trade import Trade
 from ...models.spreadsheets.decimals import number_in
-from ..questions.fitting.exports import Export
+from ..questions.fitting.exports import Export, report_omission
 from .tables import column_numbers, require_columns
 
 __all__ = ["LIMITS", "assign_limits", "build_trades", "note_unused_limits"]
@@ -31,7 +30,6 @@ def assign_limits(table: Export) -> Export:
 
 def note_unused_limits(table: Export, trade: Trade) -> Export:
     """Return the table with a note on each limit that both the domain and a column give."""
-    notes = [*table.notes]
     for name in LIMITS:
         common = getattr(trade, name)
         found = [column for column in table.original if column.lower().rpartition(".")[2] == name]
@@ -39,21 +37,15 @@ def note_unused_limits(table: Export, trade: Trade) -> Export:
             continue
         if name in table.columns:
             if {*map(number_in, table.numbers(name))} != {common}:
-                notes.append(
-                    Caution(
-                        f"the {name} of the domain is left out, because each row has its own",
-                        CautionKind.OMITTED_DATA,
-                    )
-                )
+                note = f"the {name} of the domain is left out, because each row has its own"
+                table = table.with_note(report_omission(note))
         elif found:
-            notes.append(
-                Caution(
-                    f"the column {found[0]} is left out, because the domain gives all rows one {name} "
-                    f"(add '{name}={found[0]}' to columns to use it)",
-                    CautionKind.OMITTED_DATA,
-                )
+            advice = f"add '{name}={found[0]}' to columns to use it"
+            note = (
+                f"the column {found[0]} is left out, because the domain gives all rows one {name} ({advice})"
             )
-    return replace(table, notes=tuple(notes))
+            table = table.with_note(report_omission(note))
+    return table
 
 
 def build_trades(table: Export, trade: Trade, prices: list[Any]) -> list[Trade]:

@@ -1,7 +1,6 @@
 """Observed markets: the efficiency, prices and gains that follow from their deals and induced values."""
 
 import re
-from dataclasses import replace
 from operator import attrgetter
 from typing import Any
 
@@ -13,7 +12,7 @@ from ...models.market.results import Benchmark, Results, early_periods
 from ...models.market.scenario import MarketScenario
 from ...models.networks.names import spelled_like
 from ..questions.fitting.exports import Export
-from ..questions.fitting.reader import read_export
+from ..questions.fitting.reader import ReadingOptions, read_export
 from .tables import Frames, by_group, column_numbers, lacks_deal, require_columns
 
 __all__ = ["observed_markets"]
@@ -24,7 +23,7 @@ _UNKNOWN = ["shouts_made", "network_surplus", "network_efficiency"]  # deals do 
 
 
 def observed_markets(
-    deals: Any, options: dict[str, Any], parameters: dict[str, Any]
+    deals: Any, options: ReadingOptions, parameters: dict[str, Any]
 ) -> tuple[Frames, Export]:
     """Return the frames of all markets in some deals, and the table that was read."""
     known, optional = [*_MARKET, "quantity"], ["quantity", "accepted"]
@@ -38,12 +37,12 @@ def observed_markets(
     if len(groups) > len({*table.keys("session")}) and all(len(one) == len(other) for one, other in traders):
         names.remove("group")  # the values then describe the whole session, and cannot be divided
         note = "the groups have different traders, and count as one market (where chooses one group)"
-        table = replace(table, notes=(*table.notes, note))
+        table = table.with_note(note)
     if len({*table.keys(*names)}) > 1 and len({*table.keys(*names, "period")}) == len(
         {*table.keys("period")}
     ):
         note = f"the {names[-1]}s share no period, and count as consecutive parts of one market"
-        table, names = replace(table, notes=(*table.notes, note)), []
+        table, names = table.with_note(note), []
     rows: dict[tuple[str, ...], set[int]] = {}
     for row, key in enumerate(table.keys(*names)):
         rows.setdefault(key, set()).add(row)

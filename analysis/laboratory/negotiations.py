@@ -1,7 +1,6 @@
 """Observed negotiations: the utilities and the quality of their deals, which can lie between the outcomes of a grid."""
 
 import re
-from dataclasses import replace
 from itertools import product
 from math import prod
 from typing import Any
@@ -25,7 +24,7 @@ from ...models.spreadsheets import Spreadsheet
 from ...models.spreadsheets.decimals import is_missing, number_in
 from ..questions.fitting.acceptance import read_acceptances
 from ..questions.fitting.exports import OTREE_GROUP, Export
-from ..questions.fitting.reader import read_export
+from ..questions.fitting.reader import ReadingOptions, read_export
 from .limits import LIMITS, assign_limits, build_trades, note_unused_limits
 from .tables import Frames, by_group, column_numbers, lacks_deal, require_columns
 
@@ -47,7 +46,7 @@ class _ObservedSession(RecordedSession):
 
 
 def observed_negotiations(
-    deals: Any, options: dict[str, Any], parameters: dict[str, Any]
+    deals: Any, options: ReadingOptions, parameters: dict[str, Any]
 ) -> tuple[Frames, Export]:
     """Return a row for each negotiation, and the table that was read."""
     scenario = NegotiationScenario(**{"domain": "trade", **parameters})
@@ -86,7 +85,7 @@ def observed_negotiations(
     if empty and has_persons:  # the export does not show whether these groups have played
         where = " == ".join([f"`{table.sources[names[0]][0]}`"] * 2)  # an empty entry equals nothing
         note = f'rounds without a value count as no deal: {empty} of {len(table.rows)} (where="{where}" removes them)'
-        table = replace(table, notes=(*table.notes, note))
+        table = table.with_note(note)
 
     has_limits = not LIMITS.keys().isdisjoint(table.columns)
     trades = build_trades(table, trade, columns[0]) if trade and has_limits else []
@@ -115,7 +114,7 @@ def observed_negotiations(
     return Frames(runs, pd.DataFrame()), table
 
 
-def _read_table(deals: Any, options: dict[str, Any], needed: list[str], trade: Trade | None) -> Export:
+def _read_table(deals: Any, options: ReadingOptions, needed: list[str], trade: Trade | None) -> Export:
     """Return the table with the `needed` columns, and with the limits that a trade leaves open."""
     limits = [name for name in LIMITS if trade and getattr(trade, name) is None]
     known = [*needed, "accepted", *([*LIMITS, "role"] if trade else [])]

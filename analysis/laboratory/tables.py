@@ -37,9 +37,7 @@ def by_group(table: Export) -> Export:
                 raise table.fault(row, f"{fault}; choose one person of each group with where")
             first[place] = first[place] or entry
     lines, kept = [table.lines[row] for row in firsts.values()], [rows[row] for row in firsts.values()]
-    return replace(
-        table, lines=lines, rows=kept, notes=(*table.notes, "the rows of a group and period count as one")
-    )
+    return replace(table, lines=lines, rows=kept).with_note("the rows of a group and period count as one")
 
 
 def lacks_deal(table: Spreadsheet) -> list[bool]:

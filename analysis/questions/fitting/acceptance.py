@@ -79,7 +79,7 @@ def translate_codes(table: Export, column: str | None, accepted: Codes) -> Expor
         else:
             row[place] = "" if is_missing(row[place]) else "0"
     note = f"in {column}, only {' or '.join(names)} means yes"
-    return replace(table, rows=rows, notes=(*table.notes, note))
+    return replace(table, rows=rows).with_note(note)
 
 
 def _guess_yes_codes(entries: list[str]) -> set[float]:

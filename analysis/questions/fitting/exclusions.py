@@ -4,10 +4,9 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from itertools import compress
 
-from ....core.cautions import Caution, CautionKind
 from ....models.spreadsheets.decimals import is_missing, number_in
 from .acceptance import has_answers, read_acceptances, read_truth
-from .exports import GROUP, PERIOD, WIDE, Export, Sources
+from .exports import GROUP, PERIOD, WIDE, Export, Sources, report_omission
 
 __all__ = ["KINDS", "clear_rejected_offers", "marker", "observations"]
 
@@ -67,13 +66,10 @@ def observations(
             )
         is_all = 0 < len(rows) == len(table.rows)
         if is_all and kind == "demo":  # some laboratories run their sessions as demos
-            table = replace(table, notes=(*table.notes, "all sessions are demos, and count as data"))
-        elif (
-            is_all and kind == "open" and table.ztree != "contracts"
-        ):  # the columns mark the roles of persons
-            table = replace(
-                table, notes=(*table.notes, "no row has both a buyer and a seller, so all rows count")
-            )
+            table = table.with_note("all sessions are demos, and count as data")
+        elif is_all and kind == "open" and table.ztree != "contracts":
+            # the columns mark the roles of persons
+            table = table.with_note("no row has both a buyer and a seller, so all rows count")
         else:
             table = table.without(rows, f"{what} (keep={kind} keeps them)")
             table = replace(table, tested=(*table.tested, *columns))
@@ -109,15 +105,10 @@ def clear_rejected_offers(table: Export, chosen: Sources, column: str) -> Export
         ]
         for row, is_deal in zip(table.rows, answers, strict=True)
     ]
-    notes = [*table.notes]
     if rows != table.rows:
-        notes.append(
-            Caution(
-                f"{', '.join(sorted(terms))} left out for {KINDS['rejected']} (keep=rejected keeps them)",
-                CautionKind.OMITTED_DATA,
-            )
-        )
-    return replace(table, rows=rows, notes=tuple(notes), tested=(*table.tested, column))
+        note = f"{', '.join(sorted(terms))} left out for {KINDS['rejected']} (keep=rejected keeps them)"
+        table = table.with_note(report_omission(note))
+    return replace(table, rows=rows, tested=(*table.tested, column))
 
 
 def _groups(table: Export, chosen: Sources) -> list[tuple[str, ...]]:

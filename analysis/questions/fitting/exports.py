@@ -24,6 +24,7 @@ __all__ = [
     "Sources",
     "how_to_choose",
     "otree_app",
+    "report_omission",
     "with_groups",
     "ztree_table",
 ]
@@ -79,14 +80,21 @@ class Export(Spreadsheet):
     def without(self, rows: Collection[int], what: str) -> Self:
         """Return the table without some rows, and with a note on them."""
         kept = [row for row in range(len(self.rows)) if row not in rows]
-        notes = (
-            (*self.notes, Caution(f"{plural(len(rows), 'row')} left out: {what}", CautionKind.OMITTED_DATA))
+        table = replace(self, lines=[self.lines[at] for at in kept], rows=[self.rows[at] for at in kept])
+        return (
+            table.with_note(report_omission(f"{plural(len(rows), 'row')} left out: {what}"))
             if rows
-            else self.notes
+            else table
         )
-        return replace(
-            self, lines=[self.lines[at] for at in kept], rows=[self.rows[at] for at in kept], notes=notes
-        )
+
+    def with_note(self, note: str) -> Self:
+        """Return the table with one more note on how it was read."""
+        return replace(self, notes=(*self.notes, note))
+
+
+def report_omission(text: str) -> Caution:
+    """Return a note on data that are left out. Unlike other notes, it is a caution."""
+    return Caution(text, CautionKind.OMITTED_DATA)
 
 
 def ztree_table(file: Path, known: list[str], name: str | None, most: int) -> Export | None:
@@ -176,7 +184,7 @@ def with_groups(table: Export, chosen: Sources) -> tuple[Export, list[str]]:
     name = "group.id_in_subsession"
     fields = {group: {name: group, **{column: column for column in rounds[group]}} for group in own}
     moved = {column for columns in fields.values() for column in columns.values()}
-    table = replace(table, notes=(*table.notes, f"the groups of {app[finest]} change between rounds"))
+    table = table.with_note(f"the groups of {app[finest]} change between rounds")
     return _by_round(table, fields, [column for column in table.columns if column not in moved])[0], [name]
 
 

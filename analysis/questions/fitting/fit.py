@@ -44,7 +44,7 @@ from .observed import Observed, read_observed
 from .own_statistics import OwnStatistics
 from .panel import panel_values, read_panel
 from .panel_waves import PanelWaves
-from .reader import reading
+from .reader import ReadingOptions, list_option_names, reading
 from .settings import Setting, settings_of
 from .surface import Floats
 from .waves import LEAST_RUNS, Condition, Explored, Waves
@@ -146,18 +146,15 @@ def fit(
     _check_error(error)
 
     own_statistics = None if statistics is None else OwnStatistics.of(model_class, parameters, statistics)
-    reader_options: dict[str, Any] = {
-        "ignore": [ignore] if isinstance(ignore, str) else list(ignore),
-        "columns": [columns] if isinstance(columns, str) else list(map(str, columns)),
-        "sheet": sheet,
-        "where": where,
-        "keep": [keep] if isinstance(keep, str) else list(keep),
-        "own": own_statistics.names if own_statistics else (),
-    }
+    own = own_statistics.names if own_statistics else ()
+    # The data can be read twice, which would exhaust an iterator.
+    columns, keep, ignore = map(list_option_names, (columns, keep, ignore))
+    options = ReadingOptions(columns=columns, sheet=sheet, where=where, keep=keep)
     with reading(data, sheet):
         # A panel has the answers of single persons. For any other data, `read_panel` returns None.
-        panel = read_panel(data, model_class, parameters, **reader_options)
-        observed = panel or read_observed(data, model_class, accepted=accepted, **reader_options)
+        panel = read_panel(data, model_class, parameters, ignore=ignore, own=own, **options)
+        options["accepted"] = accepted
+        observed = panel or read_observed(data, model_class, ignore=ignore, own=own, **options)
     if panel and accepted is not None:
         raise InputError(f"accepted={quote_value(accepted)} has no effect on a panel of opinions; omit it")
 
@@ -166,7 +163,7 @@ def fit(
         _check_number_of_statistics(conditions)
     # The first setting has the `parameters`, and each further one has the changes of an entry of `against`.
     settings = settings_of(model_class, parameters, against, conditions[0].parameters)
-    built_in = _list_built_in_statistics(observed, own_statistics)
+    built_in = _list_built_in_statistics(observed, own)
 
     def measure_statistics(result: Result) -> pd.DataFrame:
         """Return the value of each statistic in each run."""
@@ -245,14 +242,13 @@ def _check_error(error: float | None) -> None:
         )
 
 
-def _list_built_in_statistics(observed: Observed, own_statistics: OwnStatistics | None) -> list[str]:
+def _list_built_in_statistics(observed: Observed, own_names: Sequence[str]) -> list[str]:
     """Return the observed statistics that the user's function does not compute. It must compute at least one."""
-    own_names = own_statistics.names if own_statistics else ()
     built_in = [name for name in observed.statistics if name not in own_names]
-    if own_statistics and len(built_in) == len(observed.statistics):
+    if own_names and len(built_in) == len(observed.statistics):
         raise InputError(
             "the data have none of the columns that `statistics` computes, "
-            f"such as {quote_value(own_statistics.names[0])}; use the same names in both"
+            f"such as {quote_value(own_names[0])}; use the same names in both"
         )
     return built_in
 

@@ -25,7 +25,7 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 from fractions import Fraction
 from logging import getLogger
-from typing import Any
+from typing import Any, Unpack
 
 import pandas as pd
 
@@ -39,9 +39,8 @@ from ....models.mesa_model import MesaModel
 from ....models.spreadsheets.decimals import is_missing
 from ...labels import plural
 from ..response import check_statistic, outcomes_of, step_outcomes_of
-from .acceptance import Codes
 from .exports import PERIOD, Export, how_to_choose
-from .reader import read_export
+from .reader import ReadingOptions, list_option_names, read_export
 
 __all__ = [
     "Observed",
@@ -128,13 +127,9 @@ def read_observed(
     data: Any,
     model: type[AgreementModel],
     *,
-    columns: Iterable[str] = (),
     ignore: Iterable[str] = (),
     own: Iterable[str] = (),
-    sheet: str | int | None = None,
-    where: str | None = None,
-    keep: Iterable[str] = (),
-    accepted: Codes = None,  # the entry, or the entries, that mean yes in the table's column "accepted"
+    **options: Unpack[ReadingOptions],
 ) -> Observed:
     """Read observed data, and check them against the columns of a model.
 
@@ -154,7 +149,7 @@ def read_observed(
     1     B         1      3.0      NaN
     """
     own = list(own)
-    ignore = [ignore] if isinstance(ignore, str) else list(ignore)
+    ignore = list_option_names(ignore)
     is_mesa_model = issubclass(model, MesaModel)
     is_negotiation = issubclass(model, Negotiation)
     # The data of any other model are read as those of a market if they have prices.
@@ -168,16 +163,7 @@ def read_observed(
     known_names = ["group", "step", *known_run_outcomes, *step_outcomes, *parameters]
 
     table = read_export(
-        data,
-        known_names,
-        columns=columns,
-        sheet=sheet,
-        where=where,
-        keep=keep,
-        accepted=accepted,
-        ignore=ignore,
-        is_market=is_market,
-        is_negotiation=is_negotiation,
+        data, known_names, ignore=ignore, is_market=is_market, is_negotiation=is_negotiation, **options
     )
     source = table.file.name
     cells, reader_notes = cells_of(table, known_names, ignore, parameters, is_open=is_mesa_model)

@@ -7,7 +7,7 @@ initial opinions, and is no statistic. The columns `group` and those of conditio
 
 from collections.abc import Iterable, Iterator, Mapping
 from logging import getLogger
-from typing import Any
+from typing import Any, Unpack
 
 import numpy as np
 import pandas as pd
@@ -34,7 +34,7 @@ from ....models.spreadsheets import Spreadsheet
 from ..response import outcomes_of
 from .exports import how_to_choose
 from .observed import Observed, cells_of, condition_in, group_in, how_to_ignore, number_in, step_in
-from .reader import read_export
+from .reader import ReadingOptions, list_option_names, read_export
 from .settings import settings_of
 
 __all__ = ["errors_of", "panel_values", "persons_of", "read_panel"]
@@ -51,12 +51,9 @@ def read_panel(
     model: type[AgreementModel],
     parameters: Mapping[str, Any],
     *,
-    columns: Iterable[str] = (),
     ignore: Iterable[str] = (),
     own: Iterable[str] = (),
-    sheet: str | int | None = None,
-    where: str | None = None,
-    keep: Iterable[str] = (),
+    **options: Unpack[ReadingOptions],
 ) -> Observed | None:
     """Read a panel, and join it to the network. Return None if the table has no opinions of single persons.
 
@@ -73,10 +70,8 @@ def read_panel(
         return None
     fields = list(model.Scenario.model_fields)
     known_names = ["group", *_COLUMNS, *fields]
-    table = read_export(
-        data, known_names, columns=columns, sheet=sheet, where=where, keep=keep, ignore=ignore
-    )
-    ignore = [ignore] if isinstance(ignore, str) else list(ignore)
+    ignore = list_option_names(ignore)
+    table = read_export(data, known_names, ignore=ignore, **options)
     if "opinion" not in table.columns or "opinion" in map(str.lower, ignore):
         return None
 

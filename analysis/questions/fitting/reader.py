@@ -13,11 +13,11 @@ from collections.abc import Iterable
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import Any, TypedDict
 
 import pandas as pd
 
-from ....core.cautions import Caution, CautionKind
+from ....core.cautions import Caution
 from ....core.errors import InputError, UnknownNameError, quote_value, shorten_text
 from ....experiments.designs.level_forms import level_to_label
 from ....experiments.designs.tables import parts_of_table
@@ -37,14 +37,30 @@ from .exports import (
     Export,
     Sources,
     otree_app,
+    report_omission,
     with_groups,
     ztree_table,
 )
 
-__all__ = ["read_export", "reading"]
+__all__ = ["ReadingOptions", "list_option_names", "read_export", "reading"]
 
 _SESSIONS = ("session", "session.code", "treatment")  # each one numbers its groups from 1
 _MOST_BYTES = 50_000_000
+
+
+class ReadingOptions(TypedDict, total=False):
+    """The user's choice of a table, its rows and its columns. `fit` explains the options."""
+
+    columns: Iterable[str]
+    sheet: str | int | None
+    where: str | None
+    keep: Iterable[str]
+    accepted: Codes
+
+
+def list_option_names(names: Iterable[str]) -> list[str]:
+    """Return the names in an option, which can also be a single name."""
+    return [names] if isinstance(names, str) else [*map(str, names)]
 
 
 def read_export(
@@ -69,9 +85,7 @@ def read_export(
     the name `period` if that is known, and otherwise `step`. With `is_market`, rows with a price are deals or offers.
     With `is_negotiation`, a group needs all its members.
     """
-    columns, keep, ignore = (
-        [names] if isinstance(names, str) else [*map(str, names)] for names in (columns, keep, ignore)
-    )
+    columns, keep, ignore = map(list_option_names, (columns, keep, ignore))
     ignore = [name.lower() for name in ignore]
     unknown_kinds = {*keep} - KINDS.keys()
     if unknown_kinds:
@@ -85,18 +99,10 @@ def read_export(
             if number == len(parts) and not tables:
                 raise
             name = "DataFrame" if isinstance(source, pd.DataFrame) else Path(source).name
-            notes.append(
-                Caution(
-                    f"file {number} ({name}) left out: where excludes all its rows", CautionKind.OMITTED_DATA
-                )
-            )
+            notes.append(report_omission(f"file {number} ({name}) left out: where excludes all its rows"))
     if len(distinct := [*{repr((part.columns, part.rows)): part for part in tables}.values()]) < len(tables):
-        notes.append(
-            Caution(
-                f"{plural(len(tables) - len(distinct), 'file')} left out: the same rows as another",
-                CautionKind.OMITTED_DATA,
-            )
-        )
+        copies = plural(len(tables) - len(distinct), "file")
+        notes.append(report_omission(f"{copies} left out: the same rows as another"))
         tables = distinct
     table = _stack_tables(tables) if len(tables) > 1 else tables[0]
     chosen = _choose_columns(table, columns, known)
@@ -108,12 +114,8 @@ def read_export(
             if name in needed or marker(table, name, ignore):
                 chosen[name] = [column]
             elif table.rows:
-                notes.append(
-                    Caution(
-                        f"the column {column} is left out, because it has no usable entries",
-                        CautionKind.OMITTED_DATA,
-                    )
-                )
+                note = f"the column {column} is left out, because it has no usable entries"
+                notes.append(report_omission(note))
     for part in tables:
         absent = [column for source in chosen.values() for column in source if not part.find(column)]
         if absent:
@@ -138,7 +140,7 @@ def read_export(
             table.ztree == "contracts" or (is_contract and "quantity" not in known)
         ):
             note = "prices are not weighted by quantity (quantity=COLUMN names the units of each contract)"
-            table = replace(table, notes=(*table.notes, note))
+            table = table.with_note(note)
         for name in {"buyer", "seller", "accepted"} - {*known}:  # these have only chosen the rows
             chosen.pop(name, None)
     if is_negotiation and "accepted" not in known:

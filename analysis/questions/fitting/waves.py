@@ -150,16 +150,10 @@ class Waves:
 
     def check(self, setting: Setting) -> None:
         """Raise InputError if the model refuses values near the ends of the ranges. Warn of idle settings there."""
-        parameter_count = len(setting.free)
         # The corners: all parameters low, all high, each one high alone, and each one low alone.
-        corners = np.vstack(
-            [
-                np.zeros(parameter_count),
-                np.ones(parameter_count),
-                np.eye(parameter_count),
-                1 - np.eye(parameter_count),
-            ]
-        )
+        high = np.ones(len(setting.free))
+        high_alone = np.diag(high)
+        corners = np.vstack([1 - high, high, high_alone, 1 - high_alone])
         # Building the plan raises the error. The places stay just inside the ranges.
         plan = self.plan(setting, corners.clip(1e-6, 1 - 1e-6), number=0)
         warn_of_settings(plan)
