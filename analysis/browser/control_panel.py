@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable, Sequence
-from html import escape
 from secrets import randbelow
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -18,6 +17,7 @@ from .choice import Choice
 from .controls import Control, controls, with_needs
 from .error_messages import message_of
 from .inputs import use_input
+from .markup import PlainText
 from .menus import list_main_settings, name_controls
 from .playback import Playback
 from .state import use_state_of
@@ -136,7 +136,7 @@ def ControlPanel(
             with rv.Html(
                 tag="details", class_="accord-more", attributes={"open": True} if is_more_open else {}
             ).key("more settings"):
-                solara.HTML(tag="summary", unsafe_innerHTML="More")
+                PlainText("summary", "More")
                 show_controls(more_controls)
 
 
@@ -272,7 +272,7 @@ def Typed(
         with solara.Div(classes=["v-input", "accord-chosen", *error_classes, *classes]):
             choices = [*control.choices] if value else [*control.choices, _UNSET]
             Choice(control.label, value or _UNSET, choices, on_value, tooltip, control.path, control.words)
-            solara.HTML(tag="small", unsafe_innerHTML=escape(" ".join([*errors, field_options["hint"]])))
+            PlainText("small", " ".join([*errors, field_options["hint"]]))
     else:
         use_input(rv.TextField(placeholder=_UNSET, **field_options), value, on_value)
         if control.ends is not None:

@@ -46,6 +46,9 @@ _LEFT_MARGIN = 64  # pixels for the numbers at the vertical axis
 _COLUMN_GAP = 16  # space between columns of panels, in percent of the width
 _LETTERS_PER_LINE = 66  # letters in one line of an axis name
 
+# a line that only guides the eye, and does not react to the mouse
+_GUIDE: dict[str, Any] = {"type": "line", "symbol": "none", "silent": True, "tooltip": {"show": False}}
+
 
 def meaning(column: Column) -> str:
     """Return the axis name for a column: its title, or else its description up to the first semicolon, with the unit.
@@ -258,15 +261,13 @@ def curve(
 
 def mark(name: str, step: float, vertical: dict[str, Any]) -> dict[str, Any]:
     """Return a dotted vertical line at a step."""
+    ends = [[step, vertical["min"]], [step, vertical["max"]]]
     return {
-        "type": "line",
+        **_GUIDE,
         "name": name,
         "color": GREY,
-        "data": [[step, vertical["min"]], [step, vertical["max"]]],
-        "symbol": "none",
-        "silent": True,
+        "data": ends,
         "lineStyle": {"width": 1.5, "type": "dotted"},
-        "tooltip": {"show": False},
     }
 
 
@@ -345,9 +346,8 @@ def _build_legends(panels: Sequence[Panel], grids: list[dict[str, Any]]) -> list
 def _place_panels(headers: list[int], columns: int, height: int) -> list[dict[str, Any]]:
     """Return the margins and the height of each panel, given the pixels above each. They fill a chart row by row."""
     row_headers = headers[::columns]
-    panel_height = (height - _LEGEND_HEIGHT - _FOOT_HEIGHT - sum(row_headers)) / len(
-        row_headers
-    ) - _FOOT_HEIGHT
+    free_height = height - _LEGEND_HEIGHT - _FOOT_HEIGHT - sum(row_headers)
+    panel_height = free_height / len(row_headers) - _FOOT_HEIGHT
     column_percent = 100 / columns
     grids = []
     for index in range(len(headers)):
@@ -368,14 +368,4 @@ def _build_log_anchor(vertical: dict[str, Any]) -> list[dict[str, Any]]:
 
     On a logarithmic axis, ECharts rounds the tick labels to the precision of the smallest value in the data.
     """
-    if vertical["type"] != "log":
-        return []
-    return [
-        {
-            "type": "line",
-            "data": [[0, vertical["min"]]],
-            "symbol": "none",
-            "silent": True,
-            "tooltip": {"show": False},
-        }
-    ]
+    return [{**_GUIDE, "data": [[0, vertical["min"]]]}] if vertical["type"] == "log" else []

@@ -3,6 +3,7 @@
 import pickle
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
+from itertools import cycle
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     from ...models.agreement import AgreementModel
 
 __all__ = [
+    "LABEL_STYLE",
     "MOST",
     "Party",
     "add_labels",
@@ -42,6 +44,9 @@ __all__ = [
 
 MOST = 2_000
 """The largest number of parties in a diagram. More parties would overlap."""
+LABEL_STYLE = {"show": True, "formatter": "{b}", "fontSize": 11, "lineHeight": 13, "textBorderWidth": 4}
+"""The style of a text at a point, which shows the name of its data item."""
+
 SIDE = 1_000  # side length of the plane; positions are integers, so that the page receives less data
 
 _LINKS = 20_000  # largest number of links; more links would be a grey area and need megabytes in each step
@@ -122,11 +127,10 @@ def places(model: "AgreementModel", number: int) -> NDArray[np.int64]:
 def symbols(roles: Iterable[str]) -> dict[str, str]:
     """Return the shape of each role. Traitors are last, so that they are drawn above the other parties."""
     kinds = sorted(roles, key=lambda role: ("traitor" in role, role))
-    shapes: dict[str, str] = {}
     # a class keeps its shape, whichever of its members are traitors
     classes = {role.partition(",")[0] for role in kinds}
-    for kind in sorted(classes, key=lambda kind: (kind == "traitor", kind)):
-        shapes.setdefault(kind, _SYMBOLS[len(shapes) % len(_SYMBOLS)])
+    honest_first = sorted(classes, key=lambda kind: (kind == "traitor", kind))
+    shapes = dict(zip(honest_first, cycle(_SYMBOLS)))
     if "traitor" in shapes and len(shapes) == 2:  # with one honest class, the ring alone marks a traitor
         shapes["traitor"] = _SYMBOLS[0]
     return {role: shapes[role.partition(",")[0]] for role in kinds}
@@ -181,12 +185,8 @@ def mark(number: int, *, is_traitor: bool) -> dict[str, Any]:
     """Return the style of the red ring around a traitor, or that of any party's own symbol, which is grey at first."""
     large = not is_crowd(number)
     if is_traitor:
-        return {
-            "color": "transparent",
-            "opacity": 1,
-            "borderColor": VERMILION,
-            "borderWidth": 3 if large else 2,
-        }
+        width = 3 if large else 2
+        return {"color": "transparent", "opacity": 1, "borderColor": VERMILION, "borderWidth": width}
     return {"color": GREY, "opacity": 1, "borderColor": GREY, "borderWidth": 1 if large else 0}
 
 
@@ -209,9 +209,8 @@ def add_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> di
         ]
         query = {"query": {"maxWidth": widths[1]}} if media else {}
         media.append({**query, "option": {**option, "series": [{"id": "labels", "data": data}]}})
-    font = {"show": True, "formatter": "{b}", "fontSize": 11, "lineHeight": 13, "textBorderWidth": 4}
     series = {"id": "labels", "type": "scatter", "data": [], "z": 6, "symbolSize": 0.01, "silent": True}
-    series |= {"itemStyle": {"opacity": 1}, "label": font}
+    series |= {"itemStyle": {"opacity": 1}, "label": LABEL_STYLE}
     return {**chart, "series": [*chart["series"], series], "media": media}
 
 

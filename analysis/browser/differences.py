@@ -62,12 +62,8 @@ def _list_differences(address: Address, scenario: Scenario, present: Playback) -
         old, new = before.get(name), now.get(name)
         if name in chosen and written(old) != written(new):
             title = name_factor(runs, name).phrase
-            typed = f"{name}={written(new)}"
-            differences.append(
-                _Difference(
-                    title, _write_setting_value(runs, name, old), _write_setting_value(runs, name, new), typed
-                )
-            )
+            old_words, new_words = (_write_setting_value(runs, name, value) for value in (old, new))
+            differences.append(_Difference(title, old_words, new_words, f"{name}={written(new)}"))
     return differences
 
 

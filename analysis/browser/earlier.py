@@ -36,15 +36,13 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     has_dataset = "dataset" in earlier
     datasets = {"dataset": [now["dataset"], earlier["dataset"]]} if has_dataset else {}
     legend, *other_legends = _list_components(now.get("legend", {}))
-    legend_names = [*legend.get("data", ()), _LEGEND_NAME]
+    # a legend of the type "scroll" stays in one line
+    legend = {"type": "scroll", **legend, "data": [*legend.get("data", ()), _LEGEND_NAME]}
     return {
         **now,
         **axes,
         **datasets,
-        "legend": [
-            {"type": "scroll", **legend, "data": legend_names},
-            *other_legends,
-        ],  # "scroll": in one line
+        "legend": [legend, *other_legends],
         "series": [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=has_dataset)],
     }
 

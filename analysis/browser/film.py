@@ -35,18 +35,11 @@ def film(playback: Playback) -> bytes:
     run.go(maxsize, within=_MAX_SECONDS)  # to the end of the run
 
     # A scene is a prepared example. It has two runs, its sides: its own run, and a counterpart with one change.
-    scene_and_side = side_of(playback.canonical)
-    if scene_and_side is not None:
-        scene, side = scene_and_side
-        content = _record_content(run, views_in(scene, run.model))
-        title = side.title
-        about = side.question
-        answer = side.happens if side is scene.counterpart else f"{side.happens} {scene.explains}"
-    else:
-        content = _record_content(run, views_in(None, run.model))
-        title = heading(playback.address.model)
-        about = purpose(playback.kind)
-        answer = ""
+    scene, side = side_of(playback.canonical) or (None, None)
+    content = _record_content(run, views_in(scene, run.model))
+    title = side.title if side else heading(playback.address.model)
+    about = side.question if side else purpose(playback.kind)
+    answer = scene.explain_side(side) if scene and side else ""
 
     compressed_content = gzip.compress(json.dumps(content).encode(), mtime=0)
     replacements = {

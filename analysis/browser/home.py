@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from functools import cache
-from html import escape
 from itertools import chain
 from typing import Any
 
@@ -15,6 +14,7 @@ from ..reports.catalogue_entries import CORE_MODELS
 from .address import Address
 from .drawing import Drawing
 from .error_messages import message_of
+from .markup import PlainText
 from .playback import Playback
 from .scenes import FIRST, Scene, named, views_in
 from .selection import Selection
@@ -57,26 +57,23 @@ GAME = Address("negotiation", {"domain": "job-points", "tactic": "person", "dead
 def Home() -> None:
     """Show a user's own models, the core models, the folded other models, and the scenes of each topic."""
     with rv.Html(tag="main", class_="accord-home"):
-        solara.HTML(
-            tag="h1",
-            unsafe_innerHTML="Watch how negotiators, servers and traitors reach agreement, and how they fail.",
-        )
+        PlainText("h1", "Watch how negotiators, servers and traitors reach agreement, and how they fail.")
         if SITE.results is not None:
             # The text of an empty selection is the address of the page of results.
             with solara.Link(str(Selection()), classes=["accord-card"]):
-                solara.HTML(tag="b", unsafe_innerHTML="Results of a sweep")
-                solara.HTML(tag="span", unsafe_innerHTML=escape(f"Runs in {SITE.results}"))
+                PlainText("b", "Results of a sweep")
+                PlainText("span", f"Runs in {SITE.results}")
 
         # A user's model can replace a built-in one of the same name, so the classes are compared.
         built_in = [name for name in chain(*TOPICS.values()) if SITE.models[name] is models[name]]
         own = [name for name in SITE.models if name not in built_in]
         if own:
-            solara.HTML(tag="h2", unsafe_innerHTML="Your model")
+            PlainText("h2", "Your model")
             ModelLinks(own)
         ModelLinks([name for name in CORE_MODELS if name in built_in])
         others = [name for name in built_in if name not in CORE_MODELS]
         with rv.Html(tag="details"):
-            solara.HTML(tag="summary", unsafe_innerHTML=f"{len(others)} more models")
+            PlainText("summary", f"{len(others)} more models")
             ModelLinks(others)
 
         for topic, names in TOPICS.items():
@@ -89,8 +86,8 @@ def ModelLinks(names: Sequence[str]) -> None:
     with solara.Div(classes=["accord-models"]):
         for name in names:
             with solara.Link(str(Address(name)), classes=["accord-card"]):
-                solara.HTML(tag="b", unsafe_innerHTML=escape(heading(name)), attributes={"title": name})
-                solara.HTML(tag="span", unsafe_innerHTML=escape(purpose(SITE.models[name])))
+                PlainText("b", heading(name), attributes={"title": name})
+                PlainText("span", purpose(SITE.models[name]))
 
 
 @solara.component
@@ -101,14 +98,14 @@ def Topic(topic: str, names: Sequence[str]) -> None:
     if not shown_scenes:
         return
     with rv.Html(tag="section"):
-        solara.HTML(tag="h2", unsafe_innerHTML=topic)
+        PlainText("h2", topic)
         with solara.Div(classes=["accord-scenes"]):
             if GAME.model in names:
                 with solara.Link(str(GAME), classes=["accord-card", "accord-game"]):
-                    solara.HTML(tag="b", unsafe_innerHTML="Play: negotiate a job offer")
-                    solara.HTML(
-                        tag="span",
-                        unsafe_innerHTML="Agree with an employer on your salary and your holidays. You have ten "
+                    PlainText("b", "Play: negotiate a job offer")
+                    PlainText(
+                        "span",
+                        "Agree with an employer on your salary and your holidays. You have ten "
                         "rounds, and you can get 0 to 100 points. Afterwards, you see how many you could have won.",
                     )
             for scene in shown_scenes:
@@ -122,10 +119,10 @@ def Card(scene: Scene) -> None:
         try:
             option: Any = picture_of(scene.name)
         except Exception as error:  # a missing package or a bug must not hide the other cards
-            solara.HTML(tag="span", unsafe_innerHTML=escape(f"This scene cannot run: {message_of(error)}"))
+            PlainText("span", f"This scene cannot run: {message_of(error)}")
         else:
             Drawing(option=option, name=scene.title, height=_PICTURE_HEIGHT, is_small=True)
-        solara.HTML(tag="b", unsafe_innerHTML=escape(scene.title))
+        PlainText("b", scene.title)
 
 
 @cache
@@ -165,7 +162,9 @@ def _shrink_series(series: Mapping[str, Any], *, keeps_texts: bool) -> Mapping[s
     if keeps_texts and series.get("symbolSize") == 0:
         return series
     hidden = {"show": False}
-    small = {**_strip_data_labels(series), "label": hidden, "endLabel": hidden, "silent": True}
+    small = {**series, "label": hidden, "endLabel": hidden, "silent": True}
+    if "data" in series:
+        small["data"] = [_strip_label(item) for item in series["data"]]
     if "symbolSize" in series:
         small["symbolSize"] = _SCALE * series["symbolSize"]
     for style, width in (("itemStyle", "borderWidth"), ("lineStyle", "width")):
@@ -179,13 +178,6 @@ def _hide_component(component: Any) -> Any:
     if isinstance(component, list):
         return list(map(_hide_component, component))
     return {**component, "show": False}
-
-
-def _strip_data_labels(series: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return a series whose data items have no labels of their own."""
-    if "data" not in series:
-        return series
-    return {**series, "data": [_strip_label(item) for item in series["data"]]}
 
 
 def _strip_label(item: Any) -> Any:

@@ -1,7 +1,6 @@
 """The part of a model's page that compares many runs: a curve for one varied setting, and a heat map for two."""
 
 from collections.abc import Callable, Mapping
-from html import escape
 from threading import Event
 from time import monotonic
 
@@ -18,6 +17,7 @@ from .drawing import Drawing
 from .error_messages import message_of
 from .held_settings import varies_parameter_of
 from .inputs import use_input
+from .markup import ListedLink, PlainText
 from .menus import name_controls, order_settings
 from .playback import Playback
 from .small_sweep import SmallSweep
@@ -135,7 +135,7 @@ def ManyRuns(
     )
     open_attribute = {"open": True} if has_started or sweep else {}
     with rv.Html(tag="details", class_="accord-many accord-view", attributes=open_attribute):
-        solara.HTML(tag="summary", unsafe_innerHTML="Compare many runs")
+        PlainText("summary", "Compare many runs")
         with solara.Div(classes=["accord-choices"]):
             column_choices = [path for path in offered if path != rows]
             Choice("Columns", columns, column_choices, chosen_columns.set, hint=columns, names=names)
@@ -223,14 +223,16 @@ def _SweepChart(
         progress = f"{finished:,} of {plural(sweep.total, 'run')}"
         solara.Text("All runs are finished." if finished == sweep.total else progress)
     title = titles[shown_result]
-    solara.HTML(tag="h3", unsafe_innerHTML=escape(title))
+    PlainText("h3", title)
     for caution in cautions:
         solara.Warning(format_caution(caution.caption), dense=True)
     for note in filter(None, [endings, *population_notes]):
-        solara.HTML(tag="p", unsafe_innerHTML=escape(note))
+        PlainText("p", note)
     is_heat_map = len(sweep.levels) > 1
+    hint = f"{_INTERVALS_NOTE} Click a point to list its runs."
     height = 300  # pixels
     if is_heat_map:
+        hint = "Click a cell to list its runs."
         _, row_levels = sweep.levels.values()
         height = 128 + 34 * len(row_levels)  # the margins, and 34 pixels for each row
     Drawing(
@@ -240,26 +242,18 @@ def _SweepChart(
         event_go=lambda cell: choose_cell(tuple(cell)),
         run=sweep.command,
     )
-    hint = (
-        "Click a cell to list its runs."
-        if is_heat_map
-        else f"{_INTERVALS_NOTE} Click a point to list its runs."
+    PlainText(
+        "p", f"{hint} This command computes the same runs, and saves their data if you add --out FOLDER:"
     )
-    solara.HTML(
-        tag="p",
-        unsafe_innerHTML=f"{hint} This command computes the same runs, and saves their data if you add --out FOLDER:",
-    )
-    solara.HTML(tag="code", unsafe_innerHTML=escape(sweep.command))
+    PlainText("code", sweep.command)
 
 
 @solara.component
 def _CellRuns(sweep: SmallSweep, cell: tuple[int, ...], shown_result: str) -> None:
     """List the runs of a cell. A click opens a run."""
-    solara.HTML(tag="h3", unsafe_innerHTML=escape(f"Runs with {sweep.where(cell)}"))
-    solara.HTML(tag="div", unsafe_innerHTML=escape(f"{sweep.name_result_of_run(shown_result)}:"))
+    PlainText("h3", f"Runs with {sweep.where(cell)}")
+    PlainText("div", f"{sweep.name_result_of_run(shown_result)}:")
     with rv.Html(tag="ul", class_="accord-links"):
         texts = sweep.texts(cell, shown_result)
         for number, (result, run) in enumerate(zip(texts, sweep.runs(cell), strict=False), start=1):
-            with rv.Html(tag="li"), solara.Link(str(run.address)):
-                text = f"Run {number}: {result}"
-                solara.HTML(tag="span", unsafe_innerHTML=escape(text))
+            ListedLink(str(run.address), f"Run {number}: {result}")

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from html import escape
 from sys import maxsize
 from threading import Event
 
@@ -23,6 +22,7 @@ from .error_messages import message_of
 from .game import has_person
 from .length import last_step
 from .many_runs import ManyRuns
+from .markup import PlainText
 from .move_panel import MovePanel
 from .node_picker import NodePicker
 from .opening import use_opening
@@ -186,9 +186,9 @@ def Run(
     with solara.Div(classes=["accord-model"]):
         with rv.Html(tag="main", class_="accord-run"):
             with solara.Div(classes=["accord-title"]):
-                solara.HTML(tag="h1", unsafe_innerHTML=escape(heading(playback.address.model)))
+                PlainText("h1", heading(playback.address.model))
                 if not (scene or has_switches) and (about := purpose(playback.kind)):
-                    solara.HTML(tag="p", unsafe_innerHTML=escape(about))
+                    PlainText("p", about)
             if has_switches:  # above all texts whose height a click can change
                 Switches(playback, play_other, habits.own_parts, bench.get_latest)
             rule = state_rule(playback.model)

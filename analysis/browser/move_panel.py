@@ -19,6 +19,7 @@ from .address import Address
 from .choice import Choice
 from .error_messages import message_of
 from .game import best_reply, next_game
+from .markup import PlainText
 from .playback import Playback
 
 if TYPE_CHECKING:
@@ -58,7 +59,7 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
         go_on()
 
     with solara.Div(classes=["accord-view", "accord-move"]):
-        solara.HTML(tag="h3", unsafe_innerHTML="Result" if result else "Your move")
+        PlainText("h3", "Result" if result else "Your move")
         if turn is not None:
             status = _format_paragraphs([_introduce_game(playback, turn), describe_decision(turn)])
         else:
@@ -134,7 +135,7 @@ def _Form(turn: Turn, move_number: int, play: Callable[[Callable[[], Reply]], No
             for axis in range(len(view.space.issues)):
                 scores = points_by_issue[axis] if points_by_issue else None
                 _show_issue(turn, axis, offer[axis], scores, on_value=partial(choose_value, axis))
-        solara.HTML(tag="p", unsafe_innerHTML=escape(_assess_offer(turn, offer)))
+        PlainText("p", _assess_offer(turn, offer))
 
     rv.TextField(
         label="your words (optional)",
@@ -145,22 +146,17 @@ def _Form(turn: Turn, move_number: int, play: Callable[[Callable[[], Reply]], No
         attributes={"maxlength": LONGEST_TEXT},
     )
 
+    def make_offer() -> None:
+        play(lambda: Reply(turn.outcome(offer), text.strip()))
+
+    def give_answer(answer: Answer) -> None:
+        play(lambda: Reply(answer, text.strip()))
+
     with solara.Row(gap="8px", style="flex-wrap: wrap; margin: 12px 0"):
-        solara.Button(
-            "Offer",
-            on_click=lambda: play(lambda: Reply(turn.outcome(offer), text.strip())),
-            color="primary",
-            disabled=not turn.can_offer,
-        )
-        solara.Button(
-            "Accept",
-            on_click=lambda: play(lambda: Reply(Answer.ACCEPT, text.strip())),
-            outlined=True,
-            disabled=turn.question.offer is None,
-        )
-        solara.Button(
-            "Leave", on_click=lambda: play(lambda: Reply(Answer.LEAVE, text.strip())), outlined=True
-        )
+        solara.Button("Offer", on_click=make_offer, color="primary", disabled=not turn.can_offer)
+        no_offer = turn.question.offer is None
+        solara.Button("Accept", on_click=lambda: give_answer(Answer.ACCEPT), outlined=True, disabled=no_offer)
+        solara.Button("Leave", on_click=lambda: give_answer(Answer.LEAVE), outlined=True)
 
 
 def _list_initial_values(turn: Turn) -> list[str]:

@@ -12,6 +12,7 @@ from ..styles.style import BLUE
 from .address import Address
 from .error_messages import message_of
 from .home import Home
+from .markup import PlainText
 from .model_page import ModelPage
 from .rehearsal import wait_for_rehearsal
 from .results_page import ResultsPage
@@ -63,7 +64,7 @@ def Page() -> None:
     # the header is last, so that the Tab key reaches the controls of the run first; the style places it at the top
     with rv.Html(tag="header", class_="accord-header"):
         with solara.Link("/"):
-            solara.HTML(tag="b", unsafe_innerHTML="accord")
+            PlainText("b", "accord")
         solara.lab.ThemeToggle()
 
 

@@ -10,7 +10,7 @@ import numpy as np
 from ..run_plots.diagrams.plots import Axis, Mark, Plot
 from ..styles.label_places import Label
 from .curves import TOOLTIP, named_axis, rounded, upto
-from .diagram import add_labels
+from .diagram import LABEL_STYLE, add_labels, segments
 
 __all__ = ["plots_to_chart"]
 
@@ -68,9 +68,8 @@ def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     # "phoneHeight" (in pixels) and "nodes" are entries for chart.vue, and not for ECharts.
     named_rows = max(sum(map(bool, plot.y.names)) for plot in plots)
     if named_rows > _MAX_PHONE_ROWS:
-        chart["phoneHeight"] = len(plots) * (
-            16 * named_rows + 100
-        )  # 16 for each row, and 100 for the margins
+        panel_height = 16 * named_rows + 100  # 16 for each row, and 100 for the margins
+        chart["phoneHeight"] = len(plots) * panel_height
     if plots[0].nodes is not None:
         chart["nodes"] = [[rounded(x), rounded(y)] for x, y in plots[0].nodes.tolist()]
     labels, links = plots[0].labels(radius=7)
@@ -300,29 +299,20 @@ def _style_outline(mark: Mark) -> dict[str, Any]:
     """Return the style of the outline of a mark's symbols; empty if they have none."""
     if mark.edge:
         return {"borderColor": mark.edge, "borderWidth": _OUTLINE}
-    outline_by_kind: dict[str, dict[str, Any]] = {
-        "ring": {
+    if mark.kind == "ring":
+        return {
             "color": "transparent",
             "borderColor": mark.colour,
             "borderWidth": _OUTLINE * min(mark.size, 1),
-        },
-        "star": {"borderColor": "#444", "borderWidth": 1},
-        "diamond": {"borderColor": "#fff", "borderWidth": mark.size},
-    }
-    return outline_by_kind.get(mark.kind, {})
+        }
+    if mark.kind == "star":
+        return {"borderColor": "#444", "borderWidth": 1}
+    return {"borderColor": "#fff", "borderWidth": mark.size} if mark.kind == "diamond" else {}
 
 
 def _style_texts(mark: Mark) -> dict[str, Any]:
     """Return the style of the texts at a mark's points. Those of the kind "label" have the mark's size and colour."""
-    style: dict[str, Any] = {
-        "show": True,
-        "formatter": "{b}",
-        "position": mark.side,
-        "fontSize": 11,
-        "lineHeight": 13,
-        "distance": 6,
-        "textBorderWidth": 4,
-    }
+    style = {**LABEL_STYLE, "position": mark.side, "distance": 6}
     if mark.kind == "label":
         style |= {"distance": 0, "textBorderWidth": 0, "fontSize": round(11 * mark.size, 1)}
         if mark.colour:
@@ -340,13 +330,7 @@ def _draw_arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict
     corners = f"M{-half_side},{-half_side}M{half_side},{half_side}"
     triangle = f"M0,{radius:.1f}L{half_width},{half_side}L{-half_width},{half_side}Z"
     head = f"path://{corners}{triangle}"
-    return {
-        "type": "lines",
-        "coordinateSystem": "cartesian2d",
-        "silent": True,
-        "symbol": ["none", head],
-        "symbolSize": 2 * half_side,
-        "lineStyle": line | {"opacity": 1, "curveness": 0.08 if radius else 0},
-        # Each arrow has three points: its start, its end, and a gap.
-        "data": [{"coords": points[index : index + 2]} for index in range(0, len(points), 3)],
-    }
+    # Each arrow has three points: its start, its end, and a gap.
+    arrows = [{"coords": points[index : index + 2]} for index in range(0, len(points), 3)]
+    style = line | {"opacity": 1, "curveness": 0.08 if radius else 0}
+    return segments(arrows, symbol=["none", head], symbolSize=2 * half_side, lineStyle=style)

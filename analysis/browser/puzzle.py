@@ -9,6 +9,7 @@ from solara.alias import rv
 
 from ...models.catalogue import models
 from .allegiance import list_traitors
+from .markup import PlainText
 from .playback import Playback
 from .scenes import Scene, named, scenes_of
 
@@ -25,7 +26,7 @@ def PuzzlePanel(scene: Scene, playback: Playback, has_ended: bool) -> None:
         return
     with rv.Html(tag="p", class_="accord-puzzle", attributes={"aria-live": "polite"}):
         solara.HTML(tag="span", unsafe_innerHTML=f"<b>Puzzle.</b> {escape(scene.puzzle.question)} ")
-        solara.HTML(tag="b", unsafe_innerHTML=escape(reply if was_ended.current else ""))
+        PlainText("b", reply if was_ended.current else "")
 
 
 def find_attempted_scene(playback: Playback) -> Scene | None:

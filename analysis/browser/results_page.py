@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from functools import partial
-from html import escape
 from math import ceil
 from pathlib import Path
 from typing import Any
@@ -24,6 +23,7 @@ from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
 from .drawing import Drawing
+from .markup import PlainText
 from .menus import order_settings
 from .picture import offered, picture
 from .reopening import changed_since
@@ -82,7 +82,7 @@ def Sweep(
     """
     with solara.Div(classes=["accord-model"]):
         with rv.Html(tag="details", class_="accord-controls", attributes={"open": True}):
-            solara.HTML(tag="summary", unsafe_innerHTML="Selection")
+            PlainText("summary", "Selection")
             Choices(result, chosen, fitted, go_to)
         with rv.Html(tag="main", class_="accord-run"):
             About(result, reload)
@@ -102,7 +102,7 @@ def About(result: Result, reload: Callable[[], None]) -> None:
     run_count = plural(len(result.design) * result.replicates, "run")
     title = str(study.get("question") or name_sweep(result))
     with solara.Div(classes=["accord-about"]):
-        solara.HTML(tag="h2", unsafe_innerHTML=escape(title))
+        PlainText("h2", title)
         with solara.Row(gap="12px", style="align-items: center"):
             solara.Text(f"{run_count} of {result.manifest['identity']['model']}: {counts}")
             solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
@@ -197,13 +197,13 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
         go_to(chosen.but(cell=() if cell == fitted.cell else cell))
 
     with solara.Div(classes=["accord-view"]):
-        solara.HTML(tag="h3", unsafe_innerHTML=escape(cells.title))
-        solara.HTML(tag="p", unsafe_innerHTML=escape(f"{_write_map_caption(result, fitted)} {cells.note}"))
+        PlainText("h3", cells.title)
+        PlainText("p", f"{_write_map_caption(result, fitted)} {cells.note}")
         for caution in cells.cautions:
             solara.Warning(format_caution(caution), dense=True)
         endings = cells.endings
         if endings:
-            solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
+            PlainText("p", endings)
         Drawing(option=option, name=cells.title, height=cells.height, event_go=toggle_cell)
 
 
@@ -220,8 +220,8 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
         if cell_description:
             cell_title += f" with {cell_description}"
         with solara.Div(classes=["accord-view"]):
-            solara.HTML(tag="h3", unsafe_innerHTML=escape(cell_title))
-            solara.HTML(tag="p", unsafe_innerHTML="Click the number of a run to watch it step by step.")
+            PlainText("h3", cell_title)
+            PlainText("p", "Click the number of a run to watch it step by step.")
             solara.HTML(tag="div", unsafe_innerHTML=table(listed(result, runs, page, SITE.models)))
             if page_count > 1:
                 rv.Pagination(
@@ -264,10 +264,7 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
         go_to(chosen.but(figure="" if figure == _NO_FIGURE else figure))
 
     with solara.Div(classes=["accord-view"]):
-        solara.HTML(
-            tag="h3",
-            unsafe_innerHTML="Figures of the filtered runs" if chosen.kept else "Figures of all runs",
-        )
+        PlainText("h3", "Figures of the filtered runs" if chosen.kept else "Figures of all runs")
         with solara.Row(gap="8px", style="align-items: center; flex-wrap: wrap"):
             for figure in study_figures:
                 solara.Button(

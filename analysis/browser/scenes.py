@@ -130,6 +130,10 @@ class Scene:
         """The short address that opens and plays the counterpart."""
         return f"{self.path}&changed"
 
+    def explain_side(self, side: Side) -> str:
+        """Return what happens in one of the two runs. Only the scene's own run also gets the reason."""
+        return side.happens if side is self.counterpart else f"{side.happens} {self.explains}"
+
 
 @cache
 def scenes() -> Mapping[str, Scene]:

@@ -51,11 +51,7 @@ def serve(
         from solara.server import app as solara_app
         from solara.server import settings
     listener = _listen(host, port)
-    SITE.models, SITE.results, SITE.schedules = site.models, site.results, site.schedules
-    SITE.allowance = site.allowance
-    SITE.run_file = site.run_file
-    SITE.code = site.code
-    SITE.own_parts = site.own_parts
+    vars(SITE).update(vars(site))  # the pages have imported this object, so it cannot be replaced
     settings.telemetry.mixpanel_enable = False  # send no usage data
     settings.main.mode = "production"
     settings.theme.variant = settings.ThemeVariant.light

@@ -48,11 +48,12 @@ class Site:
         if model is None or model in models:
             return cls(results=results, allowance=Allowance(results))
         own = load_model(model)
-        others = {
-            name: kind for name, kind in models.items() if name != get_public_name(own)
-        }  # the user's model is last
-        site = cls({**others, get_public_name(own): own}, results, allowance=Allowance(results))
-        site.code.add_model(get_public_name(own), model)
+        own_name = get_public_name(own)
+        others = {name: kind for name, kind in models.items() if name != own_name}
+        site = cls(
+            {**others, own_name: own}, results, allowance=Allowance(results)
+        )  # the user's model is last
+        site.code.add_model(own_name, model)
         return site
 
     def load_edits(self) -> None:

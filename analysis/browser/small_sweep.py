@@ -145,9 +145,8 @@ class SmallSweep:
 
         held = list_held_settings(playback, varied)  # the settings that all runs share, as text
         typed_levels = {name: list(read_levels(text, name)) for name, text in varied.items()}
-        levels = expand_attacks(
-            playback.kind.Scenario, typed_levels
-        )  # a shorthand stands for several attacks
+        # a shorthand stands for several attacks
+        levels = expand_attacks(playback.kind.Scenario, typed_levels)
         self.total = _count_runs(levels, replicates)
         self.command = _format_command(playback.kind, held, varied, replicates, address.seed)
         self.levels = {name: [*map(written, values)] for name, values in levels.items()}
@@ -267,16 +266,9 @@ class SmallSweep:
                 runs_by_caution.setdefault(Caution.of(sentence, CautionKind.RUN), set()).add(run)
 
         run_numbers = np.array(list(cautions), dtype=np.int64)
-        warnings = [
-            *self._plan_warnings,
-            *merge_run_cautions(
-                runs_by_caution,
-                run_numbers,
-                plan.design,
-                plan.replicates,
-                plan.model.Scenario.standard_attacks,
-            ),
-        ]
+        attacks = plan.model.Scenario.standard_attacks
+        of_runs = merge_run_cautions(runs_by_caution, run_numbers, plan.design, plan.replicates, attacks)
+        warnings = [*self._plan_warnings, *of_runs]
         if cautions:
             # A cut run has stopped at `max_steps`. If a caution already explains this, it is not reported again.
             explained_cuts = find_explained_cuts(runs_by_caution)

@@ -15,6 +15,7 @@ from ..runs.deal_results import Tile, build_tiles, describe_tiles
 from ..runs.honest_repeat import find_honest_settings, repeat_without_lies
 from .costs import list_cost_tiles
 from .differences import describe_change
+from .markup import ListedLink, PlainText
 from .own_runs import runs_user_code
 from .playback import Playback
 from .run_summary import summarise_run
@@ -82,7 +83,7 @@ def Treachery(playback: Playback, frame: int) -> None:
     """Show who the traitors are and what they do. Some conducts choose the traitors during the run."""
     with playback.lock:
         sentence = describe_traitors(playback.model)
-    solara.HTML(tag="p", classes=["accord-treachery"], unsafe_innerHTML=escape(sentence))
+    PlainText("p", sentence, classes=["accord-treachery"])
 
 
 @solara.component
@@ -146,7 +147,7 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
     changes_at_each_step = bool(tiles or counts)
     live = "off" if changes_at_each_step and is_playing else "polite"
     with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):
-        solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=escape(spoken_text))
+        PlainText("span", spoken_text, classes=["accord-spoken"])
         # no line break may separate a number from its percent sign
         solara.HTML(
             tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(visible_text))
@@ -155,7 +156,7 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(map(_format_tile, tiles)))
     do_lies_matter = any(tile.usual not in ("", tile.value) for tile in tiles)
     if do_lies_matter:
-        solara.HTML(tag="small", unsafe_innerHTML=_CHANCE_NOTE)
+        PlainText("small", _CHANCE_NOTE)
 
 
 def _format_tile(tile: Tile) -> str:
@@ -182,7 +183,7 @@ def Question(told: Told, rule: str = "", has_ended: bool = False) -> None:
         if not has_ended:
             text += f" {_EXPECTATION}"
     with solara.Div(classes=["accord-question"]):
-        solara.HTML(tag="h2", unsafe_innerHTML=escape(side.title))
+        PlainText("h2", side.title)
         solara.HTML(tag="p", unsafe_innerHTML=text)
 
 
@@ -205,27 +206,20 @@ def Answer(told: Told, is_known: bool, is_changed: bool = False) -> None:
     # `is_known` says that the run has reached the step that answers the scene's question. `is_changed` says that the
     # user has changed its settings.
     scene, side = told
-    is_counterpart = side is scene.counterpart
-    notice = side.happens if is_counterpart else f"{side.happens} {scene.explains}"
     other_scenes = [other for other in scenes_of(side.run.model) if other is not scene]
     with solara.Div(classes=["accord-answer"]):
         if is_known and not is_changed:
-            solara.HTML(tag="p", unsafe_innerHTML=escape(notice))
+            PlainText("p", scene.explain_side(side))
         with rv.Html(tag="ul").key("changes"):
-            if is_counterpart or is_changed:
-                _add_link(scene.path, "Back to the first run")
+            if side is scene.counterpart or is_changed:
+                ListedLink(scene.path, "Back to the first run")
             else:
-                _add_link(scene.changed_path, f"Change one thing: {scene.change}")
+                ListedLink(scene.changed_path, f"Change one thing: {scene.change}")
             for name, text in scene.see_also:
-                _add_link(named(name).path, text)
+                ListedLink(named(name).path, text)
         if other_scenes:
             with rv.Html(tag="details").key("scenes"):
                 rv.Html(tag="summary", children=["More scenes"])
                 with rv.Html(tag="ul"):
                     for other in other_scenes:
-                        _add_link(other.path, other.title)
-
-
-def _add_link(path: str, text: str) -> None:
-    with rv.Html(tag="li"), solara.Link(path):
-        solara.HTML(tag="span", unsafe_innerHTML=escape(text))
+                        ListedLink(other.path, other.title)

@@ -16,6 +16,7 @@ from ..styles.style import BLUE, VALUES, ink
 from .cell_texts import NO_VALUE
 from .curves import named_axis
 from .curves import span as axis_around
+from .diagram import segments
 from .scale import gradient
 
 __all__ = ["draw_curve", "draw_heat_map"]
@@ -97,7 +98,6 @@ def draw_curve(
 
     line = {"type": "line", "symbol": "circle", "symbolSize": 9, "lineStyle": {"width": 2 * is_numeric}}
     label = {"show": True, "position": [12, -14], "lineHeight": 14}
-    interval = {"type": "lines", "coordinateSystem": "cartesian2d", "silent": True}
     return {
         "animation": False,
         "grid": {"left": 20, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
@@ -106,6 +106,6 @@ def draw_curve(
         "tooltip": {"confine": True},
         "series": [
             {**line, "color": BLUE, "label": label, "data": points},
-            {**interval, "lineStyle": {"color": BLUE, "width": 2, "opacity": 0.7}, "data": bars},
+            segments(bars, lineStyle={"color": BLUE, "width": 2, "opacity": 0.7}),
         ],
     }

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from html import escape
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -30,6 +30,15 @@ __all__ = ["Cell", "draw_sweep"]
 Cell = tuple[int, ...]
 
 
+class _Summary(NamedTuple):
+    """A result in one cell. `run_count` runs have it, and `tally` counts the runs with each kind of ending."""
+
+    mean_range: tuple[float, float]
+    run_count: int
+    tally: Counter[str]
+    interval: tuple[float, float] | None
+
+
 def draw_sweep(
     runs: pd.DataFrame,
     rows_by_cell: Mapping[Cell, list[int]],
@@ -38,16 +47,39 @@ def draw_sweep(
     where: Callable[[Cell], str],
 ) -> dict[str, Any]:
     """Return the chart of a result. `axes` has the title and the levels of each setting; `where` names a cell."""
-    intervals = _compute_intervals(runs, rows_by_cell, judged) if len(runs) else {}
-    items = _items(runs, rows_by_cell, judged, where, intervals) if len(runs) else []
     are_shares = bool(len(runs)) and is_share(runs, judged)
+    summaries = _summarise_cells(runs, rows_by_cell, judged) if len(runs) else {}
+    items = [
+        _draw_cell(cell, where(cell), summary, is_a_share=are_shares) for cell, summary in summaries.items()
+    ]
     if len(axes) > 1:
         are_fractions = bool(len(runs)) and is_fraction(runs, judged)
         return draw_heat_map(axes, items, are_shares=are_shares, are_fractions=are_fractions)
 
     ((title, levels),) = axes
-    intervals_by_level = {level: ends for (level,), ends in intervals.items()}
+    intervals_by_level = {
+        level: summary.interval for (level,), summary in summaries.items() if summary.interval
+    }
     return draw_curve(title, levels, items, intervals_by_level, are_shares=are_shares)
+
+
+def _summarise_cells(
+    runs: pd.DataFrame, rows_by_cell: Mapping[Cell, list[int]], shown: str
+) -> dict[Cell, _Summary]:
+    """Return the summary of a result in each cell."""
+    outcome = read_outcome(runs, shown)
+    # For each run, `endings` says whether it failed, was cut, or lacks the result.
+    endings = marks_of(runs, outcome)
+    # An inconclusive run has a smallest and a largest possible value. In other runs, the two are equal.
+    lower, upper = outcome.compute_range()
+    intervals = _compute_intervals(runs, rows_by_cell, shown)
+
+    summaries = {}
+    for cell, rows in sorted(rows_by_cell.items()):
+        known = lower.loc[rows].dropna()
+        mean_range = (float(known.mean()), float(upper.loc[rows].mean())) if len(known) else (0.0, 0.0)
+        summaries[cell] = _Summary(mean_range, len(known), tally_of(endings.loc[rows]), intervals.get(cell))
+    return summaries
 
 
 def _compute_intervals(
@@ -65,53 +97,9 @@ def _compute_intervals(
     }
 
 
-def _items(
-    runs: pd.DataFrame,
-    rows_by_cell: Mapping[Cell, list[int]],
-    shown: str,
-    where: Callable[[Cell], str],
-    intervals: Mapping[Cell, tuple[float, float]],
-) -> list[dict[str, Any]]:
-    """Return the cells of the map, which also provide the points of a curve."""
-    outcome = read_outcome(runs, shown)
-    # For each run, `endings` says whether it failed, was cut, or lacks the result.
-    endings = marks_of(runs, outcome)
-    # An inconclusive run has a smallest and a largest possible value. In other runs, the two are equal.
-    lower, upper = outcome.compute_range()
-
-    items = []
-    for cell, rows in sorted(rows_by_cell.items()):
-        lower_values = lower.loc[rows].dropna()
-        run_count = len(lower_values)  # of the runs that have the result
-        mean_range = (0.0, 0.0)
-        if run_count:
-            mean_range = (float(lower_values.mean()), float(upper.loc[rows].mean()))
-        tally = tally_of(endings.loc[rows])
-        items.append(
-            _draw_cell(
-                cell,
-                where(cell),
-                mean_range,
-                run_count,
-                tally,
-                interval=intervals.get(cell),
-                is_a_share=is_share(runs, shown),
-            )
-        )
-    return items
-
-
-def _draw_cell(
-    cell: Cell,
-    name: str,
-    mean_range: tuple[float, float],
-    run_count: int,
-    tally: Counter[str],
-    *,
-    interval: tuple[float, float] | None,
-    is_a_share: bool,
-) -> dict[str, Any]:
-    """Return a cell as a data item of ECharts. `tally` has the number of its runs with each kind of ending."""
+def _draw_cell(cell: Cell, name: str, summary: _Summary, *, is_a_share: bool) -> dict[str, Any]:
+    """Return a cell as a data item of ECharts."""
+    mean_range, run_count, tally, interval = summary
     is_in_map = len(cell) > 1
     format_value = choose_format(interval, is_a_share=is_a_share)
     value_text = span(*(format_value(end).replace(" ", "") for end in mean_range))
@@ -122,8 +110,8 @@ def _draw_cell(
 
     prefix = AT_LEAST if tally["unfinished"] else ""
     runs_text = plural(run_count, "run")
-    summary = f"{value_text} of {runs_text}" if is_a_share else f"{value_text}, the mean of {runs_text}"
-    lines = [f"{name}: {prefix}{summary}" if run_count else f"{name}: no result"]
+    finding = f"{value_text} of {runs_text}" if is_a_share else f"{value_text}, the mean of {runs_text}"
+    lines = [f"{name}: {prefix}{finding}" if run_count else f"{name}: no result"]
     tally_text = describe_tally_of_cells(tally, advice=False)
     if tally_text:
         lines.append(tally_text)

@@ -102,22 +102,18 @@ def Switches(
         text = value if value == own.get(field) else _canonical(address.model, field, value)
         return text == str(getattr(scenario, field))
 
+    def show_button(text: str, field: str, value: str, refusal: str = "") -> None:
+        press = partial(set_reason, refusal) if refusal else partial(choose, field, value)
+        _Button(text, f"{field}={value}", is_chosen(field, value), press, refusal)
+
     with solara.Div(classes=["accord-switches"]):
         for label, field, values in switches:
             with rv.Html(tag="div", attributes={"role": "group", "aria-label": label}):
                 rv.Html(tag="span", children=[label])
                 if field in own:
-                    is_own = is_chosen(field, own[field])
-                    _Button(
-                        _name_classes(own[field]),
-                        f"{field}={own[field]}",
-                        is_own,
-                        partial(choose, field, own[field]),
-                    )
+                    show_button(_name_classes(own[field]), field, own[field])
                 for text, value in values.items():
-                    refusal = explain(field, value)
-                    press = partial(set_reason, refusal) if refusal else partial(choose, field, value)
-                    _Button(text, f"{field}={value}", is_chosen(field, value), press, refusal)
+                    show_button(text, field, value, explain(field, value))
         if reason:  # a touch screen shows no tooltips
             solara.Info(reason, dense=True)
         if wrong:

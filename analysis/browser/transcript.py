@@ -13,6 +13,7 @@ from ..run_plots.diagrams.plots import Axis, Mark, Plot
 from ..run_plots.diagrams.session_labels import write_terms
 from ..styles.style import BLUE, GREY, VERMILION
 from .drawing import Drawing
+from .markup import PlainText
 from .playback import Playback
 from .plots import plots_to_chart
 
@@ -96,8 +97,8 @@ def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
         notes.append(f"This is session {tables.index(table) + 1} of {len(tables)}.")
 
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
-        solara.HTML(tag="h3", unsafe_innerHTML=title)
-        solara.HTML(tag="p", unsafe_innerHTML=" ".join(notes))
+        PlainText("h3", title)
+        PlainText("p", " ".join(notes))
         if playback.is_secret and playback.turn:
             Drawing(option=plots_to_chart([_own_points(playback.turn)]), name="Your points", height=230)
         solara.HTML(

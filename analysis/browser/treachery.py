@@ -9,7 +9,7 @@ from ...agents.conducts.crash import Crash
 from ...agents.conducts.stubborn import Stubborn
 from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
-from ..labels import share
+from ..labels import join_names, share
 from ..run_plots.diagrams import is_model
 from ..subjects.mesa_model import is_society
 
@@ -120,7 +120,7 @@ def _name_traitors(names: list[str]) -> str:
         return f"Traitor {names[0]}"
     if len(names) > _MAX_NAMES:
         return f"The {len(names):,} traitors"
-    return f"Traitors {', '.join(names[:-1])} and {names[-1]}"
+    return f"Traitors {join_names(names)}"
 
 
 def _describe_act(conduct: Conduct, acts: dict[str, str]) -> str:

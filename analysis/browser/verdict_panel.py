@@ -10,6 +10,7 @@ from ...models.verdict import Judgement, Property, Status, Verdict
 from ..labels import heading, join_names
 from ..vocabulary.title import lower_first_word
 from .bound_notes import explain_bounds, reword_bound
+from .markup import PlainText
 from .playback import Playback
 
 __all__ = ["VerdictPanel"]
@@ -59,7 +60,7 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         children=[" ".join(announcements)],
     )
     if note:
-        solara.HTML(tag="small", unsafe_innerHTML=escape(note))
+        PlainText("small", note)
 
 
 def _summarise_verdict(verdict: Verdict, *, is_running: bool) -> str:
@@ -113,7 +114,7 @@ def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], 
             solara.HTML(
                 tag="b", unsafe_innerHTML=f"<i>{_STATUS_SYMBOLS[status]}</i> {escape(_name_property(each))}"
             ),
-            solara.HTML(tag="small", unsafe_innerHTML=escape(text)),
+            PlainText("small", text),
         ],
     )
 

@@ -10,6 +10,7 @@ from ...models.mesa_model import MesaModel
 from .drawing import Drawing
 from .earlier import with_earlier
 from .error_messages import message_of
+from .markup import PlainText
 from .playback import Playback
 from .scenes import Scene, views_in
 from .views import View
@@ -42,7 +43,7 @@ def Seen(
     elif "nodes" in option:
         caption += " Click a node to make it a traitor or honest."
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
-        solara.HTML(tag="h3", unsafe_innerHTML=escape(f"{title} (pinned run)" if is_pinned else title))
+        PlainText("h3", f"{title} (pinned run)" if is_pinned else title)
         solara.HTML(tag="p", unsafe_innerHTML=escape(caption, quote=False))
         Drawing(
             option=with_earlier(option, before) if before else option,

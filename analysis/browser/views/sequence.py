@@ -108,13 +108,7 @@ def sequence(playback: Playback) -> Chart:
         },
         "series": [
             segments([*lifelines, *partitions]),
-            {
-                "type": "lines",
-                "coordinateSystem": "cartesian2d",
-                "symbol": ["none", "arrow"],
-                "symbolSize": 8,
-                "data": arrows,
-            },
+            segments(arrows, symbol=["none", "arrow"], symbolSize=8, silent=False),
             {"type": "scatter", "data": symbols},
         ],
     }
