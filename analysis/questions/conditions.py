@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -20,9 +20,6 @@ from ...experiments.frames.trade_names import add_needed_trade_names
 from ...models.spreadsheets.conditions import evaluate_condition
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, read_outcome
-
-if TYPE_CHECKING:
-    pass
 
 __all__ = [
     "evaluate_in_runs",

@@ -35,20 +35,12 @@ def save_report_figure(
     return save_figure(page, title, caption, folder / "figures" / f"{name}.png")
 
 
-def table_lines(
-    table: pd.DataFrame,
-    caption: str,
-    folder: Path,
-    name: str,
-    *,
-    shown: int = 0,
-    complete: pd.DataFrame | None = None,
-) -> list[str]:
+def table_lines(table: pd.DataFrame, caption: str, folder: Path, name: str, *, shown: int = 0) -> list[str]:
     """Save a table with `save_table`, and return its Markdown.
 
     If the first screen has this table too, `shown` is its limit on the rows. A table that fits there is not repeated.
     """
-    saved = save_table(table, caption, folder, name, complete)
+    saved = save_table(table, caption, folder, name)
     if shown and len(select_excerpt(table, shown)) == len(table):
         return [saved.format_caption(), ""]
     return saved.to_markdown()
@@ -58,11 +50,8 @@ def range_lines(ranges: Mapping[str, Range], result: Result) -> list[str]:
     """Return a table of the values of each parameter. `result` knows the names of the user's files among them."""
     files = get_stored_files(result.folder, result.manifest)
     values = [format_code(files.shown(str(allowed))) for allowed in ranges.values()]
-    return (
-        [*format_markdown_table(pd.DataFrame({"parameter": list(ranges), "values": values})), ""]
-        if ranges
-        else []
-    )
+    table = pd.DataFrame({"parameter": list(ranges), "values": values})
+    return [*format_markdown_table(table), ""] if ranges else []
 
 
 def reproduction_lines(result: Result) -> list[str]:

@@ -16,7 +16,7 @@ from ...core.cautions import CautionKind
 from ...core.printing import escape_unprintable_text
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
-from ..labels import caption, number, plural, share
+from ..labels import caption, join_names, number, plural, share
 from ..reports.circumstances import describe_circumstances
 from ..reports.document import Report, write_document
 from ..reports.escaping import format_code
@@ -285,5 +285,4 @@ def _join_parameter_names(rows: Sequence[Mapping[Hashable, Any]]) -> str:
     if len(names) > _MAX_NAMES:
         shown = names[: _MAX_NAMES - 1]
         names = [*shown, f"{len(names) - len(shown)} others"]
-    *first_names, last = names
-    return f"{', '.join(first_names)} and {last}" if first_names else last
+    return join_names(names)
