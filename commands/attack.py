@@ -4,18 +4,7 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import typer
-from accord.commands.options import (
-    MoreSettings,
-    Out,
-    Overwrite,
-    SeedOption,
-    Settings,
-    TimeLimit,
-    Workers,
-    completing,
-    levels_of,
-    with_own_parts,
-)
+from accord.commands import options
 from accord.commands.outcome_lines import show_report
 from accord.models.files.safe_names import file_name
 
@@ -25,7 +14,7 @@ TraitorModel = Annotated[
     str,
     typer.Argument(
         help="Name of a model with traitors, or FILE.py:CLASS for your own model.",
-        autocompletion=completing("model"),
+        autocompletion=options.completing("model"),
     ),
 ]
 Budget = Annotated[
@@ -45,8 +34,8 @@ Checks = Annotated[
 
 def attack(
     model: TraitorModel,
-    more: MoreSettings = None,
-    settings: Settings = None,
+    more: options.MoreSettings = None,
+    settings: options.Settings = None,
     response: Annotated[
         str | None,
         typer.Option(
@@ -61,11 +50,11 @@ def attack(
     budget: Budget = 100,
     replicates: Replicates = 5,
     checks: Checks = 50,
-    seed: SeedOption = 0,
-    workers: Workers = 1,
-    out: Out = None,
-    overwrite: Overwrite = False,
-    time_limit: TimeLimit = None,
+    seed: options.SeedOption = 0,
+    workers: options.Workers = 1,
+    out: options.Out = None,
+    overwrite: options.Overwrite = False,
+    time_limit: options.TimeLimit = None,
 ) -> None:
     """Search for the strategy of the traitors that does the most damage.
 
@@ -86,7 +75,7 @@ def attack(
     folder = out or Path("results") / file_name(name)
     found = attack_(
         model,
-        with_own_parts(levels_of(settings, more, is_search=True) or {}),
+        options.with_own_parts(options.levels_of(settings, more, is_search=True) or {}),
         response,
         smallest=smallest,
         budget=budget,
@@ -105,16 +94,16 @@ def attack(
 
 def incentives(
     model: TraitorModel,
-    more: MoreSettings = None,
-    settings: Settings = None,
+    more: options.MoreSettings = None,
+    settings: options.Settings = None,
     budget: Budget = 100,
     replicates: Replicates = 30,
     checks: Checks = 200,
-    seed: SeedOption = 0,
-    workers: Workers = 1,
-    out: Out = None,
-    overwrite: Overwrite = False,
-    time_limit: TimeLimit = None,
+    seed: options.SeedOption = 0,
+    workers: options.Workers = 1,
+    out: options.Out = None,
+    overwrite: options.Overwrite = False,
+    time_limit: options.TimeLimit = None,
 ) -> None:
     """Search for the lie that pays most for one party, and find how many lie in equilibrium.
 
@@ -130,7 +119,7 @@ def incentives(
     from accord.analysis.questions.incentives_report import write_incentives
 
     folder = out or Path("results") / file_name(f"incentives-{model.rpartition(':')[2].lower()}")
-    factors = with_own_parts(levels_of(settings, more, is_search=True) or {})
+    factors = options.with_own_parts(options.levels_of(settings, more, is_search=True) or {})
     sizes: dict[str, Any] = {"budget": budget, "replicates": replicates, "checks": checks, "seed": seed or 0}
     found = search(
         model, factors, **sizes, workers=workers, out=folder, overwrite=overwrite, time_limit=time_limit

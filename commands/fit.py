@@ -5,20 +5,7 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import typer
-from accord.commands.options import (
-    ModelName,
-    MoreSettings,
-    Out,
-    Overwrite,
-    SeedOption,
-    Settings,
-    TimeLimit,
-    Workers,
-    condition_of,
-    items_of,
-    levels_of,
-    with_own_parts,
-)
+from accord.commands import options
 from accord.commands.outcome_lines import show_report
 from accord.core.errors import InputError, quote_value
 from accord.models.files.safe_names import file_name
@@ -37,7 +24,7 @@ _TEXT_WITH_COMMA = re.compile(
 
 
 def fit(
-    model: ModelName,
+    model: options.ModelName,
     data: Annotated[
         list[Path],
         typer.Option(
@@ -46,8 +33,8 @@ def fit(
             "such as final_mean, or disagreement@4 for the value at step 4. You can repeat this option.",
         ),
     ],
-    more: MoreSettings = None,
-    settings: Settings = None,
+    more: options.MoreSettings = None,
+    settings: options.Settings = None,
     against: Annotated[
         list[str] | None,
         typer.Option(
@@ -97,11 +84,11 @@ def fit(
             "if the runs hardly differ by chance.",
         ),
     ] = None,
-    seed: SeedOption = 0,
-    workers: Workers = 1,
-    out: Out = None,
-    overwrite: Overwrite = False,
-    time_limit: TimeLimit = None,
+    seed: options.SeedOption = 0,
+    workers: options.Workers = 1,
+    out: options.Out = None,
+    overwrite: options.Overwrite = False,
+    time_limit: options.TimeLimit = None,
 ) -> None:
     """Calibrate a model: estimate its parameters from observed data.
 
@@ -132,12 +119,12 @@ def fit(
         against=alternatives,
         runs=runs,
         error=error,
-        columns=items_of(columns),
-        ignore=items_of(ignore),
+        columns=options.items_of(columns),
+        ignore=options.items_of(ignore),
         sheet=sheet,
-        where=condition_of(where),
-        keep=items_of(keep),
-        accepted=items_of(accepted) or None,
+        where=options.condition_of(where),
+        keep=options.items_of(keep),
+        accepted=options.items_of(accepted) or None,
         seed=seed,
         workers=workers,
         out=folder,
@@ -152,8 +139,8 @@ def fit(
 def _read_ranges(settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
     """Return the values or the range of each given parameter, and import the user's classes that they name."""
     # `levels_of` keeps a range such as "0.1..0.5" as a text only for a design that draws samples, such as Sobol's.
-    levels = levels_of(settings, more, design="sobol") or {}
-    ranges: dict[str, Any] = with_own_parts(levels)
+    levels = options.levels_of(settings, more, design="sobol") or {}
+    ranges: dict[str, Any] = options.with_own_parts(levels)
     return ranges
 
 

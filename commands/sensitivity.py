@@ -3,25 +3,14 @@
 from typing import Annotated
 
 import typer
-from accord.commands.options import (
-    ModelName,
-    MoreSettings,
-    Out,
-    Overwrite,
-    Replicates,
-    SeedOption,
-    Settings,
-    TimeLimit,
-    Workers,
-    levels_of,
-)
+from accord.commands import options
 from accord.commands.outcome_lines import show_report
 
 __all__ = ["sensitivity"]
 
 
 def sensitivity(
-    model: ModelName,
+    model: options.ModelName,
     response: Annotated[
         str,
         typer.Option(
@@ -30,8 +19,8 @@ def sensitivity(
             "or a value at a step, such as disagreement@4.",
         ),
     ],
-    more: MoreSettings = None,
-    settings: Settings = None,
+    more: options.MoreSettings = None,
+    settings: options.Settings = None,
     method: Annotated[
         str,
         typer.Option(help="sobol: variance decomposition; morris: quick screening; pawn: distributions."),
@@ -40,12 +29,12 @@ def sensitivity(
         int | None,
         typer.Option(metavar="N", help="Number of samples. Default: 512 for sobol and pawn, 20 for morris."),
     ] = None,
-    replicates: Replicates = 1,
-    seed: SeedOption = 0,
-    workers: Workers = 1,
-    out: Out = None,
-    overwrite: Overwrite = False,
-    time_limit: TimeLimit = None,
+    replicates: options.Replicates = 1,
+    seed: options.SeedOption = 0,
+    workers: options.Workers = 1,
+    out: options.Out = None,
+    overwrite: options.Overwrite = False,
+    time_limit: options.TimeLimit = None,
 ) -> None:
     """Find out which parameter of a model matters most for a response.
 
@@ -63,7 +52,7 @@ def sensitivity(
     try:
         found = sensitivity_(
             model,
-            levels_of(settings, more, "sobol") or {},  # ranges stay texts
+            options.levels_of(settings, more, "sobol") or {},  # ranges stay texts
             response,
             method=method,
             samples=samples,

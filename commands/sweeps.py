@@ -8,38 +8,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 from accord.analysis.reports.catalogue_entries import load_catalogue
+from accord.commands import options
 from accord.commands.libraries import import_libraries
-from accord.commands.options import (
-    Budget,
-    Cluster,
-    Code,
-    Control,
-    Design,
-    DryRun,
-    Model,
-    ModelName,
-    MoreSettings,
-    Most,
-    Out,
-    Overwrite,
-    PartOption,
-    Points,
-    Replicates,
-    SeedOption,
-    Settings,
-    TimeLimit,
-    Until,
-    Where,
-    Workers,
-    budget_of,
-    check_sweep,
-    completing,
-    condition_of,
-    items_of,
-    levels_of,
-    nested_levels_of,
-    widths_of,
-)
 from accord.commands.outcome_lines import show_result, show_summary, study_of, write_report
 from accord.core.calls import count_as_one_call
 from accord.core.errors import InputError
@@ -67,30 +37,31 @@ def run(
     study: Annotated[
         str,
         typer.Argument(
-            help="Name of a study, or a TOML file that defines a study.", autocompletion=completing("study")
+            help="Name of a study, or a TOML file that defines a study.",
+            autocompletion=options.completing("study"),
         ),
     ],
-    more: MoreSettings = None,
-    settings: Settings = None,
-    design: Design = None,
-    points: Points = None,
-    where: Where = None,
-    control: Control = None,
-    replicates: Replicates = None,
-    until: Until = None,
-    most: Most = None,
-    seed: SeedOption = None,
-    workers: Workers = 1,
-    cluster: Cluster = None,
-    out: Out = None,
-    overwrite: Overwrite = False,
-    time_limit: TimeLimit = None,
-    part: PartOption = None,
+    more: options.MoreSettings = None,
+    settings: options.Settings = None,
+    design: options.Design = None,
+    points: options.Points = None,
+    where: options.Where = None,
+    control: options.Control = None,
+    replicates: options.Replicates = None,
+    until: options.Until = None,
+    most: options.Most = None,
+    seed: options.SeedOption = None,
+    workers: options.Workers = 1,
+    cluster: options.Cluster = None,
+    out: options.Out = None,
+    overwrite: options.Overwrite = False,
+    time_limit: options.TimeLimit = None,
+    part: options.PartOption = None,
     small: Annotated[
         bool, typer.Option("--small", help="Run the small version of the study, as a quick test.")
     ] = False,
-    budget: Budget = None,
-    dry_run: DryRun = False,
+    budget: options.Budget = None,
+    dry_run: options.DryRun = False,
 ) -> None:
     """Run a study and write its report.
 
@@ -117,17 +88,17 @@ def run(
             load_catalogue(kind)[name]  # raises an error for a misspelt name before any run starts
     if small:
         chosen = chosen.at_small_size()
-    factors, nested = nested_levels_of(settings, more, design or chosen.design)
+    factors, nested = options.nested_levels_of(settings, more, design or chosen.design)
     changes = {
         "design": design,
         "points": points,
         "nested": nested,
         "replicates": replicates,
-        "until": widths_of(until),
+        "until": options.widths_of(until),
         "most": most,
         "seed": seed,
-        "where": condition_of(where),
-        "control": levels_of(control, None),
+        "where": options.condition_of(where),
+        "control": options.levels_of(control, None),
         "factors": factors,
     }
     chosen = chosen.but(**{name: value for name, value in changes.items() if value is not None})
@@ -144,7 +115,7 @@ def run(
             overwrite=overwrite,
             time_limit=time_limit,
             part=part,
-            budget=budget_of(budget),
+            budget=options.budget_of(budget),
         )
     if part is None:
         write_report(result, chosen, folder, workers)
@@ -153,21 +124,21 @@ def run(
 
 @count_as_one_call
 def sweep(
-    model: ModelName,
-    more: MoreSettings = None,
-    settings: Settings = None,
-    design: Design = None,
-    points: Points = None,
-    where: Where = None,
-    control: Control = None,
-    replicates: Replicates = 1,
-    until: Until = None,
-    most: Most = None,
-    seed: SeedOption = 0,
-    workers: Workers = 1,
-    cluster: Cluster = None,
-    out: Out = None,
-    overwrite: Overwrite = False,
+    model: options.ModelName,
+    more: options.MoreSettings = None,
+    settings: options.Settings = None,
+    design: options.Design = None,
+    points: options.Points = None,
+    where: options.Where = None,
+    control: options.Control = None,
+    replicates: options.Replicates = 1,
+    until: options.Until = None,
+    most: options.Most = None,
+    seed: options.SeedOption = 0,
+    workers: options.Workers = 1,
+    cluster: options.Cluster = None,
+    out: options.Out = None,
+    overwrite: options.Overwrite = False,
     record: Annotated[
         list[str] | None,
         typer.Option(
@@ -184,10 +155,10 @@ def sweep(
             "several names by commas, or repeat this option. With none, only the results are recorded. Default: steps.",
         ),
     ] = None,
-    time_limit: TimeLimit = None,
-    part: PartOption = None,
-    budget: Budget = None,
-    dry_run: DryRun = False,
+    time_limit: options.TimeLimit = None,
+    part: options.PartOption = None,
+    budget: options.Budget = None,
+    dry_run: options.DryRun = False,
 ) -> None:
     """Run a model with every combination of the given parameter values, or with the points of another design.
 
@@ -206,8 +177,10 @@ def sweep(
             f"use {format_shell_command('accord', 'run', model)}, or see accord list models"
         )
     folder = out or Path("results") / file_name(model.rpartition(":")[2].lower())
-    details = [name for name in dict.fromkeys(items_of(record or ["steps"])) if name not in ("", "none")]
-    factors, nested = nested_levels_of(settings, more, design)
+    details = [
+        name for name in dict.fromkeys(options.items_of(record or ["steps"])) if name not in ("", "none")
+    ]
+    factors, nested = options.nested_levels_of(settings, more, design)
     with _dry_if(dry_run):
         plan = build_plan(
             model,
@@ -218,9 +191,9 @@ def sweep(
             design=design or "grid",
             points=points,
             nested=nested,
-            where=condition_of(where),
-            control=levels_of(control, None),
-            until=widths_of(until),
+            where=options.condition_of(where),
+            control=options.levels_of(control, None),
+            until=options.widths_of(until),
             most=most,
         )
         # `accord.sweep` would pass `overwrite` to a model that has a parameter of this name
@@ -233,7 +206,7 @@ def sweep(
             time_limit=time_limit,
             progress=None,
             part=part,
-            budget=budget_of(budget),
+            budget=options.budget_of(budget),
         )
     show_summary(result)
     show_result(result)
@@ -241,11 +214,11 @@ def sweep(
 
 def resume(
     folder: Annotated[Path, typer.Argument(help="A results folder.")],
-    workers: Workers = 1,
-    cluster: Cluster = None,
-    time_limit: TimeLimit = None,
-    model: Model = None,
-    code: Code = None,
+    workers: options.Workers = 1,
+    cluster: options.Cluster = None,
+    time_limit: options.TimeLimit = None,
+    model: options.Model = None,
+    code: options.Code = None,
     retry: Annotated[
         list[str] | None,
         typer.Option(
@@ -254,7 +227,7 @@ def resume(
             "filtered, with commas. You can repeat this option.",
         ),
     ] = None,
-    budget: Budget = None,
+    budget: options.Budget = None,
 ) -> None:
     """Compute the runs that are missing from a results folder.
 
@@ -266,7 +239,7 @@ def resume(
     accord resume results/traitors --workers 2
     accord resume results/traitors --retry "crashed,timeout" --time-limit 60
     """
-    check_sweep(folder)
+    options.check_sweep(folder)
     import_libraries()
     from accord.experiments import resume as resume_
 
@@ -277,8 +250,8 @@ def resume(
         time_limit=time_limit,
         model=model,
         code=code,
-        retry=[*filter(None, items_of(retry))],
-        budget=budget_of(budget),
+        retry=[*filter(None, options.items_of(retry))],
+        budget=options.budget_of(budget),
     )
     study = study_of(result)
     if study is not None and not result.manifest.get("part"):

@@ -4,19 +4,7 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
-from accord.commands.options import (
-    MoreSettings,
-    Out,
-    Overwrite,
-    SeedOption,
-    Settings,
-    TimeLimit,
-    Where,
-    Workers,
-    completing,
-    condition_of,
-    levels_of,
-)
+from accord.commands import options
 from accord.commands.outcome_lines import show_report
 from accord.core.errors import NoEffectWarning, quote_value
 from accord.core.user_line import warn_at_user_line
@@ -31,10 +19,10 @@ def threshold(
         typer.Argument(
             metavar="STUDY|MODEL",
             help="Name of a study, a TOML file that defines a study, or a model: its name, or FILE.py:CLASS.",
-            autocompletion=completing("study"),
+            autocompletion=options.completing("study"),
         ),
     ],
-    more: MoreSettings = None,
+    more: options.MoreSettings = None,
     factor: Annotated[
         str, typer.Option(metavar="FACTOR", help="The factor to search. Its levels must be numbers.")
     ] = "traitors",
@@ -57,8 +45,8 @@ def threshold(
             help="A second factor with several numbers, for the horizontal axis of the figure. Default: the first one.",
         ),
     ] = None,
-    settings: Settings = None,
-    where: Where = None,
+    settings: options.Settings = None,
+    where: options.Where = None,
     replicates: Annotated[
         int | None,
         typer.Option(
@@ -76,11 +64,11 @@ def threshold(
     confidence: Annotated[
         float, typer.Option(metavar="LEVEL", help="Confidence level of the intervals.")
     ] = 0.95,
-    seed: SeedOption = None,
-    workers: Workers = 1,
-    out: Out = None,
-    overwrite: Overwrite = False,
-    time_limit: TimeLimit = None,
+    seed: options.SeedOption = None,
+    workers: options.Workers = 1,
+    out: options.Out = None,
+    overwrite: options.Overwrite = False,
+    time_limit: options.TimeLimit = None,
 ) -> None:
     """Find the level of a factor at which agreement breaks.
 
@@ -107,8 +95,8 @@ def threshold(
         target=target,
         response=_response(response or ["agreement"]),
         by=by,
-        factors=levels_of(settings, more),
-        where=condition_of(where),
+        factors=options.levels_of(settings, more),
+        where=options.condition_of(where),
         replicates=replicates,
         runs=runs,
         seed=seed,
@@ -129,7 +117,7 @@ def _response(given: list[str]) -> str:
     from accord.analysis.questions.conditions import is_condition
 
     if all(map(is_condition, given)):
-        return str(condition_of(given))
+        return str(options.condition_of(given))
     if any(map(is_condition, given)):
         fix = "to combine them, write a property as a condition, such as \"agreement == 'held'\""
         warn_at_user_line(

@@ -4,16 +4,7 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
-from accord.commands.options import (
-    Budget,
-    Code,
-    MoreSettings,
-    SeedOption,
-    Settings,
-    budget_of,
-    completing,
-    single_levels_of,
-)
+from accord.commands import options
 from accord.commands.runs import recorded_run
 from accord.core.errors import InputError
 
@@ -26,12 +17,12 @@ def watch(
         typer.Argument(
             metavar="[MODEL|FILE.json|FOLDER]",
             help="Name of a model, FILE.py:CLASS for your own model, a run file, or a folder of results.",
-            autocompletion=completing("model"),
+            autocompletion=options.completing("model"),
         ),
     ] = None,
-    more: MoreSettings = None,
-    settings: Settings = None,
-    seed: SeedOption = None,
+    more: options.MoreSettings = None,
+    settings: options.Settings = None,
+    seed: options.SeedOption = None,
     results: Annotated[Path | None, typer.Option(help="A results folder to show.")] = None,
     host: Annotated[
         str,
@@ -51,8 +42,8 @@ def watch(
         ),
     ] = None,
     show: Annotated[bool, typer.Option("--open/--no-open", help="Open the page in a browser.")] = True,
-    budget: Budget = None,
-    code: Code = None,
+    budget: options.Budget = None,
+    code: options.Code = None,
 ) -> None:
     """Watch a model in the browser, or explore the results of a sweep.
 
@@ -83,10 +74,13 @@ def watch(
         register_code(results, code)
     elif code:
         raise InputError("--code names the classes of a results folder; name the folder: accord watch FOLDER")
-    chosen = {factor: format_with_tuples(level) for factor, level in single_levels_of(settings, more).items()}
+    chosen = {
+        factor: format_with_tuples(level)
+        for factor, level in options.single_levels_of(settings, more).items()
+    }
     run = recorded_run(model, chosen) if model is not None and model.endswith(".json") else None
     site = Site.of(None if run else model, results)
-    site.allowance.meter = Meter(budget_of(budget))
+    site.allowance.meter = Meter(options.budget_of(budget))
     page = "/?results" if results else "/"
     if run is not None:
         recorded = Address.of(get_public_name(type(run)), run.scenario, run.seed.number, run.seed.replicate)
