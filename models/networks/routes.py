@@ -11,13 +11,14 @@ References
 """
 
 from functools import lru_cache
-from itertools import combinations, pairwise, permutations, product
+from itertools import combinations, permutations
 
 import numpy as np
 
 from ...agents.messages.routes import Route, Routes, RouteTable
 from .network import Network
 from .route_search import RouteSearch
+from .vertex_cuts import find_smallest_cuts
 
 __all__ = ["connectivity", "disjoint_routes", "is_complete"]
 
@@ -38,7 +39,9 @@ def connectivity(network: Network) -> int:
     >>> connectivity(Petersen().build())
     3
     """
-    return network.n - 1 if is_complete(network) else _connectivity(*_pattern(network))
+    if is_complete(network):
+        return network.n - 1
+    return len(find_smallest_cuts(network)[0].nodes)
 
 
 def disjoint_routes(network: Network, most: int) -> Routes:
@@ -58,45 +61,13 @@ def disjoint_routes(network: Network, most: int) -> Routes:
     >>> routes.between[0, 2], routes.longest
     (((0, 1, 2), (0, 4, 3, 2)), 3)
     """
-    return _disjoint_routes(*_pattern(network), most)
-
-
-def _pattern(network: Network) -> tuple[bytes, bytes, bool]:
-    """Return the links of a network as a key for the caches of this module."""
-    return network.indptr.tobytes(), network.indices.tobytes(), network.directed
-
-
-def _list_recipients(indptr: bytes, indices: bytes) -> tuple[frozenset[int], ...]:
-    """Return the nodes to which each node can send."""
-    starts, senders = (np.frombuffer(part, dtype=np.int32).tolist() for part in (indptr, indices))
-    recipients: list[list[int]] = [[] for _ in starts[1:]]
-    for node, (start, stop) in enumerate(pairwise(starts)):
-        for sender in senders[start:stop]:  # each node hears the nodes in its row
-            recipients[sender].append(node)
-    return tuple(map(frozenset, recipients))
-
-
-@lru_cache(maxsize=64)
-def _connectivity(indptr: bytes, indices: bytes, directed: bool) -> int:
-    neighbours = _list_recipients(indptr, indices)
-    nodes = range(len(neighbours))
-    pivot = min(nodes, key=lambda node: len(neighbours[node]))
-    senders = [node for node in nodes if pivot in neighbours[node]]
-
-    # A smallest cut separates the pivot from another node, or contains it and then separates two of its neighbours.
-    pairs = {*product([pivot], nodes), *product(nodes, [pivot]), *product(senders, neighbours[pivot])}
-    search = RouteSearch(neighbours)
-    least = len(neighbours[pivot])
-    for origin, target in pairs:
-        is_new = origin != target if directed else origin < target
-        if is_new and target not in neighbours[origin]:
-            least = len(search.find_routes(origin, target, least))
-    return least
+    return _disjoint_routes(network.indptr.tobytes(), network.indices.tobytes(), network.directed, most)
 
 
 @lru_cache(maxsize=64)
 def _disjoint_routes(indptr: bytes, indices: bytes, directed: bool, most: int) -> Routes:
-    neighbours = _list_recipients(indptr, indices)
+    network = Network(np.frombuffer(indptr, np.int32), np.frombuffer(indices, np.int32), directed=directed)
+    neighbours = tuple(frozenset(network.out_neighbours(node).tolist()) for node in range(network.n))
     return Routes(neighbours, _DisjointTable(neighbours, directed, most))
 
 
