@@ -40,7 +40,7 @@ from .threads import in_threads
 if TYPE_CHECKING:
     import networkx as nx
 
-__all__ = ["MAX_EDGES", "MAX_NODES", "Network", "require_room"]
+__all__ = ["MAX_EDGES", "MAX_NODES", "Network", "require_room", "select_nodes"]
 
 
 SELF_WEIGHT: Final = "self_weight"
@@ -566,16 +566,7 @@ class Network:
 
     def with_links(self, kept: NDArray[np.bool_]) -> "Network":
         """Return the network with some of its links. `kept` has one entry for each link, by its number."""
-        is_entry_kept = kept[self.link_numbers]
-        degrees = np.bincount(self.rows[is_entry_kept], minlength=self.n)
-        return replace(
-            self,
-            indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
-            indices=self.indices[is_entry_kept],
-            edge_weights=_select_entries(self.edge_weights, is_entry_kept),
-            mean_weights=_select_entries(self.mean_weights, is_entry_kept),
-            delays=_select_entries(self.delays, is_entry_kept),
-        )
+        return _select_links(self, kept[self.link_numbers])
 
     @property
     def _unweighted_matrix(self) -> csr_array:
@@ -655,37 +646,11 @@ class Network:
 
         components = self.strong_components if strong else self.components
         sizes = np.bincount(components)
-        is_inside = components == sizes.argmax()
-        # The new id of each node, by its old id. Only the entries of the nodes inside are used.
-        new_ids = np.cumsum(is_inside, dtype=np.int32) - np.int32(1)
-        rows = self.rows
-        is_entry_kept = is_inside[rows] & is_inside[self.indices]
-        degrees = np.bincount(rows[is_entry_kept], minlength=self.n)[is_inside]
-
-        labels = None if self.labels is None else tuple(compress(self.labels, is_inside))
-        attributes = None
-        if self.attributes is not None:
-            attributes = {
-                name: tuple(compress(values, is_inside)) for name, values in self.attributes.items()
-            }
+        giant = select_nodes(self, components == sizes.argmax())
         kind = "strong " if strong and self.directed else ""
         size_text = f"{sizes.max()} of {self.n} nodes, 1 of {len(sizes)} {kind}components"
-        return replace(
-            self,
-            indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
-            indices=new_ids[self.indices[is_entry_kept]],
-            edge_weights=_select_entries(self.edge_weights, is_entry_kept),
-            mean_weights=_select_entries(self.mean_weights, is_entry_kept),
-            delays=_select_entries(self.delays, is_entry_kept),
-            labels=labels,
-            notes=(*self.notes, f"used only the giant {kind}component: {size_text}"),
-            positions=_select_entries(self.positions, is_inside),
-            attributes=attributes,
-            graph_data=None
-            if self.graph_data is None
-            else self.graph_data.at(np.flatnonzero(is_inside).tolist()),
-            initial=None,  # the initial network still has all nodes
-        )
+        notes = (*self.notes, f"used only the giant {kind}component: {size_text}")
+        return replace(giant, notes=notes, initial=None)  # the initial network still has all nodes
 
     @cached_property
     def digest(self) -> str:
@@ -746,6 +711,39 @@ class Network:
     __hash__ = None  # type: ignore[assignment]  # arrays are not hashable
 
 
+def select_nodes(network: Network, is_kept: NDArray[np.bool_]) -> Network:
+    """Return the network of the nodes that `is_kept` marks, (n,). They get new ids in the same order."""
+    inner = _select_links(network, is_kept[network.rows] & is_kept[network.indices])
+    # The new id of each node, by its old id. Only the entries of the kept nodes are used.
+    new_ids = np.cumsum(is_kept, dtype=np.int32) - np.int32(1)
+    attributes = network.attributes
+    if attributes is not None:
+        attributes = {name: tuple(compress(values, is_kept)) for name, values in attributes.items()}
+
+    return replace(
+        inner,
+        indptr=inner.indptr[np.append(is_kept, True)],  # the rows of the other nodes are empty
+        indices=new_ids[inner.indices],
+        labels=None if network.labels is None else tuple(compress(network.labels, is_kept)),
+        positions=_select_entries(network.positions, is_kept),
+        attributes=attributes,
+        graph_data=network.graph_data and network.graph_data.at(np.flatnonzero(is_kept).tolist()),
+    )
+
+
+def _select_links(network: Network, is_entry_kept: NDArray[np.bool_]) -> Network:
+    """Return a network with the same nodes, and with only the marked entries of `indices`."""
+    degrees = np.bincount(network.rows[is_entry_kept], minlength=network.n)
+    return replace(
+        network,
+        indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
+        indices=network.indices[is_entry_kept],
+        edge_weights=_select_entries(network.edge_weights, is_entry_kept),
+        mean_weights=_select_entries(network.mean_weights, is_entry_kept),
+        delays=_select_entries(network.delays, is_entry_kept),
+    )
+
+
 def _select_entries(values: NDArray[Any] | None, is_selected: NDArray[np.bool_]) -> NDArray[Any] | None:
     """Return some entries of an optional array."""
     return None if values is None else values[is_selected]
@@ -766,17 +764,13 @@ def _require_positive_weights(
         return
     invalid_edge = int(np.argmin(is_valid))
     weight = weights[invalid_edge]
-    source = _get_label(labels, sources[invalid_edge])
-    target = _get_label(labels, targets[invalid_edge])
+    ends = int(sources[invalid_edge]), int(targets[invalid_edge])
+    source, target = (str(node) if labels is None else labels[node] for node in ends)
     link = f"arc {source}→{target}" if directed else f"edge {source} - {target}"
     raise InputError(
         f"{name}: the {link} has the weight {weight}; use positive numbers, and omit edges of weight "
         f"0{reason_against(weight)}"
     )
-
-
-def _get_label(labels: Sequence[str] | None, node: int) -> str:
-    return str(node) if labels is None else labels[int(node)]
 
 
 def _update_weight(attributes: dict[Any, Any], weight: float, is_weighted: bool) -> dict[Any, Any]:

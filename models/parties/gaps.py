@@ -13,7 +13,7 @@ from pydantic import BeforeValidator, Field
 
 from ...core.errors import InputError, quote_value
 from ..networks.everybody import Everybody, is_unlisted
-from ..networks.network import Network
+from ..networks.network import Network, select_nodes
 from ..spreadsheets.decimals import number_in, reason_against_comma
 
 __all__ = ["Missing", "check_answers", "listed", "without_gaps"]
@@ -117,32 +117,13 @@ def _refuse_ambiguous_commas(answers: list[Any], column: str, title: str) -> Non
 
 def _keep_nodes(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, Any]) -> Network:
     """Return the network of some nodes. `attributes` has the values of all nodes."""
-    n = int(is_kept.sum())
-    labels = tuple(compress(network.node_labels, is_kept))
-    attributes = {name: tuple(compress(values, is_kept)) for name, values in attributes.items()}
-    if not n:
+    if not is_kept.any():
         raise InputError(f"{network.name}: no party has all answers; use parties.missing=mean")
     if is_unlisted(network):  # a large complete network, which stores no links
-        return Everybody(n, network.name, labels, attributes)
-
-    # The links are a CSR matrix. `rows` and `indices` have the two ends of each link.
-    is_link_kept = is_kept[network.rows] & is_kept[network.indices]
-    degrees = np.bincount(network.rows[is_link_kept], minlength=network.n)[is_kept]
-    weights = None if network.edge_weights is None else network.edge_weights[is_link_kept]
-    mean_weights = None if network.mean_weights is None else network.mean_weights[is_link_kept]
-    delays = None if network.delays is None else network.delays[is_link_kept]
-    new_ids = (np.cumsum(is_kept) - 1).astype(np.int32)  # the new number of each kept node, by its old number
-    return replace(
-        network,
-        indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
-        indices=new_ids[network.indices[is_link_kept]],
-        edge_weights=weights,
-        mean_weights=mean_weights,
-        delays=delays,
-        positions=None if network.positions is None else network.positions[is_kept],
-        labels=labels,
-        attributes=attributes,
-    )
+        labels = tuple(compress(network.node_labels, is_kept))
+        attributes = {name: tuple(compress(values, is_kept)) for name, values in attributes.items()}
+        return Everybody(len(labels), network.name, labels, attributes)
+    return select_nodes(replace(network, labels=network.node_labels, attributes=attributes), is_kept)
 
 
 def listed(names: Collection[str], most: int = 10) -> str:

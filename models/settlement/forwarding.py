@@ -10,12 +10,9 @@ A lying trader can tell each listener something else, also if the listener is no
 the liars send every message so late that listeners can compare what they heard only after they have used it.
 """
 
-from typing import Any
-
 import numpy as np
 from numpy.typing import NDArray
-from scipy.sparse import csr_array
-from scipy.sparse.csgraph import connected_components, shortest_path
+from scipy.sparse.csgraph import shortest_path
 
 from ...agents.conducts import Conduct
 from ...agents.conducts._crashes import changes_quotes
@@ -145,11 +142,9 @@ class Forwarding:
 
 def _find_honest_components(network: Network, is_liar: Mask) -> Nodes:
     """Return the number of each trader's component in the network without the links of liars. Each liar is alone."""
-    ends = np.array([network.rows, network.indices])  # one column for each link, with its two nodes
-    touches_liar = is_liar[ends].any(axis=0)
-    honest_links = _build_adjacency(ends[:, ~touches_liar], network.n)
-    _, components = connected_components(honest_links, directed=False)
-    return np.asarray(components, dtype=np.intp)
+    sources, targets, _ = network.edge_list
+    touches_liar = is_liar[sources] | is_liar[targets]
+    return network.with_links(~touches_liar).components.astype(np.intp)
 
 
 def _number_camps(components: Nodes, is_liar: Mask) -> Nodes:
@@ -176,8 +171,9 @@ def _trace_true_copies(network: Network, is_liar: Mask, components: Nodes) -> No
 
 def _trace_first_copies(network: Network, is_liar: Mask) -> Nodes:
     """Return the origins of the copies that take a shortest path: the last liar on the way, or else the speaker."""
-    links = _build_adjacency(np.array([network.rows, network.indices]), network.n)
-    distances, predecessors = shortest_path(links, directed=False, unweighted=True, return_predecessors=True)
+    distances, predecessors = shortest_path(
+        network.adjacency, directed=False, unweighted=True, return_predecessors=True
+    )
 
     # Neighbours hear the speaker itself. Each more distant listener hears the trader before it on the path.
     origins = np.repeat(np.arange(network.n)[:, None], network.n, axis=1)
@@ -187,8 +183,3 @@ def _trace_first_copies(network: Network, is_liar: Mask) -> Nodes:
         origins_at_forwarders = origins[speakers, forwarders]
         origins[speakers, listeners] = np.where(is_liar[forwarders], forwarders, origins_at_forwarders)
     return origins
-
-
-def _build_adjacency(ends: NDArray[Any], n: int) -> csr_array:
-    """Return the adjacency matrix of `n` nodes. Each column of `ends` has the two nodes of a link."""
-    return csr_array((np.ones(ends.shape[1]), ends), shape=(n, n))
