@@ -8,7 +8,7 @@ from time import time
 from ...core.errors import InputError
 from ...core.permissions import permitted
 
-__all__ = ["as_recorded", "digest", "has_checksum", "line_end_digests", "line_end_forms"]
+__all__ = ["as_recorded", "digest", "has_checksum", "line_end_digests", "line_end_forms", "require_checksum"]
 
 # A file counts as settled so many seconds after a change. This is the resolution of the coarsest timestamps, on FAT.
 _SETTLED = 2.0
@@ -43,6 +43,15 @@ def has_checksum(path: str, sha256: str) -> bool:
         return file.is_file() and (digest(file) == sha256 or sha256 in line_end_digests(file))
     except (InputError, OSError):
         return False
+
+
+def require_checksum(path: str, sha256: str | None) -> None:
+    """Raise an `InputError` if the user has given a checksum, and the file has another one."""
+    if sha256 is not None and not has_checksum(path, sha256):
+        raise InputError(
+            f"{path}: the file has changed, or sha256 is not its checksum; restore the file, or omit sha256 "
+            "to use the current content"
+        )
 
 
 def line_end_forms(content: bytes) -> tuple[bytes, bytes]:

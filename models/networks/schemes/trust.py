@@ -36,7 +36,7 @@ from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema, model_validator
 
 from ....core.errors import InputError
-from ...files import has_checksum
+from ...files.checksums import require_checksum
 from ...spreadsheets import SheetName, Where
 from ...spreadsheets.sources import refuse_sheet
 from ..formats.columns import Asked
@@ -104,12 +104,9 @@ class Trust(Scheme):
         if self.path is None:
             refuse_sheet("trust", self.sheet)
             Asked(where=self.where).refuse("trust", "no table")
-        is_other = self.path is not None and self.sha256 not in (None, digest(self.path))
-        if is_other and not has_checksum(str(self.path), str(self.sha256)):  # line ends do not count
-            raise InputError(
-                f"{self.path}: the file has changed, or sha256 is not its checksum; restore the file, or omit sha256 "
-                "to use the current content"
-            )
+        else:
+            digest(self.path)  # this checks the path
+            require_checksum(self.path, self.sha256)
         return self
 
     @property

@@ -34,7 +34,8 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
-from ...files import Encoding, has_checksum
+from ...files import Encoding
+from ...files.checksums import require_checksum
 from ...spreadsheets import SheetName, Where
 from ...spreadsheets.separators import DOUBTFUL_COMMAS
 from ...spreadsheets.workbook import with_other_sheets
@@ -80,11 +81,7 @@ class File(Topology):
     @model_validator(mode="after")
     def _is_there(self) -> Self:
         checked_path(self.path)
-        if self.sha256 is not None and not has_checksum(self.path, self.sha256):
-            raise InputError(
-                f"{self.path}: the file has changed, or sha256 is not its checksum; restore the file, or omit sha256 "
-                "to use the current content"
-            )
+        require_checksum(self.path, self.sha256)
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Network:

@@ -6,8 +6,8 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
-from ... import files
 from ...files import Encoding
+from ...files.checksums import require_checksum
 from ...networks.roster import Roster
 from ...spreadsheets import SheetName, Where
 from ..gaps import Missing
@@ -37,12 +37,8 @@ class File(FromFile, Table):
 
     @model_validator(mode="after")
     def _is_there(self) -> Self:
-        file = self.file  # this checks the path
-        if self.sha256 is not None and not files.has_checksum(str(file), self.sha256):
-            raise InputError(
-                f"{self.path}: the file has changed, or sha256 is not its checksum; restore the file, or omit sha256 "
-                "to use the current content"
-            )
+        _ = self.file  # this checks the path
+        require_checksum(self.path, self.sha256)
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Roster:
