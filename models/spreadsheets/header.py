@@ -21,6 +21,7 @@ __all__ = [
     "further_headers",
     "has_words_above_numbers",
     "is_data",
+    "note_unused_columns",
     "place_of_header",
 ]
 
@@ -43,6 +44,7 @@ _EXPLANATION: Final = re.compile(
     """,
     re.DOTALL | re.VERBOSE,
 )
+_MAX_COLUMNS_IN_NOTE: Final = 5  # largest number of unused columns that a note names
 _MAX_FURTHER_HEADERS: Final = 3  # largest number of rows with units or questions below the header
 
 
@@ -119,6 +121,14 @@ def further_headers(rows: Rows) -> int:
 def has_words_above_numbers(row: Sequence[str], below: Rows) -> bool:
     """Return whether a row has no number, but a word in a column in which the rows below it have numbers."""
     return _has_name_above_numbers(row, below) and not any(map(is_amount, row))
+
+
+def note_unused_columns(names: Sequence[str]) -> tuple[str, ...]:
+    """Return a note that names the first of the columns that a reader does not use; no note without such columns."""
+    if not names:
+        return ()
+    more = f" and {len(names) - _MAX_COLUMNS_IN_NOTE} more" if len(names) > _MAX_COLUMNS_IN_NOTE else ""
+    return (f"columns not used: {', '.join(names[:_MAX_COLUMNS_IN_NOTE])}{more}",)
 
 
 def format_row(row: Sequence[str]) -> str:

@@ -14,7 +14,7 @@ from .choice import choose
 from .column_types import count_type_rows
 from .decimals import currency_of, has_two_readings, is_amount, reason_against_comma, with_points
 from .footnotes import LAST_ROWS, footnotes
-from .header import format_row, further_headers, has_words_above_numbers, is_data
+from .header import format_row, further_headers, has_words_above_numbers, is_data, note_unused_columns
 from .sheet import Sheet
 from .sources import SUFFIXES
 from .spelling import notes_on_spelling
@@ -30,7 +30,6 @@ ROW_NAMES: Final = "index"
 """The name of a first column without a name, in which R and pandas write the names of the rows."""
 
 _SAMPLE: Final = 50  # number of rows that show the form of a table
-_MAX_COLUMNS_IN_NOTE: Final = 5  # largest number of unused columns that a note names
 # the names that programs and people give to a column of row numbers
 _INDEX_NAME: Final = re.compile(r"index|#|unnamed: \d+|\.\.\.1|x|row|rowid|no\.?|nr\.?|id|_+", re.IGNORECASE)
 
@@ -264,10 +263,7 @@ class Spreadsheet:
     def notes_with(self, unused: Iterable[str]) -> tuple[str, ...]:
         """Return the notes, and one more that names the columns that the reader does not use."""
         names = [f"{name:.40}" for name in unused if name not in self.tested]
-        if not names:
-            return self.notes
-        more = f" and {len(names) - _MAX_COLUMNS_IN_NOTE} more" if len(names) > _MAX_COLUMNS_IN_NOTE else ""
-        return (*self.notes, f"columns not used: {', '.join(names[:_MAX_COLUMNS_IN_NOTE])}{more}")
+        return (*self.notes, *note_unused_columns(names))
 
     def notes_on_names(self, *columns: str) -> tuple[str, ...]:
         """Return a note for each of these columns that the table has, if it has names that look the same but differ."""

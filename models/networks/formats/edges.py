@@ -22,6 +22,7 @@ from ....core.errors import InputError, quote_value
 from ....core.text_form import written
 from ...spreadsheets.choice import choose, in_condition
 from ...spreadsheets.decimals import currency_of, is_amount, reason_against_comma, with_points
+from ...spreadsheets.header import note_unused_columns
 from ...spreadsheets.spelling import notes_on_spelling
 from ..laplacian import drop_own_weights
 from ..network import Network
@@ -36,7 +37,6 @@ _NON_FINITE: Final = ("nan", "inf", "-inf")
 # A column with only these numbers may have kinds of links, and not weights. For example, CAIDA's maps of the Internet
 # use them for providers, peers, customers and siblings.
 _LINK_KIND_CODES: Final = frozenset({-1, 0, 1, 2})
-_MAX_SHOWN_COLUMNS: Final = 5  # largest number of unused columns that the notes name
 _DIRECTED_SURVEY_NOTE: Final = (
     "the named person listens to the respondent, unless reverse=true turns this around"
 )
@@ -162,12 +162,7 @@ class Edges:
         descriptions = [
             f"{name:.40} (times)" if name in self.times else f"{name:.40}" for name in unused_names
         ]
-        if not descriptions:
-            return ()
-        note = f"columns not used: {', '.join(descriptions[:_MAX_SHOWN_COLUMNS])}"
-        if len(descriptions) > _MAX_SHOWN_COLUMNS:
-            note += f" and {len(descriptions) - _MAX_SHOWN_COLUMNS} more"
-        return (note,)
+        return note_unused_columns(descriptions)
 
     def weight_column(self, weight: str) -> str | None:
         """Return the name of the column with the weights; None if the edges have no weights."""
