@@ -21,6 +21,7 @@ import ast
 import operator
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from functools import reduce
 from itertools import pairwise
 from math import inf
@@ -115,6 +116,7 @@ def evaluate_condition(
         raise OverflowError("a result is too large") from None
 
 
+@dataclass(frozen=True)
 class _Evaluator:
     """Evaluates the syntax tree of an expression at all points at once.
 
@@ -123,15 +125,9 @@ class _Evaluator:
     that had backquotes, by the identifier that took its place.
     """
 
-    def __init__(
-        self,
-        levels: "Mapping[str, pd.Series[Any]]",
-        level_indices: Mapping[str, NDArray[np.intp]],
-        quoted_names: Mapping[str, str],
-    ) -> None:
-        self.levels = levels
-        self.level_indices = level_indices
-        self.quoted_names = quoted_names
+    levels: "Mapping[str, pd.Series[Any]]"
+    level_indices: Mapping[str, NDArray[np.intp]]
+    quoted_names: Mapping[str, str]
 
     def evaluate(self, node: ast.expr) -> Any:
         """Return the value of a part of the expression: a Series with one entry for each point, or a constant."""

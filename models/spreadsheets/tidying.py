@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from ...core.cautions import Caution, CautionKind
 from .column_types import TYPES_LEFT_OUT, count_type_rows
@@ -15,9 +14,6 @@ from .separators import (
 from .sheet import BLOCK, LINE, SAMPLE, Sheet, count_line_breaks
 from .thousands import columns_with_thousands, could_have_thousands, has_names, without_points
 from .totals import MOST_TOTALS, could_be_total, totals
-
-if TYPE_CHECKING:
-    pass
 
 __all__ = ["tidy_sheet"]
 

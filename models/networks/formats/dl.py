@@ -267,10 +267,8 @@ def _number_ends(
     labels = header.labels.get(axis, [])
     if axis in header.embedded:
         node_of_label = {label: index for index, label in enumerate(labels)}
-        for end in ends:
-            if end not in node_of_label:  # a new label gets the next number
-                node_of_label[end] = len(node_of_label)
-        nodes = [node_of_label[end] for end in ends]
+        # A new label gets the next number.
+        nodes = [node_of_label.setdefault(end, len(node_of_label)) for end in ends]
         labels = [*node_of_label]
     else:
         nodes = [_to_index(end) for end in ends]

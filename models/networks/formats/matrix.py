@@ -5,9 +5,10 @@ Pickled objects are never loaded.
 
 import zipfile
 import zlib
-from collections.abc import Callable
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import numpy as np
 
@@ -16,8 +17,6 @@ from ..network import Network, require_room
 from .edges import of_matrix
 
 __all__ = ["ARRAY_BYTES", "array_in", "matrix_in", "read"]
-
-T = TypeVar("T")
 
 ARRAY_BYTES: Final = 4 * 2**30
 """Maximum size of a file with an array, a table or a list of edges, in bytes."""
@@ -35,22 +34,20 @@ def read(file: Path, weight: str | None = "weight", directed: bool | None = None
 
 def array_in(file: Path) -> Any:
     """Return an array that was saved with numpy.save. Pickled objects are never loaded."""
-    return _load_file(file, lambda: np.load(file, mmap_mode="r", allow_pickle=False))
+    with _refuse_invalid_content(file):
+        return np.load(file, mmap_mode="r", allow_pickle=False)
 
 
 def matrix_in(file: Path) -> Any:
     """Return a matrix that was saved with scipy.sparse.save_npz or numpy.savez. Pickled objects are never loaded."""
     from scipy.sparse import load_npz
 
-    def inspect_archive() -> tuple[int, list[str], Any]:
-        """Return the unpacked size in bytes, the names of the arrays, and the shape of a sparse matrix."""
+    with _refuse_invalid_content(file):
         with zipfile.ZipFile(file) as archive:
             unpacked_bytes = sum(member.file_size for member in archive.infolist())
         with np.load(file, allow_pickle=False) as arrays:
-            shape = arrays["shape"] if "shape" in arrays.files else ()
-            return unpacked_bytes, arrays.files, shape
-
-    unpacked_bytes, names, shape = _load_file(file, inspect_archive)
+            names = arrays.files
+            shape = arrays["shape"] if "shape" in names else ()
     if unpacked_bytes > ARRAY_BYTES:
         raise InputError(
             f"{file}: the unpacked size of {unpacked_bytes:.2g} bytes exceeds the limit of {ARRAY_BYTES:.2g}; use a "
@@ -58,30 +55,24 @@ def matrix_in(file: Path) -> Any:
         )
     if "format" in names:  # scipy stores the format of a sparse matrix as an array with this name
         require_room(str(file), nodes=max(shape, default=0), edges=0)
-        return _load_file(file, lambda: _check_indices(load_npz(file)))
+        with _refuse_invalid_content(file):
+            matrix: Any = load_npz(file)
+            if hasattr(matrix, "check_format"):  # an invalid index could read memory outside the arrays
+                matrix.check_format(full_check=True)
+            return matrix
     if len(names) == 1:
-        return _load_file(file, lambda: _load_only_array(file))
+        with _refuse_invalid_content(file), np.load(file, allow_pickle=False) as arrays:
+            return arrays[names[0]]
     raise InputError(
         f"{file}: the file has {len(names)} arrays ({', '.join(names)}); save only the adjacency matrix"
     )
 
 
-def _load_only_array(file: Path) -> Any:
-    with np.load(file, allow_pickle=False) as arrays:
-        return arrays[arrays.files[0]]
-
-
-def _check_indices(matrix: Any) -> Any:
-    """Return a sparse matrix after checking all its indices. An invalid index could read memory outside the arrays."""
-    if hasattr(matrix, "check_format"):
-        matrix.check_format(full_check=True)
-    return matrix
-
-
-def _load_file(file: Path, load: Callable[[], T]) -> T:
-    """Return the result of `load`, and turn its errors into an InputError of one line."""
+@contextmanager
+def _refuse_invalid_content(file: Path) -> Iterator[None]:
+    """Turn the errors of loading a file into an InputError of one line."""
     try:
-        return load()
+        yield
     except (OSError, EOFError, KeyError, ValueError, TypeError, zipfile.BadZipFile, zlib.error) as error:
         reason = " ".join(str(error).split())
         raise InputError(

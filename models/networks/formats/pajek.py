@@ -28,7 +28,7 @@ from pathlib import Path
 from typing import Any, Final
 
 import numpy as np
-from scipy.sparse import coo_array, triu
+from scipy.sparse import csr_array, triu, vstack
 
 from ....core.errors import InputError
 from ... import files
@@ -222,9 +222,7 @@ class _Links:
         has_two_modes = self._n_first_mode > 0
         height = self._n_first_mode if has_two_modes else self.n
         width = self.n - self._n_first_mode
-        row_indices: list[Any] = []
-        column_indices: list[Any] = []
-        weights: list[Any] = []
+        rows: list[Any] = []
         line_numbers: list[int] = []
         for line_number, line in body:
             try:
@@ -233,21 +231,17 @@ class _Links:
                 raise self._create_error(
                     line_number, f"{line!r:.80} is not a row of numbers; correct it"
                 ) from None
-            row_index = len(line_numbers)
-            if len(row) != width or row_index == height:
+            if len(row) != width or len(rows) == height:
                 raise self._create_error(
                     line_number, f"the matrix must have {height} rows with {width} numbers; correct it"
                 )
-            linked_columns = np.flatnonzero(row)
-            column_indices.append(linked_columns)
-            row_indices.append(np.full(len(linked_columns), row_index))
-            weights.append(row[linked_columns])
+            rows.append(csr_array([row]))
             line_numbers.append(line_number)
         if not line_numbers:
             return
 
-        coordinates = np.concatenate(row_indices), np.concatenate(column_indices)
-        matrix: Any = coo_array((np.concatenate(weights), coordinates), (height, width))
+        matrix: Any = vstack(rows, format="coo")
+        matrix.resize(height, width)  # the last rows can be missing
         # A symmetric matrix has each edge twice, so only its upper triangle counts. Links between two modes are edges.
         is_symmetric = not has_two_modes and (matrix != matrix.T).nnz == 0
         links = triu(matrix, format="coo") if is_symmetric else matrix

@@ -1,6 +1,7 @@
 """Samples in a table, with one row for each sample. `file.py` describes the columns."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from functools import lru_cache
 from typing import TYPE_CHECKING, Annotated, Final, NamedTuple, Self
 
@@ -169,15 +170,9 @@ def _only_selects_rows(table: Spreadsheet, column: str) -> bool:
 
 def _extract_column(table: Spreadsheet, column: str) -> Spreadsheet:
     """Return a table with only this column; one without columns and rows if there is no such column."""
-    has_column = column in table.columns
-    return Spreadsheet(
-        file=table.file,
-        first=table.first,
-        columns=[column] if has_column else [],
-        lines=table.lines,
-        rows=[[entry] for entry in table.entries(column)] if has_column else [],
-        labels=table.labels,
-    )
+    if column not in table.columns:
+        return replace(table, columns=[], rows=[])
+    return replace(table, columns=[column], rows=[[entry] for entry in table.entries(column)])
 
 
 def _may_number_rows(table: Spreadsheet, column: str) -> bool:
