@@ -4,7 +4,6 @@ from functools import lru_cache
 
 import numpy as np
 from numpy.typing import NDArray
-from scipy.sparse import csr_array
 from scipy.sparse.csgraph import shortest_path
 
 from ...core.errors import InputError
@@ -39,8 +38,6 @@ def distances(network: Network) -> NDArray[np.float64]:
 @lru_cache(maxsize=8)
 def _routes(indptr: bytes, indices: bytes) -> NDArray[np.float64]:
     """Return the distances in a network with these links."""
-    starts, ends = (np.frombuffer(part, dtype=np.int32) for part in (indptr, indices))
-    n = len(starts) - 1
-    links = csr_array((np.ones(len(ends)), ends, starts), shape=(n, n))
-    found: NDArray[np.float64] = shortest_path(links, unweighted=True)
+    network = Network(np.frombuffer(indptr, np.int32), np.frombuffer(indices, np.int32))
+    found: NDArray[np.float64] = shortest_path(network.adjacency, unweighted=True)
     return found

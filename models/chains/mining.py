@@ -63,21 +63,11 @@ class Blocks(NamedTuple):
     @classmethod
     def genesis(cls, size: int) -> "Blocks":
         """Return arrays for `size` blocks after the genesis block. The entries of later blocks have no meaning yet."""
-        places, times = [np.zeros(size + 1, dtype=np.int32) for _ in range(6)], np.zeros((3, size + 1))
-        blocks = cls(
-            parents=places[0],
-            heights=places[1],
-            finders=places[2],
-            found=times[0],
-            published=times[1],
-            difficulties=times[2],
-            same=places[3],
-            newest=places[4],
-            noticed=np.zeros(size + 1, dtype=np.bool_),
-            secret=places[5],
-        )
-        blocks.same[0], blocks.difficulties[0], blocks.noticed[0] = -1, 1, True
-        return blocks
+        parents, heights, finders, same, newest, secret = np.zeros((6, size + 1), dtype=np.int32)
+        found, published, difficulties = np.zeros((3, size + 1))
+        noticed = np.zeros(size + 1, dtype=np.bool_)
+        same[0], difficulties[0], noticed[0] = -1, 1, True
+        return cls(parents, heights, finders, found, published, difficulties, same, newest, noticed, secret)
 
 
 class Luck(NamedTuple):
@@ -243,8 +233,6 @@ def mine(until: int, blocks: Blocks, luck: Luck, lags: Values, rules: Rules, now
                 now.over[0] = 1
             elif -lead >= rules.patience:
                 now.over[0] = -1
-            else:
-                now.over[0] = 0
         elif attacks and now.races[0] == 1:
             wins = True
         if wins:

@@ -35,16 +35,9 @@ class Everybody(Network):
         attributes: Mapping[str, Sequence[Any]] | None = None,
     ) -> None:
         wide = n * (n - 1) > np.iinfo(np.int32).max
-        fields: dict[str, Any] = {
-            "indptr": np.arange(n + 1, dtype=np.int64 if wide else np.int32) * (n - 1),
-            "name": name,
-            "labels": labels,
-            "attributes": attributes,
-            **dict.fromkeys(("edge_weights", "positions")),
-            "notes": (),
-        }
-        for field, value in fields.items():
-            object.__setattr__(self, field, value)
+        indptr = np.arange(n + 1, dtype=np.int64 if wide else np.int32) * (n - 1)
+        # A network is frozen, so its fields cannot be assigned. The other fields keep the defaults of the class.
+        vars(self).update(indptr=indptr, name=name, labels=labels, attributes=attributes)
 
     @cached_property
     def indices(self) -> NDArray[np.int32]:

@@ -158,7 +158,7 @@ class _Program:
             raise ArithmeticError(
                 f"{self.network.name}: the weights have the rate {rate}, but the proven lower bound is only {bound}"
             )
-        return Design(self.both_ways(), rate, rate - bound)
+        return Design(self.w[self.network.link_numbers], rate, rate - bound)
 
     def step(self) -> None:
         from scipy.linalg import cho_factor, cho_solve
@@ -250,13 +250,6 @@ class _Program:
         worth = np.vdot(Y, self.centring) - self.v @ self.constant
         total = np.abs(np.linalg.eigvalsh(Y)).sum()
         return float(worth / total) if total > 0 else 0.0
-
-    def both_ways(self) -> Array:
-        """Return the edge weights in the order of the network's `indices`."""
-        n, rows, columns = self.network.n, self.network.rows.astype(np.int64), self.network.indices
-        edges = self.head.astype(np.int64) * n + self.tail
-        place = np.searchsorted(edges, np.minimum(rows, columns) * n + np.maximum(rows, columns))
-        return self.w[place]
 
 
 def _symmetric(matrices: Array) -> Array:
