@@ -152,7 +152,7 @@ class Sheet:
         # mark, the lines are split one by one.
         if self.separator is not None and any(map(_has_unpaired_quote, lines)):
             with suppress(InputError):
-                return [[entry.strip() for entry in row] for _, row in islice(self.numbered_rows(), SAMPLE)]
+                return [row for _, row in islice(self.strip_rows(), SAMPLE)]
         return [split(line, self.separator) for line in lines]
 
     def chosen(self, where: str, header: list[str] | None, *, drop: bool = False) -> "Sheet":
@@ -228,6 +228,11 @@ class Sheet:
             yield from ((rows.line_num, row) for row in rows if any(map(str.strip, row)))
         except csv.Error as error:
             raise self.error(rows.line_num, f"{error}; correct the quotation marks") from None
+
+    def strip_rows(self) -> Iterator[tuple[int, list[str]]]:
+        """Yield the same as `numbered_rows`, but without blanks around the entries."""
+        for line, row in self.numbered_rows():
+            yield line, [entry.strip() for entry in row]
 
     def frame(self, width: int, names: Collection[int], *, skip_first: bool) -> "pd.DataFrame":
         """Return the columns of the table.

@@ -98,7 +98,7 @@ class Spreadsheet:
         # `Sheet` splits the file into entries, and `tidy_sheet` leaves out titles, further header rows and totals.
         content = Sheet.of(file, sheet, has_header=True, most=most)
         content = tidy_sheet(content, count_known, has_header=True)
-        numbered_rows = [(line, [entry.strip() for entry in row]) for line, row in content.numbered_rows()]
+        numbered_rows = list(content.strip_rows())
         header_line, names = numbered_rows.pop(0) if numbered_rows else (1, [])
         lines = [line for line, _ in numbered_rows]
         rows = [row for _, row in numbered_rows]

@@ -251,9 +251,7 @@ def _refuse_later_header(sheet: Sheet, later_rows: Sequence[Sequence[str]]) -> N
     """Raise an InputError if one of the rows below the first one seems to name the columns."""
     for index, names in enumerate(later_rows):
         if _are_names(names, later_rows[index + 1 :]):
-            line_of_names = next(
-                line for line, row in sheet.numbered_rows() if [*map(str.strip, row)] == names
-            )
+            line_of_names = next(line for line, row in sheet.strip_rows() if row == names)
             raise sheet.error(
                 line_of_names,
                 "this line seems to name the columns; delete the lines above it, or name the columns source and target "

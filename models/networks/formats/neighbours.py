@@ -70,7 +70,7 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
     if asked.where is not None:
         header = sheet.rows[0] if has_header else None
         sheet = sheet.chosen(asked.where, header)
-    lines, rows = _read_lines_and_rows(sheet)
+    lines, rows = zip(*sheet.strip_rows(), strict=True)
     if is_from_networkx(sheet) and asked.nobody is None:
         # In such a file, no entry stands for nobody. None would mean the usual codes, such as NA.
         asked = replace(asked, nobody=())
@@ -96,7 +96,7 @@ def of_uneven_rows(sheet: Sheet, asked: Asked) -> Edges | None:
     if not has_friend_header and any(number not in CODES for number in numbers):
         return None
 
-    lines, rows = _read_lines_and_rows(sheet)
+    lines, rows = zip(*sheet.strip_rows(), strict=True)
     nodes = {row[0] for row in rows}
     rows_without_codes = [_drop_codes(row) for row in rows]
     body = rows_without_codes[1:] if has_friend_header else rows_without_codes
@@ -389,12 +389,6 @@ def _of_rows(sheet: Sheet, lines: Sequence[int], rows: Sequence[Sequence[str]], 
     nominees, notes = names_in(nodes, cells, asked.nobody, is_survey=False, has_header=False)
     edges = edges_to(sheet.file, nodes, nominees, lambda row: f"line {lines[row]}")
     return replace(edges, notes=(*sheet.notes, NOTE, *notes))
-
-
-def _read_lines_and_rows(sheet: Sheet) -> tuple[Sequence[int], Sequence[Sequence[str]]]:
-    """Return the line number of each row, and the rows without blanks around their entries."""
-    lines, rows = zip(*sheet.numbered_rows(), strict=True)
-    return lines, [[entry.strip() for entry in row] for row in rows]
 
 
 def _mark_names(column: "pd.Series[Any]") -> "pd.Series[bool]":

@@ -102,11 +102,9 @@ def _restore_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
     if note is None:
         return tidy
 
-    tidy_rows = [(line, [*map(str.strip, row)]) for line, row in tidy.numbered_rows()]
+    tidy_rows = list(tidy.strip_rows())
     last_line, _ = tidy_rows[-1]
-    first_omitted_row = next(
-        [*map(str.strip, row)] for line, row in whole.numbered_rows() if line > last_line
-    )
+    first_omitted_row = next(row for line, row in whole.strip_rows() if line > last_line)
     if not is_link(first_omitted_row, [row for _, row in tidy_rows]):
         return tidy
     text = "\n".join([*tidy.text.split("\n")[:last_line], *whole.text.split("\n")[last_line:]])
