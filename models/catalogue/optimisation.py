@@ -130,15 +130,11 @@ class OptimisationScenario(PartyScenario):
         if self.rule.contact is Contact.ALL:
             return super().idle_settings()
         instead = "all neighbours" if self.rule.contact is Contact.PUSH else "its first neighbour"
-        return [
-            *super().idle_settings(),
-            Caution.idle(
-                "rule",
-                f"rule={get_public_name(type(self.rule))} chooses no random neighbours in optimisation, "
-                "so a party always hears "
-                f"{instead}; use one of {', '.join(self.choices('rule'))}",
-            ),
-        ]
+        sentence = (
+            f"rule={get_public_name(type(self.rule))} chooses no random neighbours in optimisation, so a party "
+            f"always hears {instead}; use one of {', '.join(self.choices('rule'))}"
+        )
+        return [*super().idle_settings(), Caution.idle("rule", sentence)]
 
     def limited_sizes(self) -> Sizes:
         nodes, edges = count_nodes_and_edges(self.network)

@@ -38,7 +38,7 @@ from ..declarations import Feature, Theory
 from ..market.supply_demand import Schedules, dues, equilibrium
 from ..networks.built import build
 from ..opinions.padding import Padding
-from ..records import Column
+from ..records import Column, by_column
 from ..seeds import Purpose
 from ..settlement.book import Book, Broken
 from ..settlement.clearing import Clearing
@@ -584,13 +584,10 @@ class Settlement(DealingModel[SettlementScenario]):
             return build_deal_columns(self, self.deals, [deal.round for deal in self.deals])
 
         first_server = self.network.n
+        declared = self.frame_outcomes[frame]
         rows = []
         for party, evidence in sorted(self.evidence.items()):
             label = self.label(party) if party < first_server else f"server {party - first_server}"
-            rows.append({**evidence.row(), "label": label})
-
-        columns: dict[str, NDArray[Any]] = {}
-        for name, column in self.frame_outcomes[frame].items():
-            dtype = np.int64 if column.dtype == "int64" else object
-            columns[name] = np.array([row[name] for row in rows], dtype=dtype)
-        return columns
+            row = {**evidence.row(), "label": label}
+            rows.append([row[name] for name in declared])
+        return by_column(rows, declared)
