@@ -70,7 +70,6 @@ __all__ = [
     "delays_mass",
     "has_abandoned_broadcast",
     "has_another_problem",
-    "has_cut_opinions",
     "has_delays",
     "has_dropped_parameters",
     "has_early_ending",
@@ -87,7 +86,6 @@ __all__ = [
     "has_unexplained_stall",
     "has_untested_attack",
     "has_untested_broadcast",
-    "has_violated_average",
     "has_violation_by_rounding",
     "has_weights",
     "ignored_links",
@@ -242,11 +240,6 @@ def has_delays(scenario: "AveragingScenario") -> bool:
     return bool(wrappers) and wrappers[0].high > 0
 
 
-def has_violated_average(runs: Any) -> bool:
-    """Return whether a run violated the property `average`."""
-    return bool(runs["average"].eq("violated").any())
-
-
 def may_flip_in_unison(scenario: "AveragingScenario") -> bool:
     """Return whether all parties are likely enough to copy a delayed opinion in the same step."""
     if scenario.traitors or isinstance(scenario.network, ChangingTopology) or not has_delays(scenario):
@@ -323,11 +316,6 @@ def has_unexplained_stall(runs: Any) -> bool:
         return False
     is_unexplained = runs["termination"].ne("held") & runs["quorum_lost"].eq(False)
     return bool(is_unexplained.any())
-
-
-def has_cut_opinions(runs: Any) -> bool:
-    """Return whether a run of an opinion model reached its step limit."""
-    return bool(runs["termination"].eq("inconclusive").any())
 
 
 def has_ties(scenario: "NegotiationScenario") -> bool:

@@ -30,7 +30,6 @@ __all__ = [
     "averages_with_following_lies",
     "can_flood_pbft",
     "equivocates_on_switching_links",
-    "has_reached_event_limit",
     "has_stale_pbft_server",
     "has_stale_queues",
     "may_relay_lies",
@@ -67,7 +66,7 @@ def _depended_on_routes(conduct: Conduct) -> bool:
 def may_relay_lies(factors: Mapping[str, Any]) -> bool:
     """Return whether such a traitor may sit on an incomplete network."""
     has_forging_clients = "liars" in factors and "client_conduct" not in factors
-    may_lie = any(may_mention_conduct(factors, name) for name in _LIES_BY_RECIPIENT)
+    may_lie = may_mention_conduct(factors, *_LIES_BY_RECIPIENT)
     return may_lack_links(factors) and (may_lie or has_forging_clients)
 
 
@@ -81,11 +80,6 @@ def has_stale_pbft_server(scenario: "StoreScenario") -> bool:
     """Return whether some server of PBFT is stale."""
     is_pbft = get_public_name(type(scenario.protocol)) == "pbft"
     return is_pbft and scenario.traitors > 0 and _has_part(scenario.conduct, Stale)
-
-
-def has_reached_event_limit(runs: Any) -> bool:
-    """Return whether some run has ended at its limit of events."""
-    return bool(runs["ended"].eq("event-limit").any())
 
 
 def averages_with_following_lies(scenario: "PriceLedgerScenario") -> bool:

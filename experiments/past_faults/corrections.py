@@ -47,6 +47,7 @@ from .affected_runs import has_lost_control_seats
 from .lost_diagonals import uses_matrix_diagonal
 from .missed_stalls import has_missed_stall
 from .observer_gains import has_lost_observer_gains
+from .stored_parts import may_mention_conduct, may_mention_strategy
 
 if TYPE_CHECKING:
     from ...models.bargaining.scenario import NegotiationScenario
@@ -84,6 +85,7 @@ OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
 _RESUMED = "any sweep that was resumed"
 _CONDITIONAL = "any sweep with a condition"
+_OPINION_MODELS = ("averaging", "vectors")
 
 
 _ScenarioT = TypeVar("_ScenarioT", bound=Scenario)
@@ -92,32 +94,43 @@ _ScenarioT = TypeVar("_ScenarioT", bound=Scenario)
 class Correction(NamedTuple, Generic[_ScenarioT]):
     """A correction of a model.
 
-    `model` is its name. `meaning` says what has changed, as the end of a sentence. `concerns` says whether the results
-    of a scenario can have changed. `frame` is the only frame that has changed, or empty for any frames.
+    `models` has its name, or the names of all models that had the same fault. `meaning` says what has changed, as the
+    end of a sentence. `concerns` says whether the results of a scenario can have changed. An entry omits it if no
+    scenario shows this, usually because only a repeated run can tell whether the user's code or table is concerned.
+    `frame` is the only frame that has changed, or empty for any frames.
     If a `symptom` is given, a folder is affected only if this function also finds it in the stored frame `runs`.
     A `folder_symptom` does the same with the whole folder, and with the plan that continues it, if there is one.
     If the affected scenarios are no longer valid, `refusal` is a phrase of their error message.
-    `other_models` names further models that had the same fault.
 
     Two fields help if the scenarios cannot be rebuilt without the user's code. `fits_levels` is False if the stored
     levels rule out the correction. `ignores_conduct` says that the traitors' conduct and placement and the initial
     opinions matter neither to `concerns` nor to `refusal`.
     """
 
-    model: str
+    models: str | tuple[str, ...]
     meaning: str
-    concerns: Callable[[_ScenarioT], bool]
+    concerns: Callable[[_ScenarioT], bool] = lambda scenario: False
     frame: str = ""
     symptom: Callable[[Any], bool] | None = None
     refusal: str = ""
-    other_models: tuple[str, ...] = ()
     fits_levels: Callable[[Mapping[str, Any]], bool] | None = None
     ignores_conduct: bool = False
     folder_symptom: Callable[[Path, Layout, Plan | None], bool] | None = None
 
+    @property
+    def model(self) -> str:
+        """The first of the models."""
+        return self.models if isinstance(self.models, str) else self.models[0]
+
     def covers_any(self, models: Collection[str]) -> bool:
         """Return whether the correction applies to one of these models."""
-        return any(model in models for model in (self.model, *self.other_models))
+        corrected = [self.models] if isinstance(self.models, str) else self.models
+        return any(model in models for model in corrected)
+
+
+def _look_for(column: str, value: object) -> Callable[[Any], bool]:
+    """Return the symptom that some run has this value in this column."""
+    return lambda runs: bool(runs[column].eq(value).any())
 
 
 # These names tell the type checker which scenario a lambda receives.
@@ -205,15 +218,14 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "named-roles": Correction(
         "negotiation", "nodes with the names of roles now play these roles", affected_runs.swapped_the_roles
     ),
+    # the frames correct earlier runs when they are read, so new runs fit them
     "invalid-runs": Correction(
         "negotiation",
         "a run with a session that ended as invalid has the status invalid, and does not count as no deal",
-        lambda scenario: False,  # the frames correct earlier runs when they are read, so new runs fit them
     ),
     "one-reader": Correction(
         ANY,
         "a table of these runs is now read in another way, such as its totals, thousands, ids or codes for nobody",
-        lambda scenario: False,  # only a repeated run shows whether it concerns a table
     ),
     "complete-values": Correction(
         MESA,
@@ -278,10 +290,9 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "each traitor is caught by its own breach or silence",
         affected_runs.may_catch_other_traitors,
     ),
+    # the frames correct earlier runs when they are read
     "played-rivals": Correction(
-        "negotiation",
-        "with a capacity and without roles, the column rivals has the tactic that played",
-        lambda scenario: False,  # the frames correct earlier runs when they are read
+        "negotiation", "with a capacity and without roles, the column rivals has the tactic that played"
     ),
     "repeated-lies": _SettlementCorrection(
         "settlement",
@@ -329,7 +340,6 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         ANY,
         "a table of these runs is now read in another way, such as the names of a matrix, footnotes, merged cells or "
         "quantities",
-        lambda scenario: False,  # only a repeated run shows whether it concerns a table
     ),
     "cut-ledgers": Correction(
         "ledgers", "liars can divide the nodes of a sparse network", affected_runs.may_be_cut
@@ -339,30 +349,19 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "with delay=0, blocks no longer reach other components of the network",
         affected_runs.joined_components,
     ),
+    # it concerns a design: see `has_lost_control_seats`
     "control-seats": Correction(
-        _CONTROLLED,
-        "a control run has the traitors that a conduct by name, role or column chooses",
-        lambda scenario: False,  # it concerns a design: see `has_lost_control_seats`
+        _CONTROLLED, "a control run has the traitors that a conduct by name, role or column chooses"
     ),
-    "own-levels": Correction(
-        OWN_CODE,
-        "each run gets its own copy of a level that your code changes",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
-    ),
+    "own-levels": Correction(OWN_CODE, "each run gets its own copy of a level that your code changes"),
     "own-streams": Correction(
-        OWN_CODE,
-        "the module random no longer returns the same numbers as self.random",
-        lambda scenario: False,  # as above
+        OWN_CODE, "the module random no longer returns the same numbers as self.random"
     ),
-    "agent-means": Correction(
-        OWN_CODE,
-        "each run has the means of the reporters of its agents",
-        lambda scenario: False,  # earlier runs only lack values, so new runs fit them
-    ),
+    # earlier runs only lack values, so new runs fit them
+    "agent-means": Correction(OWN_CODE, "each run has the means of the reporters of its agents"),
+    # earlier runs were valid draws, so new runs fit them
     "mesa-seeds": Correction(
-        OWN_CODE,
-        "Mesa's generators always get a seed, and model_seed has the seed that they received",
-        lambda scenario: False,  # earlier runs were valid draws, so new runs fit them
+        OWN_CODE, "Mesa's generators always get a seed, and model_seed has the seed that they received"
     ),
     "ledger-verdicts": _PriceLedgerCorrection(
         "price-ledger",
@@ -374,11 +373,8 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "a run with your mechanism or conduct ends only after a stated number of uneventful rounds",
         lambda scenario: has_own_code((scenario.mechanism, scenario.conduct)),
     ),
-    "waiting-liars": Correction(
-        "price-ledger",
-        "among your own servers, lies without data start in round 1",
-        lambda scenario: False,  # only a repeated run shows whether the liars waited
-    ),
+    # only a repeated run shows whether the liars waited
+    "waiting-liars": Correction("price-ledger", "among your own servers, lies without data start in round 1"),
     "worst-witnesses": _PriceLedgerCorrection(
         "price-ledger",
         "the placement worst also tries the witnesses",
@@ -487,11 +483,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "under the Sznajd rule, two linked traitors can convince a neighbour",
         affected_runs.may_have_lying_pairs,
     ),
-    "truth-values": Correction(
-        OWN_CODE,
-        "in a Society, a lie about a truth value is a truth value",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
-    ),
+    "truth-values": Correction(OWN_CODE, "in a Society, a lie about a truth value is a truth value"),
     "yed-arrowheads": Correction(
         FILES,
         "the arrowheads in a drawing of yEd give the directions",
@@ -518,14 +510,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         affected_runs.has_merged_delays,
     ),
     "neighbour-nodes": Correction(
-        OWN_CODE,
-        "the test `node in self.neighbours` is true for the node of a neighbour",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+        OWN_CODE, "the test `node in self.neighbours` is true for the node of a neighbour"
     ),
     "installed-code": Correction(
         OWN_CODE,
         "workers get the values of your installed packages, and runs share the levels that these packages name",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
     "trade-columns": Correction(
         FILES,
@@ -537,25 +526,18 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "runs start from the default scenario in the constructor's signature, and not from the defaults of its class",
         lambda scenario: True,
     ),
+    # `has_ignored_entries` finds it in the manifest
     "nested-entries": Correction(
-        OWN_CODE,
-        "a factor such as params.bank.rate reaches the entry of the inner dict",
-        lambda scenario: False,  # `has_ignored_entries` finds it in the manifest
+        OWN_CODE, "a factor such as params.bank.rate reaches the entry of the inner dict"
     ),
-    "key-types": Correction(
-        OWN_CODE,
-        "a dotted factor no longer turns the keys of your dict into strings",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
-    ),
+    "key-types": Correction(OWN_CODE, "a dotted factor no longer turns the keys of your dict into strings"),
+    # it needs the user's objects: see `has_wrong_inner_settings`
     "inner-settings": Correction(
         OWN_CODE,
         "each level of a dotted factor gets its own copy of an inner object to which your settings class writes",
-        lambda scenario: False,  # it needs the user's objects: see `has_wrong_inner_settings`
     ),
     "ledger-indices": Correction(
-        OWN_CODE,
-        "Ledger.check accepts a true claim whose index is negative or one of numpy's integers",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+        OWN_CODE, "Ledger.check accepts a true claim whose index is negative or one of numpy's integers"
     ),
     "worst-broadcast": Correction(
         "generals",
@@ -572,21 +554,18 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "neighbour-loops": Correction(
         OWN_CODE,
         "in a Society, a loop over neighbours sees the entries at its start, even if it calls rewire",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
     "isolated-parties": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "a party without working links still applies its rule",
         affected_runs.may_skip_rule,
-        other_models=("vectors",),
         fits_levels=stored_parts.may_change_links,
         ignores_conduct=True,
     ),
     "delayed-mass": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "push-sum keeps the mass that is in transit on links with delays",
         affected_runs.delays_mass,
-        other_models=("vectors",),
         fits_levels=stored_parts.may_delay_links,
         ignores_conduct=True,
     ),
@@ -601,70 +580,59 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "vectors",
         "the property average is inconclusive on links with delays",
         affected_runs.has_delays,
-        symptom=affected_runs.has_violated_average,
+        symptom=_look_for("average", "violated"),
         fits_levels=stored_parts.may_delay_links,
         ignores_conduct=True,
     ),
     "unison-flips": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "parties that flip in unison on links with delays are not at rest",
         affected_runs.may_flip_in_unison,
-        other_models=("vectors",),
         fits_levels=stored_parts.may_delay_links,
         ignores_conduct=True,
     ),
     "rule-parameters": Correction(
-        "averaging",
+        ("averaging", "vectors", "dispatch", "optimisation", "settlement"),
         "a subclass of a resilient rule keeps its parameters if f is not given",
         affected_runs.has_dropped_parameters,
-        other_models=("vectors", "dispatch", "optimisation", "settlement"),
         fits_levels=stored_parts.may_derive_f,
         ignores_conduct=True,
     ),
     "final-opinions": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "a run on changing links ends when its result is certain",
         affected_runs.may_end_earlier,
-        symptom=affected_runs.has_cut_opinions,
-        other_models=("vectors",),
+        symptom=_look_for("termination", "inconclusive"),
         fits_levels=stored_parts.may_change_links,
         ignores_conduct=True,
     ),
+    # such a scenario is now refused: see `refusal`
     "one-way-pairs": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "rules for pairs no longer send opinions against the direction of a link",
-        lambda scenario: False,  # such a scenario is now refused: see `refusal`
         refusal=ONE_WAY_LINKS,
-        other_models=("vectors",),
         fits_levels=stored_parts.may_wrap_network,
         ignores_conduct=True,
     ),
     "inherited-quotes": Correction(
-        OWN_CODE,
-        "your subclass of stubborn, extreme or silent is asked for its quote in every step",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+        OWN_CODE, "your subclass of stubborn, extreme or silent is asked for its quote in every step"
     ),
     "worst-in-classes": Correction(
-        OWN_CODE,
-        "in a Society with several classes, the placement worst measures the harm within each class",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+        OWN_CODE, "in a Society with several classes, the placement worst measures the harm within each class"
     ),
     "equivocation-in-classes": Correction(
         OWN_CODE,
         "in a Society with several classes, an equivocating traitor tells each class both low and high values",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
     "table-flags": Correction(
         OWN_CODE,
         "in a column of a table that has only true and false, the value false no longer counts as true",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
     "adaptive-endings": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "a run on an adaptive network goes on while a link can still break",
         affected_runs.may_end_before_links_settle,
         symptom=affected_runs.has_early_ending,
-        other_models=("vectors",),
         fits_levels=stored_parts.may_adapt_links,
         ignores_conduct=True,
     ),
@@ -675,84 +643,69 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         symptom=affected_runs.has_unexplained_stall,
         fits_levels=stored_parts.may_list_quorums,
     ),
+    # `StoredNetworks` finds it in the sizes of the runs
     "typed-networks": Correction(
         _RESUMED,
         "a resumed sweep keeps the typed parameters of its networks, even if they equal their defaults",
-        lambda scenario: False,  # `StoredNetworks` finds it in the sizes of the runs
     ),
+    # earlier folders have no trace of these types
     "typed-tuples": Correction(
-        OWN_CODE,
-        "a resumed sweep gives your code its tuples, named tuples and enums with their own types",
-        lambda scenario: False,  # earlier folders have no trace of these types
+        OWN_CODE, "a resumed sweep gives your code its tuples, named tuples and enums with their own types"
     ),
-    "own-parts": Correction(
-        OWN_CODE,
-        "your topology, domain or other part is built anew for each sweep",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
-    ),
+    "own-parts": Correction(OWN_CODE, "your topology, domain or other part is built anew for each sweep"),
     "stale-gossip": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "until its fault begins, a traitor quotes its present opinion in each meeting",
         truthful_traitors.has_stale_gossip,
-        other_models=("vectors",),
         fits_levels=lambda factors: stored_parts.may_tell_truth(factors) and stored_parts.may_gossip(factors),
     ),
     "undelayed-quotes": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "until its fault begins, the quotes of a traitor have the delays of its links",
         truthful_traitors.has_undelayed_quotes,
-        other_models=("vectors",),
         fits_levels=lambda factors: (
             stored_parts.may_tell_truth(factors) and stored_parts.may_delay_links(factors)
         ),
     ),
     "early-rest": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "a run goes on while a traitor whose fault has not begun passes on a new opinion",
         truthful_traitors.may_rest_too_early,
         symptom=truthful_traitors.has_suspicious_rest,
-        other_models=("vectors",),
         fits_levels=stored_parts.may_tell_truth,
     ),
     "own-true-quotes": Correction(
-        OWN_CODE,
-        "in averaging and vectors, your traitor is heard like an honest party until its first lie",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+        OWN_CODE, "in averaging and vectors, your traitor is heard like an honest party until its first lie"
     ),
     "padded-neighbours": Correction(
         OWN_CODE,
         "your rule hears one entry for each neighbour, without further entries of NaN; rules that ignore NaN keep "
         "their results, but those that draw random numbers stay equal only in distribution",
-        lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
     "pending-faults": Correction(
-        "generals",
+        ("generals", "servers", "registers", "disks", "treaty"),
         "a fault that has not begun no longer changes the choices of the scheduler",
         late_faults.changed_the_schedule,
-        other_models=("servers", "registers", "disks", "treaty"),
         fits_levels=late_faults.may_choose_events,
     ),
     "faults-after-limit": Correction(
-        "generals",
+        ("generals", "treaty"),
         "a run that has stalled no longer waits for a fault that begins after the step limit",
         late_faults.outlasts_the_step_limit,
-        symptom=late_faults.has_cut_runs,
-        other_models=("treaty",),
+        symptom=_look_for("ended", "step-limit"),
         fits_levels=late_faults.may_stop_later,
     ),
     "zero-delays": Correction(
-        "generals",
+        ("generals", "servers", "registers", "disks", "treaty", "settlement"),
         "delaying(by=0) sends its messages at once",
         late_faults.delays_by_zero,
-        other_models=("servers", "registers", "disks", "treaty", "settlement"),
-        fits_levels=late_faults.may_delay_messages,
+        fits_levels=lambda factors: may_mention_conduct(factors, "delaying"),
     ),
     "lost-disks": Correction(
-        "servers",
+        ("servers", "settlement"),
         "the leader of Raft refills a follower that has lost its disk",
         late_faults.loses_a_disk_of_raft,
-        other_models=("settlement",),
-        fits_levels=late_faults.may_lose_disks,
+        fits_levels=lambda factors: may_mention_conduct(factors, "disk"),
     ),
     "crash-in-markets": Correction(
         "market",
@@ -799,10 +752,9 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         folder_symptom=partial(has_missed_stall, mechanism="quorum", concerns_count=lambda count: count == 1),
     ),
     "worst-losses": Correction(
-        "negotiation",
+        ("negotiation", "market"),
         "the placement worst maximises the loss of the same parties, and no longer prefers the best earners",
         worst_placements.compares_placements,
-        other_models=("market",),
         fits_levels=worst_placements.may_compare_placements,
     ),
     "worst-losses-in-societies": Correction(
@@ -824,10 +776,9 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         folder_symptom=partial(has_missed_stall, mechanism="quorum", concerns_count=lambda count: count > 1),
     ),
     "ids-from-zero": Correction(
-        "market",
+        ("market", "settlement", "dispatch", "treaty"),
         "parties with the ids 0, 1, ... get the nodes with these ids in a file of edges",
         affected_runs.has_ignored_ids,
-        other_models=("settlement", "dispatch", "treaty"),
         fits_levels=lambda factors: (
             stored_parts.may_read_network_file(factors)
             and not {"valuation", "case", "domain"}.isdisjoint(factors)
@@ -856,45 +807,39 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         refusal="with a weight, or with 0 for no link",
     ),
     "relayed-lies": Correction(
-        "generals",
+        ("generals", "servers", "registers", "disks", "treaty"),
         "with a relay, traitors choose their lies by the final recipient",
         broken_conducts.relays_lies,
-        symptom=lambda runs: bool(runs["covered"].eq(False).any()),
-        other_models=("servers", "registers", "disks", "treaty"),
+        symptom=_look_for("covered", False),
         fits_levels=broken_conducts.may_relay_lies,
     ),
     "random-floods": Correction(
         "servers",
         "under PBFT, random traitors no longer flood each other until the event limit",
         broken_conducts.can_flood_pbft,
-        symptom=broken_conducts.has_reached_event_limit,
-        fits_levels=partial(stored_parts.may_mention_conduct, word="random"),
+        symptom=_look_for("ended", "event-limit"),
+        fits_levels=lambda factors: may_mention_conduct(factors, "random"),
     ),
     "switching-lies": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "on switching links, an equivocating traitor keeps its lie for each listener",
         broken_conducts.equivocates_on_switching_links,
-        other_models=("vectors",),
         fits_levels=lambda factors: (
-            "switching" in repr(factors) and stored_parts.may_mention_conduct(factors, "equivocating")
+            "switching" in repr(factors) and may_mention_conduct(factors, "equivocating")
         ),
     ),
     "stale-queues": Correction(
-        "servers",
+        ("servers", "registers", "disks"),
         "a stale server with a service time goes on answering",
         broken_conducts.has_stale_queues,
-        other_models=("registers", "disks"),
-        fits_levels=lambda factors: (
-            "service" in factors and stored_parts.may_mention_conduct(factors, "stale")
-        ),
+        fits_levels=lambda factors: "service" in factors and may_mention_conduct(factors, "stale"),
     ),
     "discounted-bluffs": Correction(
         "negotiation",
         "in a discounted trade, a bluffer or a shill acts like an honest party with the false value or cost",
         wrong_economics.bluffs_under_discounting,
         fits_levels=lambda factors: (
-            stored_parts.may_discount_trade(factors)
-            and any(stored_parts.may_mention_conduct(factors, word) for word in ("bluff", "shill"))
+            stored_parts.may_discount_trade(factors) and may_mention_conduct(factors, "bluff", "shill")
         ),
     ),
     "used-limits": Correction(
@@ -908,22 +853,20 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "negotiation",
         "in a trade, a ring sends the member with the best limit",
         wrong_economics.chooses_ring_member,
-        fits_levels=lambda factors: (
-            "trade" in repr(factors) and stored_parts.may_mention_conduct(factors, "'ring")
-        ),
+        fits_levels=lambda factors: "trade" in repr(factors) and may_mention_conduct(factors, "'ring"),
     ),
     "imitated-rivals": Correction(
         "negotiation",
         "among three or more parties, tit-for-tat compares the offers of one rival",
         wrong_economics.imitates_several_rivals,
-        fits_levels=partial(stored_parts.may_mention_strategy, word="tit-for-tat"),
+        fits_levels=lambda factors: may_mention_strategy(factors, "tit-for-tat"),
         ignores_conduct=True,
     ),
     "belief-traders": Correction(
         "market",
         "gjerstad-dickhaut traders obey only quotes that still stand, and compare only whole ticks",
         wrong_economics.has_belief_traders,
-        fits_levels=partial(stored_parts.may_mention_strategy, word="gjerstad-dickhaut"),
+        fits_levels=lambda factors: may_mention_strategy(factors, "gjerstad-dickhaut"),
         ignores_conduct=True,
     ),
     "banned-quotes": Correction(
@@ -931,9 +874,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "nobody learns from the quotes of a trader whom the public record bans",
         wrong_economics.learns_beside_public_bans,
         symptom=lambda runs: bool(runs.filter(["banned_honest", "banned_traitors"]).gt(0).any(axis=None)),
-        fits_levels=lambda factors: any(
-            stored_parts.may_mention_strategy(factors, word) for word in ("zip", "gjerstad-dickhaut")
-        ),
+        fits_levels=lambda factors: may_mention_strategy(factors, "zip", "gjerstad-dickhaut"),
         ignores_conduct=True,
     ),
     "self-bans": Correction(
@@ -945,18 +886,17 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         ignores_conduct=True,
     ),
     "late-drift": Correction(
-        "averaging",
+        _OPINION_MODELS,
         "a run waits for a drifting lie that can still move the parties",
         early_endings.can_drift_arrive_late,
         symptom=early_endings.has_settled_with_validity,
-        other_models=("vectors",),
-        fits_levels=lambda factors: "rule" in factors and stored_parts.may_mention_conduct(factors, "drift"),
+        fits_levels=lambda factors: "rule" in factors and may_mention_conduct(factors, "drift"),
     ),
     "snowball-streaks": Correction(
         "sampling",
         "a voter of Snowball decides for the opinion of its successes in a row",
         lambda scenario: scenario.rule == "snowball",
-        symptom=lambda runs: bool(runs["agreement"].eq("violated").any()),
+        symptom=_look_for("agreement", "violated"),
         fits_levels=lambda factors: "snowball" in factors.get("rule", ["snowball"]),
     ),
     "matrix-diagonal": Correction(
@@ -964,16 +904,16 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "the diagonal of a symmetric matrix weights a party's own opinion",
         uses_matrix_diagonal,
     ),
+    # it concerns a design: see `has_mislabelled_runs`
     "sized-conditions": Correction(
         _CONDITIONAL,
         "if where names a network whose size the model chooses, rows no longer show the settings of other runs",
-        lambda scenario: False,  # it concerns a design: see `has_mislabelled_runs`
     ),
     "sealed-zip": Correction(
         "market",
         "in a call auction, a zip trader also learns from the first deal of a period",
         wrong_economics.has_zip_in_call_auction,
-        fits_levels=partial(stored_parts.may_mention_strategy, word="zip"),
+        fits_levels=lambda factors: may_mention_strategy(factors, "zip"),
         ignores_conduct=True,
     ),
     "outbid-sessions": Correction(
@@ -994,7 +934,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "servers",
         "the ledgers of traitors that act honestly or only crash count for durability",
         misjudged_ledgers.ignored_truthful_ledgers,
-        symptom=lambda runs: bool(runs["durability"].eq("violated").any()),
+        symptom=_look_for("durability", "violated"),
         fits_levels=misjudged_ledgers.may_have_truthful_traitors,
     ),
     "hidden-forks": Correction(
@@ -1002,31 +942,28 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "the ledgers of traitors with the conduct honest must agree with all others",
         misjudged_ledgers.could_hide_fork,
         fits_levels=lambda factors: (
-            {"protocol", "channel"} <= factors.keys() and stored_parts.may_mention_conduct(factors, "honest")
+            {"protocol", "channel"} <= factors.keys() and may_mention_conduct(factors, "honest")
         ),
     ),
     "hunted-again": Correction(
-        "servers",
+        ("servers", "settlement"),
         "hunting no longer crashes a server again for a reign that it has forgotten",
         late_faults.hunts_forgetful_leader,
-        other_models=("settlement",),
-        fits_levels=partial(stored_parts.may_mention_conduct, word="hunting"),
+        fits_levels=lambda factors: may_mention_conduct(factors, "hunting"),
     ),
     "stale-floods": Correction(
         "servers",
         "under PBFT, a stale server no longer floods the others after a view change",
         broken_conducts.has_stale_pbft_server,
-        symptom=broken_conducts.has_reached_event_limit,
-        fits_levels=partial(stored_parts.may_mention_conduct, word="stale"),
+        symptom=_look_for("ended", "event-limit"),
+        fits_levels=lambda factors: may_mention_conduct(factors, "stale"),
     ),
     "following-lies": Correction(
         "price-ledger",
         "under plausible and colluding, averaging ends when the opinions have converged",
         broken_conducts.averages_with_following_lies,
-        symptom=lambda runs: bool(runs["validity"].eq("inconclusive").any()),
-        fits_levels=lambda factors: any(
-            stored_parts.may_mention_conduct(factors, word) for word in ("plausible", "colluding")
-        ),
+        symptom=_look_for("validity", "inconclusive"),
+        fits_levels=lambda factors: may_mention_conduct(factors, "plausible", "colluding"),
     ),
     "cut-signed-median": Correction(
         "price-ledger",

@@ -47,14 +47,11 @@ __all__ = [
     "changed_the_schedule",
     "changed_the_settlement",
     "delays_by_zero",
-    "has_cut_runs",
     "hunts_forgetful_leader",
     "joins_a_later_crash",
     "loses_a_disk_of_raft",
     "may_choose_events",
     "may_crash_later",
-    "may_delay_messages",
-    "may_lose_disks",
     "may_stop_later",
     "outlasts_the_step_limit",
     "told_its_offers",
@@ -85,11 +82,6 @@ def outlasts_the_step_limit(scenario: "MessageScenario") -> bool:
     limit = USUAL_STEPS if scenario.max_steps is None else scenario.max_steps
     delays = (single.fault_delay * scenario.pace for single in scenario.conduct.singles)
     return scenario.traitors > 0 and any(delay > limit for delay in delays)
-
-
-def has_cut_runs(runs: Any) -> bool:
-    """Return whether some run has reached the step limit."""
-    return bool(runs["ended"].eq("step-limit").any())
 
 
 def delays_by_zero(scenario: Any) -> bool:
@@ -265,16 +257,4 @@ def may_crash_later(factors: Mapping[str, Any]) -> bool:
 
 def may_stop_later(factors: Mapping[str, Any]) -> bool:
     """Return whether some conduct may have a fault that begins later."""
-    return may_crash_later(factors) or any(
-        may_mention_conduct(factors, name) for name in ("stale", "replaying")
-    )
-
-
-def may_delay_messages(factors: Mapping[str, Any]) -> bool:
-    """Return whether some conduct may be `delaying`."""
-    return may_mention_conduct(factors, "delaying")
-
-
-def may_lose_disks(factors: Mapping[str, Any]) -> bool:
-    """Return whether some conduct may lose a disk."""
-    return may_mention_conduct(factors, "disk")
+    return may_crash_later(factors) or may_mention_conduct(factors, "stale", "replaying")

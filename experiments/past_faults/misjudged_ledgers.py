@@ -65,8 +65,7 @@ def could_hide_fork(scenario: "StoreScenario") -> bool:
 
 def may_have_truthful_traitors(factors: Mapping[str, Any]) -> bool:
     """Return whether some traitor may act honestly or only crash, under another protocol than the default."""
-    names = ("honest", "crash", "hunting")
-    return "protocol" in factors and any(may_mention_conduct(factors, name) for name in names)
+    return "protocol" in factors and may_mention_conduct(factors, "honest", "crash", "hunting")
 
 
 def _ignored_traitors(scenario: "StoreScenario") -> bool:

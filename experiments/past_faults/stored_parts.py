@@ -93,16 +93,16 @@ def may_tell_truth(factors: Mapping[str, Any]) -> bool:
     return any(_get_name(level) in ("honest", "crash", "attribute") for level in levels)
 
 
-def may_mention_conduct(factors: Mapping[str, Any], word: str) -> bool:
-    """Return whether the levels of some conduct contain a word, or take the conducts from a table."""
+def may_mention_conduct(factors: Mapping[str, Any], *words: str) -> bool:
+    """Return whether the levels of some conduct contain one of the words, or take the conducts from a table."""
     text = repr([levels for factor, levels in factors.items() if "conduct" in factor])
-    return word in text or "attribute" in text
+    return any(word in text for word in words) or "attribute" in text
 
 
-def may_mention_strategy(factors: Mapping[str, Any], word: str) -> bool:
-    """Return whether some level contains the name of a tactic or a trader, or a table assigns such strategies."""
+def may_mention_strategy(factors: Mapping[str, Any], *words: str) -> bool:
+    """Return whether some level names one of these tactics or traders, or a table assigns such strategies."""
     assigned = [_get_name(level) for factor in ("tactic", "trader") for level in factors.get(factor, ())]
-    return word in repr(factors) or "attribute" in assigned
+    return any(word in repr(factors) for word in words) or "attribute" in assigned
 
 
 def may_discount_trade(factors: Mapping[str, Any]) -> bool:
