@@ -9,6 +9,7 @@ from contextvars import ContextVar
 from typing import Any
 
 from .catalogue import find_catalogue
+from .context_variables import set_in_block
 from .parameters import Parameters
 from .side_effects import forbid_side_effects
 from .user_classes import own_class
@@ -57,12 +58,9 @@ def find_uses(agent_class: type) -> tuple[tuple[str, str], ...]:
 def _accepts_class(scenario_class: type[Parameters], parameter: str, agent_class: type) -> bool:
     if parameter not in scenario_class.model_fields:
         return False
-    token = _is_searching.set(True)
     try:
-        with forbid_side_effects():
+        with set_in_block(_is_searching, True), forbid_side_effects():
             scenario_class(**{parameter: agent_class}, **_NEEDS.get(parameter, {}))
     except Exception:  # a check can call the user's code in a model for which it was not written
         return False
-    finally:
-        _is_searching.reset(token)
     return True

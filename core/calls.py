@@ -5,12 +5,14 @@ during one call of accord, such as a sweep, a search, a measure or the creation 
 cache adds this id to the key of such a result. A call inside another one, such as a sweep of a search, keeps the id.
 """
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from functools import wraps
 from typing import ParamSpec, TypeVar
 from uuid import uuid4
+
+from .context_variables import set_in_block
 
 __all__ = ["cache_on_part", "count_as_one_call", "enter_call", "identify_call"]
 
@@ -32,14 +34,9 @@ def identify_call() -> str:
     return _call_id.get() or uuid4().hex
 
 
-@contextmanager
-def enter_call(call_id: str) -> Iterator[None]:
+def enter_call(call_id: str) -> AbstractContextManager[None]:
     """Let a block belong to a call, which can have begun in another thread or process."""
-    token = _call_id.set(call_id)
-    try:
-        yield
-    finally:
-        _call_id.reset(token)
+    return set_in_block(_call_id, call_id)
 
 
 def count_as_one_call(function: Callable[_Arguments, _Result]) -> Callable[_Arguments, _Result]:

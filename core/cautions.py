@@ -9,6 +9,7 @@ from contextvars import ContextVar
 from enum import StrEnum
 from typing import Any, Self
 
+from .context_variables import set_in_block
 from .errors import NoEffectWarning, SettingWarning
 from .user_line import warn_at_user_line
 
@@ -161,8 +162,5 @@ def issue_caution(sentence: str, kind: str = CautionKind.RUN) -> None:
 @contextmanager
 def collect_cautions(cautions: list[Caution]) -> Iterator[list[Caution]]:
     """Append the cautions of a `with` block to a list instead of issuing them, so that a run can store them."""
-    token = _collected.set(cautions)
-    try:
+    with set_in_block(_collected, cautions):
         yield cautions
-    finally:
-        _collected.reset(token)

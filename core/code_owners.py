@@ -14,6 +14,7 @@ from typing import Any
 
 __all__ = [
     "extends_framework",
+    "find_definition",
     "find_installed_package",
     "is_local_file",
     "is_local_module",
@@ -130,3 +131,11 @@ def _find_path(variables: dict[str, Any]) -> str | None:
 def _get_variables(module: object) -> dict[str, Any]:
     """Return the globals of a module, and nothing for other objects. `vars` would load a lazy module."""
     return object.__getattribute__(module, "__dict__") if issubclass(type(module), ModuleType) else {}
+
+
+def find_definition(module_name: str, qualified_name: str) -> Any:
+    """Return what an imported module has under a name such as ``Outer.Inner``; None if there is nothing."""
+    found: Any = sys.modules.get(module_name)
+    for name in qualified_name.split("."):
+        found = getattr(found, name, None)
+    return found

@@ -1,12 +1,13 @@
 """Frozen values: the variables of the user that become constants when numba compiles a function."""
 
-from collections.abc import Callable, Iterator
-from types import CodeType, ModuleType
+from collections.abc import Callable
+from types import ModuleType
 from typing import Any
 
 from .calls import identify_call
 from .code_owners import is_user_code
 from .parameters import is_of_accord
+from .signatures import nested_code
 
 __all__ = ["describe_frozen_values"]
 
@@ -20,17 +21,11 @@ def describe_frozen_values(function: Callable[..., Any]) -> tuple[str, ...]:
         return ()
 
     variables = function.__globals__
-    values = [variables[name] for name in _walk_names(function.__code__) if name in variables]
+    names = [name for code in nested_code(function.__code__) for name in code.co_names]
+    values = [variables[name] for name in names if name in variables]
     values += [cell.cell_contents for cell in function.__closure__ or ()]
     own_values = [value for value in values if not _is_library_code(value)]
     return tuple(repr(value) if isinstance(value, int | float) else identify_call() for value in own_values)
-
-
-def _walk_names(code: CodeType) -> Iterator[str]:
-    yield from code.co_names
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from _walk_names(constant)
 
 
 def _is_library_code(value: Any) -> bool:

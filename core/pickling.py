@@ -1,6 +1,5 @@
 """Pickles for worker processes. They contain the code that a worker cannot import, such as that of a notebook."""
 
-import sys
 from collections.abc import Collection
 from contextlib import suppress
 from functools import cache, cached_property, lru_cache
@@ -11,6 +10,7 @@ from typing import Any, ForwardRef
 
 import cloudpickle
 
+from .code_owners import find_definition
 from .copies import GLOBAL_GENERATORS
 from .lazy_globals import is_lazy_import
 from .signatures import read_annotations
@@ -72,9 +72,7 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
 
     def imports(self, cached: Any) -> bool:
         """Return whether a worker imports a cached function."""
-        found: Any = sys.modules.get(cached.__module__)
-        for name in getattr(cached, "__qualname__", "").split("."):
-            found = getattr(found, name, None)
+        found = find_definition(cached.__module__, getattr(cached, "__qualname__", ""))
         return found is cached and is_importable(cached.__module__)
 
 

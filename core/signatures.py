@@ -7,9 +7,10 @@ only for type checkers. The functions here then return strings, as with ``from _
 import inspect
 import sys
 from collections.abc import Callable
+from types import CodeType
 from typing import Any
 
-__all__ = ["read_annotations", "read_members", "read_signature"]
+__all__ = ["nested_code", "read_annotations", "read_members", "read_signature"]
 
 
 def read_signature(function: Callable[..., Any]) -> inspect.Signature:
@@ -45,3 +46,11 @@ def read_members(owner: object) -> dict[str, Any]:
     for name in ("__annotate__", "__annotate_func__"):
         members.pop(name, None)
     return members
+
+
+def nested_code(code: CodeType) -> list[CodeType]:
+    """Return the code of a function, followed by that of all functions inside it."""
+    return [
+        code,
+        *(found for inner in code.co_consts if isinstance(inner, CodeType) for found in nested_code(inner)),
+    ]

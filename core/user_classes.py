@@ -1,10 +1,11 @@
 """The user's classes that can stand for entries of a catalogue, and the names and labels by which they are found."""
 
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Container, Iterable, Mapping
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from typing import Any
 
+from .context_variables import set_in_block
 from .errors import InputError, quote_value
 
 __all__ = [
@@ -41,14 +42,9 @@ BASE_CLASS_ADVICE = {
 _classes_by_label: ContextVar[Mapping[str, Any] | None] = ContextVar("labelled", default=None)
 
 
-@contextmanager
-def resolve_labels(classes: Mapping[str, Any]) -> Iterator[None]:
+def resolve_labels(classes: Mapping[str, Any]) -> AbstractContextManager[None]:
     """Inside the block, let labels such as "cautious" stand for the user's classes, in all catalogues."""
-    token = _classes_by_label.set(classes)
-    try:
-        yield
-    finally:
-        _classes_by_label.reset(token)
+    return set_in_block(_classes_by_label, classes)
 
 
 def get_labelled_classes() -> Mapping[str, Any]:

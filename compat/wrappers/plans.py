@@ -1,18 +1,14 @@
 """Released members of `Plan`."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from operator import attrgetter
 from typing import Any
-
-import numpy as np
-from numpy.typing import NDArray
 
 from ...experiments.designs import plan_cautions, plan_notes
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.wording import build_wording
 from ...experiments.executors import scheduling
-from ...experiments.executors.block import Block
 from ...models.networks.network import Network
 
 _FIELDS = {
@@ -38,6 +34,12 @@ unseated = property(attrgetter("history.unseated"))
 reach = property(attrgetter("origin.reach"))
 input_factors = property(attrgetter("inputs.factors"))
 
+# these methods are now functions, which take the plan as their first argument
+notes = plan_notes.list_scenario_notes
+warn_of_settings = plan_cautions.warn_of_settings
+blocks = scheduling.split_into_blocks
+waits = scheduling.compute_threaded_run_mask
+
 
 def files(plan: Plan) -> dict[str, str]:
     """Call `Plan.inputs.hash_files`."""
@@ -54,16 +56,6 @@ def made(plan: Plan) -> list[Network]:
     return plan.inputs.list_in_memory_networks_and_tables()
 
 
-def notes(plan: Plan) -> list[str]:
-    """Call `plan_notes.list_scenario_notes`."""
-    return plan_notes.list_scenario_notes(plan)
-
-
-def warn_of_settings(plan: Plan) -> None:
-    """Call `plan_cautions.warn_of_settings`."""
-    plan_cautions.warn_of_settings(plan)
-
-
 def create_plan(today: Callable[..., None], plan: Plan, *values: Any, **named: Any) -> None:
     """Initialise a plan, and put each former field into the object that holds it today."""
     if "remarks" in named:
@@ -73,16 +65,6 @@ def create_plan(today: Callable[..., None], plan: Plan, *values: Any, **named: A
     for path, value in moved.items():
         holder, name = path.split(".")
         object.__setattr__(plan, holder, replace(getattr(plan, holder), **{name: value}))
-
-
-def blocks(plan: Plan, done: NDArray[np.bool_], workers: int) -> Iterator[Block]:
-    """Call `split_into_blocks`."""
-    return scheduling.split_into_blocks(plan, done, workers)
-
-
-def waits(plan: Plan) -> NDArray[np.bool_]:
-    """Call `compute_threaded_run_mask`."""
-    return scheduling.compute_threaded_run_mask(plan)
 
 
 def collect_user_labels_of_levels(plan: Plan, unsized: object, sources: object) -> dict[str, Any]:

@@ -238,12 +238,7 @@ class Plan:
         return {
             "model": get_public_name(self.model),
             "factors": factors,
-            "side_by_side": self.design.side_by_side,
-            "where": self.design.where,
-            **self._optional_entries,
-            "replicates": self.replicates,
-            "seed": self.seed,
-            "record": list(self.record),
+            **self._shared_entries,
             "code": self.hash_code(),
             "versions": {
                 name: version for name, version in read_package_versions().items() if name in DECISIVE
@@ -295,12 +290,7 @@ class Plan:
             "counts_final_links": self.model.reported_assumptions.counts_final_links,
             "factors": {factor: list(levels) for factor, levels in layout.design.levels.items()},
             **describe_typed_levels(self.model, self.design.levels),
-            "side_by_side": self.design.side_by_side,
-            "where": self.design.where,
-            **self._optional_entries,
-            "replicates": self.replicates,
-            "seed": self.seed,
-            "record": list(self.record),
+            **self._shared_entries,
             "runs": layout.total,
             "networks": self.inputs.describe_networks_files_and_tables(),
             "scenario": _build_json_schema(self.model.Scenario),
@@ -308,9 +298,9 @@ class Plan:
         }
 
     @property
-    def _optional_entries(self) -> dict[str, Any]:
-        """The entries of the manifest that only some sweeps have: for the control and for the seeds."""
-        entries: dict[str, Any] = {}
+    def _shared_entries(self) -> dict[str, Any]:
+        """The entries that the identity and the description share. Only some sweeps have a control or special seeds."""
+        entries: dict[str, Any] = {"side_by_side": self.design.side_by_side, "where": self.design.where}
         if self.design.control:
             entries["control"] = list(self.design.control)
         if self.design.block > 1:
@@ -319,7 +309,7 @@ class Plan:
             entries["seeds"] = "own"
         if self.listed_seeds:
             entries["listed_seeds"] = list(self.listed_seeds)
-        return entries
+        return entries | {"replicates": self.replicates, "seed": self.seed, "record": list(self.record)}
 
     def _check_columns(self) -> None:
         fields = self.model.Scenario.model_fields

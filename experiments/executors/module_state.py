@@ -31,7 +31,7 @@ import numpy as np
 
 from ...core.code_owners import is_user_code
 from ...core.pickling import CACHED, Pickler, is_importable
-from ..user_code.loaded_code import nested_code
+from ...core.signatures import nested_code
 from ..user_code.own_modules import FINDER
 from ..user_code.value_checksums import compute_value_checksum
 from .module_members import (

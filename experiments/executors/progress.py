@@ -23,14 +23,7 @@ _WARM_UP_SHARE = 0.05
 _MAX_WARM_UP_SECONDS = 30.0
 # A shorter measurement gives no reliable speed, because several workers can deliver their runs at almost the same time.
 _MIN_MEASURED_SECONDS = 1.0
-_FAILURE_WORDS = {
-    "failed": "failed",
-    "invalid": "invalid",
-    "refused": "refused",
-    "filtered": "filtered",
-    "timeout": "timed out",
-    "crashed": "crashed",
-}
+_STATUS_WORDS = {"timeout": "timed out"}  # the other statuses are shown as they are
 
 _ShowProgress = Callable[[Mapping[str, int]], None]  # gets the number of finished runs by status
 
@@ -242,5 +235,5 @@ def _describe_time_left(seconds: float) -> str:
 
 def _describe_failures(counts: Mapping[str, int]) -> str:
     return ", ".join(
-        f"{number} {_FAILURE_WORDS[status]}" for status, number in counts.items() if status in _FAILURE_WORDS
+        f"{number} {_STATUS_WORDS.get(status, status)}" for status, number in counts.items() if status != "ok"
     )

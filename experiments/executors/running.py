@@ -41,7 +41,7 @@ from ..folders.overwriting import continue_or_restart_folder
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_run_numbers_and_statuses
 from ..folders.store import Store
-from ..folders.writing import write_file_atomically
+from ..folders.writing import store_copy
 from ..frames.gain_changes import list_changes, refuse_changes, select_possible_changes
 from ..maintenance.growing import locate_points_in_larger_plan
 from ..maintenance.meanings import describe_changed_meanings, read_column_meanings
@@ -75,13 +75,13 @@ class _Options:
     """How the runs are computed and stored. The fields come from the arguments of `run_plan`."""
 
     workers: int
-    cluster: object
-    time_limit: float | None
     open_progress_bar: Callable[[str, int, int], Any]
-    study: Mapping[str, Any] | None
-    retry: Collection[str]
-    budget: Mapping[str, float] | None
-    overwrite: bool
+    cluster: object = None
+    time_limit: float | None = None
+    study: Mapping[str, Any] | None = None
+    retry: Collection[str] = ()
+    budget: Mapping[str, float] | None = None
+    overwrite: bool = False
     reports_cautions: bool = True
 
     @property
@@ -185,17 +185,8 @@ def run_plan(
 @shorten_tracebacks()
 def run_plan_quietly(plan: Plan, *, workers: int, progress: bool | None) -> Result:
     """Run a plan in a temporary folder, without the notes and cautions of a sweep."""
-    options = _Options(
-        workers=workers,
-        cluster=None,
-        time_limit=None,
-        open_progress_bar=partial(open_progress_bar, shown=progress, clock=Clock()),
-        study=None,
-        retry=(),
-        budget=None,
-        overwrite=False,
-        reports_cautions=False,
-    )
+    open_bar = partial(open_progress_bar, shown=progress, clock=Clock())
+    options = _Options(workers=workers, open_progress_bar=open_bar, reports_cautions=False)
     return _run_in_temporary_folder(plan, options)
 
 
@@ -462,5 +453,4 @@ def _store_networks(folder: Path, plan: Plan) -> None:
     """Store the networks that were made in Python, so that the runs can be repeated later."""
     for name, content in serialise_networks(plan.inputs.list_in_memory_networks_and_tables()).items():
         if not is_network_file_intact(folder / name):
-            folder.mkdir(exist_ok=True)
-            write_file_atomically(folder / name, lambda file, content=content: file.write(content))  # type: ignore[misc]
+            store_copy(folder / name, content)

@@ -9,6 +9,7 @@ import pyarrow as pa
 from numpy.typing import NDArray
 
 from ...models.records import Column
+from ...models.seeds import ListedSeed, Seed
 from ..designs.design import Design
 from ..designs.level_forms import level_to_label
 from ..designs.parts import Needed, Part
@@ -93,6 +94,12 @@ class Layout:
         if self.part is None:
             return np.ones(self.total, dtype=np.bool_)
         return self.part.runs(len(self.design), self.replicates)
+
+    def build_seed(self, point: int, replicate: int) -> Seed:
+        """Return the seed of the run with this point and replicate."""
+        if self.listed_seeds:
+            return ListedSeed(self.listed_seeds[replicate])
+        return Seed(int(self.design.derive_point_seeds(point, self.seed)), replicate)
 
     def count_missing_runs(self, finished_runs: NDArray[np.int64]) -> int:
         """Return how many runs the folder still lacks, given the numbers of its finished runs."""

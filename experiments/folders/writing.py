@@ -8,7 +8,7 @@ from typing import Any
 
 from ...core.files_in_use import retry_while_in_use
 
-__all__ = ["write_file_atomically"]
+__all__ = ["store_copy", "write_file_atomically"]
 
 
 def write_file_atomically(path: Path, write: Callable[[Any], object], *, synced: bool = True) -> None:
@@ -29,3 +29,9 @@ def write_file_atomically(path: Path, write: Callable[[Any], object], *, synced:
         with suppress(OSError):
             draft.unlink()
         raise
+
+
+def store_copy(path: Path, content: bytes) -> None:
+    """Write the copy of an input, such as a user's file or a network, and create its folder if necessary."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    write_file_atomically(path, lambda file: file.write(content))

@@ -7,9 +7,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...models.records import Column
-from ..user_code.loading import find_known_model
 from .column_owners import is_column_of_accord, is_issue_column
-from .outcomes import find_quantity, is_count
+from .outcomes import find_model_of_runs, find_quantity, is_count
 from .padding import is_within, mark_within
 
 if TYPE_CHECKING:
@@ -98,5 +97,5 @@ def has_declared_share(runs: "pd.DataFrame", name: str) -> bool:
 
 def find_declaration(runs: "pd.DataFrame", name: str) -> Column | None:
     """Return the declaration of an outcome, if the model of the runs is known and has one."""
-    kind = find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
+    kind = find_model_of_runs(runs)
     return None if kind is None else kind.outcomes.get(name)

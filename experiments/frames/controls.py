@@ -12,9 +12,8 @@ from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError
 from ...models.shares import SHARE
-from ..user_code.loading import find_known_model
 from .gain_changes import find_change, list_changes, mark_unchanged_runs
-from .outcomes import is_cut
+from .outcomes import find_model_of_runs, is_cut
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -76,7 +75,7 @@ def do_controls_remove_lies(runs: "pd.DataFrame") -> bool:
 
 def _do_controls_change_other_settings(runs: "pd.DataFrame") -> bool:
     """Return whether a control run differs from its run in a setting that concerns neither liars nor defences."""
-    model = find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
+    model = find_model_of_runs(runs)
     if model is None:
         return False
     # a result can have the name of a setting

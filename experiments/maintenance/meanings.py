@@ -8,8 +8,6 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 
-import numpy as np
-
 from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ...models.mesa_model import MesaModel
@@ -81,15 +79,12 @@ def _has_names(plan: Plan, example: str | None = None) -> bool:
     Only some points of the design are tried: the first one, and the first with each level of a factor that has objects
     among its levels, such as networks.
     """
-    level_indices = plan.design.find_level_indices(np.arange(len(plan.design)))
-    points = {0}
-    for factor, levels in plan.design.levels.items():
-        if any(isinstance(level, Parameters) for level in levels):
-            _, first_points = np.unique(level_indices[factor], return_index=True)
-            points.update(first_points.tolist())
+    levels = plan.design.levels
+    factors = [factor for factor in levels if any(isinstance(level, Parameters) for level in levels[factor])]
+    points = plan.design.find_first_points(factors)
 
     with suppress(Exception):  # a run that cannot start has no names
-        for point in sorted(points):
+        for point in points:
             first_run = point * plan.replicates
             with plan.guard_repeat(first_run):
                 model = plan.start(first_run)

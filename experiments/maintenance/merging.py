@@ -34,7 +34,7 @@ from ..folders.other_programs import is_left_over
 from ..folders.separators import unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
-from ..folders.writing import write_file_atomically
+from ..folders.writing import store_copy
 from ..result import Result
 from ..user_code.given_classes import read_given_classes
 from ..user_code.origins import (
@@ -182,10 +182,8 @@ def _list_sessions_with_new_runs(
 
 def _list_shared_corrections(manifests: list[Any]) -> list[str]:
     """Return the corrections that all parts include, in the order of the first part."""
-    shared = list(manifests[0].get("corrections", ()))
-    for manifest in manifests[1:]:
-        shared = [name for name in shared if name in manifest.get("corrections", ())]
-    return shared
+    first, *others = (manifest.get("corrections", ()) for manifest in manifests)
+    return [name for name in first if all(name in other for other in others)]
 
 
 def _list_started_parts(folder: Path) -> list[Path]:
@@ -284,8 +282,7 @@ def _add_files(source: Path, folder: Path) -> None:
             copy = folder / path.relative_to(source)
             content = path.read_bytes()
             if not copy.exists() or copy.read_bytes() != content:
-                copy.parent.mkdir(parents=True, exist_ok=True)
-                write_file_atomically(copy, lambda file, content=content: file.write(content))  # type: ignore[misc]
+                store_copy(copy, content)
 
 
 def _report_missing(layout: Layout, finished: NDArray[np.bool_], part_counts: set[int]) -> None:

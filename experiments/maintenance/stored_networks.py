@@ -20,7 +20,7 @@ from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.fitted import FittedScenario
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
-from ...models.seeds import ListedSeed, Purpose, Seed
+from ...models.seeds import Purpose
 from ...models.society.scenario import SocietyScenario
 from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
@@ -155,9 +155,7 @@ class StoredNetworks:
             return ""
 
         point, replicate = divmod(run, self.layout.replicates)
-        seed = Seed(int(self.layout.design.derive_point_seeds(point, self.layout.seed)), replicate)
-        if self.layout.listed_seeds:
-            seed = ListedSeed(self.layout.listed_seeds[replicate])
+        seed = self.layout.build_seed(point, replicate)
         try:
             network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
         except InputError:  # the run itself reports this

@@ -16,7 +16,7 @@ from ...core.errors import InputError
 from ...models.networks.built import build_or_reuse_network
 from ...models.price_ledger.scenario import PriceLedgerScenario
 from ...models.price_ledger.stalls import aim_at_stall, can_try_all_sets, looks_for_stalls
-from ...models.seeds import ListedSeed, Purpose, Seed
+from ...models.seeds import Purpose, Seed
 from ..designs.design import Design
 from ..designs.plan import Plan
 from ..folders.layout import Layout
@@ -57,7 +57,7 @@ def has_missed_stall(
                 assert isinstance(scenario, PriceLedgerScenario)
                 if not (looks_for_stalls(scenario) and concerns_count(scenario.traitors)):
                     continue
-                seeds = (_build_seed(layout, point, replicate) for replicate in replicates)
+                seeds = (layout.build_seed(point, replicate) for replicate in replicates)
                 if any(_moves_traitors(scenario, seed) for seed in seeds):
                     return True
     except InputError:  # the user's code or a file is missing, or a shard is damaged
@@ -93,12 +93,6 @@ def _group_finished_runs(folder: Path, layout: Layout) -> dict[int, list[int]]:
             point, replicate = divmod(number, layout.replicates)
             replicates.setdefault(point, []).append(replicate)
     return replicates
-
-
-def _build_seed(layout: Layout, point: int, replicate: int) -> Seed:
-    if layout.listed_seeds:
-        return ListedSeed(layout.listed_seeds[replicate])
-    return Seed(int(layout.design.derive_point_seeds(point, layout.seed)), replicate)
 
 
 def _moves_traitors(scenario: PriceLedgerScenario, seed: Seed) -> bool:

@@ -8,13 +8,12 @@ of runs that were right. Such folders get new runs, with a warning.
 # corrections that its runs include. The attribute `model` of a correction is the name of one model, or a constant for a
 # group of models, such as `MESA` or `OWN_CODE`.
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from logging import getLogger
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
 
@@ -225,19 +224,13 @@ def _has_match(column: pa.ChunkedArray, pattern: str) -> bool:
 
 def scenarios_of(plan: Plan) -> Iterator[Any]:
     """Yield the scenarios of the design, or of one point for each level if there are too many."""
-    points = np.arange(len(plan.design))
+    points: Sequence[int] = range(len(plan.design))
     if len(points) > _MAX_CHECKED_POINTS:
-        # take point 0, and the first point with each level of the factors that are not numbers
-        level_indices = plan.design.find_level_indices(points)
         categorical_factors = [
             factor
             for factor, levels in plan.design.levels.items()
             if isinstance(levels[0], Parameters | str | None)
         ]
-        selected = {0}
-        for factor in categorical_factors:
-            _, first_points = np.unique(level_indices[factor], return_index=True)
-            selected.update(first_points.tolist())
-        points = np.array(sorted(selected))
-    for point in points.tolist():
+        points = plan.design.find_first_points(categorical_factors)
+    for point in points:
         yield plan.model.Scenario(**plan.constants, **plan.design.point(point))

@@ -21,7 +21,7 @@ from ..maintenance.meanings import PARTIES
 from ..user_code.built_parts import Builder, list_changed_builders
 from ..user_code.model_types import has_network
 from ..user_code.origins import describe_differing_versions
-from ..user_code.table_differences import are_close_floats
+from ..user_code.table_differences import are_close_floats, is_missing_value
 
 if TYPE_CHECKING:
     from ...models.messages.base import MessageModel
@@ -262,8 +262,8 @@ def _same(recorded: Any, repeated: Any) -> bool:
     Floats may differ by rounding, because the last bit of a function such as the sine depends on the system. Integers
     and words must be equal.
     """
-    if _is_missing(recorded) or _is_missing(repeated):
-        return _is_missing(recorded) and _is_missing(repeated)
+    if is_missing_value(recorded) or is_missing_value(repeated):
+        return is_missing_value(recorded) and is_missing_value(repeated)
     if isinstance(recorded, list) and isinstance(repeated, list):
         return len(recorded) == len(repeated) and all(map(_same, recorded, repeated))
     if isinstance(recorded, float) and isinstance(repeated, float):
@@ -274,10 +274,6 @@ def _same(recorded: Any, repeated: Any) -> bool:
     if isinstance(recorded, str) and not is_word:
         return _are_close_texts(recorded, str(repeated))
     return is_same(recorded, repeated)
-
-
-def _is_missing(value: Any) -> bool:
-    return value is None or bool(value != value)  # only NaN differs from itself
 
 
 def _are_close_texts(recorded: str, repeated: str) -> bool:

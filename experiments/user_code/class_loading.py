@@ -5,7 +5,6 @@ before. It never imports a script by itself. A module keeps its name if possible
 """
 
 import ast
-import sys
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from importlib import import_module
@@ -14,7 +13,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-from ...core.code_owners import find_installed_package
+from ...core.code_owners import find_definition, find_installed_package
 from ...core.errors import InputError, SettingWarning
 from ...core.parameters import Parameters
 from ...core.shell import format_shell_command
@@ -84,7 +83,7 @@ class ClassLoader:
         # a model must get the classes of its own module, and not those of a second import of the file
         for other in self.classes:
             if given and other.module == given.module:
-                self._loaded[other.address] = _find_definition(model.__module__, other.name)
+                self._loaded[other.address] = _find_own_definition(model.__module__, other.name)
         return model
 
     def restore_level(self, factor: str, place: int) -> Any:
@@ -150,10 +149,10 @@ class ClassLoader:
     def _load_class(self, given: GivenClass) -> Any:
         found = self._loaded.get(given.address)
         if found is None and given.module == "__main__" and not self._find_named_file(given):
-            found = _find_definition("__main__", given.name)
+            found = _find_own_definition("__main__", given.name)
         if found is None or given.form == "object":
             file, module = self._locate_trusted_file(given)
-            found = _find_definition(_import_file(file, module), given.name)
+            found = _find_own_definition(_import_file(file, module), given.name)
             if found is None:
                 raise InputError(f"{file} does not define {given.name}; {_advise_naming('FILE.py')}")
         self._loaded[given.address] = found
@@ -224,11 +223,9 @@ def _defines_name(file: Path, name: str) -> bool:
     return name.partition(".")[0] in names
 
 
-def _find_definition(module: str, name: str) -> Any:
+def _find_own_definition(module: str, name: str) -> Any:
     """Return a class or a function that an imported module defines itself; None if it does not."""
-    found: Any = sys.modules.get(module)
-    for part in name.split("."):
-        found = getattr(found, part, None)
+    found = find_definition(module, name)
     return found if getattr(found, "__module__", None) == module else None
 
 

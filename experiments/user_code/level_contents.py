@@ -7,7 +7,6 @@ lambdas.
 
 import io
 import pickle
-import sys
 from contextlib import suppress
 from functools import partial
 from hashlib import sha256
@@ -16,6 +15,7 @@ from typing import Any
 
 import numpy as np
 
+from ...core.code_owners import find_definition
 from ...core.errors import InputError, shorten_text
 from ...core.recorded_paths import MOVED_AFTER_0_11, RecordingPickler, recorded_module
 from ...core.signatures import read_members
@@ -174,7 +174,7 @@ class _CodeVisitor(_StablePickler):
         if thing in self.code:
             return self.code.index(thing)
         self.code.append(thing)
-        if _is_importable(thing):
+        if find_definition(thing.__module__, thing.__qualname__) is thing:  # it can be imported by its name
             return [thing.__qualname__, recorded_module(thing)]
         return [thing.__qualname__, _describe_code(thing)]
 
@@ -201,14 +201,6 @@ def _needs_sorting(thing: Any) -> bool:
 def _describe_member(member: Any) -> str:
     """Return the text by which a member of a set is sorted."""
     return repr(sorted(map(_describe_member, member)) if type(member) is frozenset else member)
-
-
-def _is_importable(thing: type | FunctionType) -> bool:
-    """Return whether a class or a function can be imported by its name."""
-    target: Any = sys.modules.get(thing.__module__)
-    for name in thing.__qualname__.split("."):
-        target = getattr(target, name, None)
-    return target is thing
 
 
 def _describe_code(thing: type | FunctionType) -> list[Any]:

@@ -16,9 +16,10 @@ from importlib.machinery import SourceFileLoader
 from types import CodeType, FunctionType, ModuleType
 from warnings import catch_warnings
 
+from ...core.signatures import nested_code
 from .user_modules import loaded_source
 
-__all__ = ["CHECKSUM_TAG", "function_checksum", "instructions", "is_edited", "nested_code"]
+__all__ = ["CHECKSUM_TAG", "function_checksum", "instructions", "is_edited"]
 
 # these instructions depend on the layout, or on whether a module was compiled at once or in the cells of a notebook
 _SKIPPED = {"NOP", "EXTENDED_ARG", "PUSH_NULL"}
@@ -67,14 +68,6 @@ def is_edited(function: FunctionType, module: ModuleType) -> bool:
             return False
         del vars(module)["__accord_source__"]
     return True
-
-
-def nested_code(code: CodeType) -> list[CodeType]:
-    """Return the code of a function, followed by that of all functions inside it."""
-    return [
-        code,
-        *(found for inner in code.co_consts if isinstance(inner, CodeType) for found in nested_code(inner)),
-    ]
 
 
 @lru_cache(maxsize=4096)

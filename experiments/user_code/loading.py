@@ -2,16 +2,18 @@
 
 import os
 import sys
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from importlib import import_module, util
 from importlib.machinery import PathFinder
 from pathlib import Path
+from traceback import walk_tb
 from types import FunctionType, ModuleType
 from typing import Any
 
-from ...core.code_owners import is_local_module
+from ...core.code_owners import find_definition, is_local_module
+from ...core.context_variables import set_in_block
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
@@ -74,14 +76,9 @@ _imports_by_file: dict[str, list[ModuleType]] = {}
 _are_sweeps_forbidden: ContextVar[bool] = ContextVar("is_loading", default=False)
 
 
-@contextmanager
-def forbid_sweeps() -> Iterator[None]:
+def forbid_sweeps() -> AbstractContextManager[None]:
     """Refuse sweeps inside the block, which imports a file only to get the classes for a results folder."""
-    token = _are_sweeps_forbidden.set(True)
-    try:
-        yield
-    finally:
-        _are_sweeps_forbidden.reset(token)
+    return set_in_block(_are_sweeps_forbidden, True)
 
 
 def check_sweeps_are_allowed() -> None:
@@ -307,10 +304,7 @@ def find_known_model(text: str) -> type[AgreementModel] | None:
 
     if location.endswith(".py"):
         location = module_name(Path(location).resolve())
-    target: Any = sys.modules.get(location)
-    for attribute in name.split("."):
-        target = getattr(target, attribute, None)
-    return adapted(target)
+    return adapted(find_definition(location, name))
 
 
 def imported(text: str, folder: Path | None = None) -> Any:
@@ -429,10 +423,5 @@ def _is_current_user_module(module: ModuleType) -> bool:
 
 def _find_error_line(error: BaseException, path: Path) -> int | None:
     """Return the line number in the last traceback entry for a file; None if the traceback has no such entry."""
-    line = None
-    trace = error.__traceback__
-    while trace is not None:
-        if trace.tb_frame.f_code.co_filename == str(path):
-            line = trace.tb_lineno
-        trace = trace.tb_next
-    return line
+    lines = [line for frame, line in walk_tb(error.__traceback__) if frame.f_code.co_filename == str(path)]
+    return lines[-1] if lines else None

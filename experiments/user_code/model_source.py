@@ -25,7 +25,7 @@ from types import ModuleType
 from ...core.code_owners import is_local_file
 from ...core.notes import log_note_once
 from ...models.files import as_recorded, has_checksum, line_end_forms
-from ..folders.writing import write_file_atomically
+from ..folders.writing import store_copy
 from .user_modules import imported_names, loaded_source
 
 __all__ = ["ModelSource", "locate_source_copies"]
@@ -97,8 +97,7 @@ class ModelSource:
         for key, content in self.contents.items():
             copy = copies / key
             if not has_checksum(str(copy), self.checksums[key]):
-                copy.parent.mkdir(parents=True, exist_ok=True)
-                write_file_atomically(copy, lambda file, content=content: file.write(content))  # type: ignore[misc]
+                store_copy(copy, content)
 
     def remember(self) -> None:
         """Note that the user has run these files."""

@@ -36,14 +36,14 @@ from ...core.code_owners import extends_framework, is_local_file, is_local_modul
 from ...core.lazy_globals import resolve_global
 from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...core.permissions import is_existing_permitted_file
-from ...core.signatures import read_annotations
+from ...core.signatures import nested_code, read_annotations
 from ...core.user_classes import GUESTS, OWN
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
 from ...models.mesa_model.constructor import inspect_constructor
 from .joined_files import find_joined_files
 from .level_contents import read_closure_variables
-from .loaded_code import CHECKSUM_TAG, function_checksum, instructions, is_edited, nested_code
+from .loaded_code import CHECKSUM_TAG, function_checksum, instructions, is_edited
 from .origins import BYTECODE, FILE, INCOMPLETE, INPUT, LOADED, VALUE
 from .restoring import can_restore_contents, is_outlet, save_contents
 from .user_modules import OWN_PACKAGE

@@ -23,7 +23,7 @@ from ...models.networks.topologies import topologies
 from ...models.networks.topologies.file import File
 from ..designs.design import Design
 from ..folders.separators import unify_path
-from ..folders.writing import write_file_atomically
+from ..folders.writing import store_copy
 from .file_checksums import collect_file_checksums, with_checksums
 from .file_paths import (
     renamed,
@@ -113,8 +113,7 @@ class StoredFiles:
                 )
             copy = self.copy(path)
             if not has_checksum(str(copy), self.checksums[path]):
-                copy.parent.mkdir(parents=True, exist_ok=True)
-                write_file_atomically(copy, lambda file, content=content: file.write(content))  # type: ignore[misc]
+                store_copy(copy, content)
 
     def replace_changed_files_by_copies(self, settings: Any, *, exact: bool = True) -> Any:
         """Return settings in which copies replace the files that have changed or are missing.

@@ -14,7 +14,7 @@ from ..designs.level_forms import make_repr_stable
 from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
 
-__all__ = ["are_close_floats", "find_difference"]
+__all__ = ["are_close_floats", "find_difference", "is_missing_value"]
 
 _MESA_TIMES = "time", "mesa_time"
 """The names of the column with a model's time. Runs on Mesa 3.3 lack it, but have the same results."""
@@ -101,7 +101,8 @@ def _are_close_gains(before: str, now: str) -> bool:
     return _is_close(earlier.numbers[~is_remainder].tolist(), later.numbers[~is_remainder].tolist())
 
 
-def _is_missing(value: Any) -> bool:
+def is_missing_value(value: Any) -> bool:
+    """Return whether a cell is None or NaN."""
     return value is None or bool(value != value)  # only NaN differs from itself
 
 
@@ -109,8 +110,8 @@ def _is_close(before: Any, now: Any) -> bool:
     """Return whether two values are equal up to rounding. A column with mixed types stores its values as texts."""
     if isinstance(before, list) and isinstance(now, list):
         return len(before) == len(now) and all(map(_is_close, before, now))
-    if _is_missing(before) or _is_missing(now):
-        return _is_missing(before) and _is_missing(now)
+    if is_missing_value(before) or is_missing_value(now):
+        return is_missing_value(before) and is_missing_value(now)
     try:
         return before == now or are_close_floats(float(before), float(now))
     except (TypeError, ValueError):
