@@ -49,6 +49,7 @@ if TYPE_CHECKING:
 __all__ = [
     "DamageError",
     "check_file",
+    "encode_table",
     "find_undeclared_columns",
     "has_rows",
     "read_frame",
@@ -86,11 +87,16 @@ def write_tables(folder: Path, number: int, tables: Tables) -> None:
             retry_while_in_use(path.unlink, missing_ok=True)
 
 
-def _write_table(path: Path, table: pa.Table) -> None:
-    """Record the checksum of a shard's file, and then write the file."""
+def encode_table(table: pa.Table) -> bytes:
+    """Return the content of a shard's file with this table."""
     buffer = BytesIO()
     pq.write_table(table, buffer, compression="zstd", write_page_checksum=True)
-    content = buffer.getvalue()
+    return buffer.getvalue()
+
+
+def _write_table(path: Path, table: pa.Table) -> None:
+    """Record the checksum of a shard's file, and then write the file."""
+    content = encode_table(table)
     _record_checksum(path, content)
     write_file_atomically(path, lambda file: file.write(content))
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from ...agents.bargaining.solutions import solve
+from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.random import Random
@@ -83,6 +84,7 @@ __all__ = [
     "has_merged_delays",
     "has_own_weights",
     "has_ties",
+    "has_traitors_with",
     "has_unexplained_stall",
     "has_untested_attack",
     "has_untested_broadcast",
@@ -178,8 +180,12 @@ def list_tactics_named(scenario: "NegotiationScenario", name: str) -> list[Any]:
 
 def misreports_a_limit(scenario: "NegotiationScenario") -> bool:
     """Return whether a traitor misreports its value or its cost in the domain trade."""
-    misreports = any(isinstance(conduct, Misreport) for conduct in scenario.conduct.singles)
-    return scenario.traitors > 0 and misreports and isinstance(scenario.domain, Trade)
+    return has_traitors_with(scenario, Misreport) and isinstance(scenario.domain, Trade)
+
+
+def has_traitors_with(scenario: Any, kind: type[Conduct]) -> bool:
+    """Return whether there are traitors, and their conduct has a part of this kind."""
+    return scenario.traitors > 0 and any(isinstance(single, kind) for single in scenario.conduct.singles)
 
 
 def swapped_the_roles(scenario: "NegotiationScenario") -> bool:
@@ -482,8 +488,8 @@ def has_late_violation(runs: Any, *properties: str) -> bool:
     )
 
 
-def has_file_note(scenario: Scenario, beginning: str) -> bool:
-    """Return whether the reader of a network file or a table has a note with this beginning."""
+def has_file_note(scenario: Scenario, beginnings: tuple[str, ...]) -> bool:
+    """Return whether the reader of a network file or a table has a note with one of these beginnings."""
     notes: list[str] = []
     for _, part in walk_named_parts(scenario):
         with suppress(InputError):  # the sweep reports such errors itself
@@ -491,7 +497,7 @@ def has_file_note(scenario: Scenario, beginning: str) -> bool:
                 notes.extend(part.build().notes)
             elif isinstance(part, FromFile):
                 notes.extend(part.notes)
-    return any(note.startswith(beginning) for note in notes)
+    return any(note.startswith(beginnings) for note in notes)
 
 
 def has_merged_delays(scenario: Scenario) -> bool:

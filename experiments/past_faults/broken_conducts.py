@@ -17,7 +17,7 @@ from ...agents.messages.base import Faults
 from ...core.by_party import walk_named_parts
 from ...core.parameters import get_public_name, has_own_code
 from ...models.networks.topologies.switching import Switching
-from .affected_runs import relays_messages
+from .affected_runs import has_traitors_with, relays_messages
 from .stored_parts import may_lack_links, may_mention_conduct
 
 if TYPE_CHECKING:
@@ -73,13 +73,13 @@ def may_relay_lies(factors: Mapping[str, Any]) -> bool:
 def can_flood_pbft(scenario: "StoreScenario") -> bool:
     """Return whether several servers of PBFT can answer each other with random messages."""
     is_pbft = get_public_name(type(scenario.protocol)) == "pbft"
-    return is_pbft and scenario.traitors > 1 and _has_part(scenario.conduct, Random)
+    return is_pbft and scenario.traitors > 1 and has_traitors_with(scenario, Random)
 
 
 def has_stale_pbft_server(scenario: "StoreScenario") -> bool:
     """Return whether some server of PBFT is stale."""
     is_pbft = get_public_name(type(scenario.protocol)) == "pbft"
-    return is_pbft and scenario.traitors > 0 and _has_part(scenario.conduct, Stale)
+    return is_pbft and has_traitors_with(scenario, Stale)
 
 
 def averages_with_following_lies(scenario: "PriceLedgerScenario") -> bool:
@@ -90,14 +90,10 @@ def averages_with_following_lies(scenario: "PriceLedgerScenario") -> bool:
 
 def has_stale_queues(scenario: "StoreScenario") -> bool:
     """Return whether stale servers have a service time."""
-    return bool(scenario.service and scenario.traitors) and _has_part(scenario.conduct, Stale)
+    return bool(scenario.service) and has_traitors_with(scenario, Stale)
 
 
 def equivocates_on_switching_links(scenario: "AveragingScenario") -> bool:
     """Return whether the listeners of an equivocating traitor take turns."""
     switches = any(isinstance(part, Switching) and part.parts > 1 for _, part in walk_named_parts(scenario))
-    return switches and scenario.traitors > 0 and _has_part(scenario.conduct, Equivocating)
-
-
-def _has_part(conduct: Conduct, kind: type[Conduct]) -> bool:
-    return any(isinstance(single, kind) for single in conduct.singles)
+    return switches and has_traitors_with(scenario, Equivocating)

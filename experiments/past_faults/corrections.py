@@ -128,9 +128,22 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
         return any(model in models for model in corrected)
 
 
-def _look_for(column: str, value: object) -> Callable[[Any], bool]:
+def _look_for_value(column: str, value: object) -> Callable[[Any], bool]:
     """Return the symptom that some run has this value in this column."""
     return lambda runs: bool(runs[column].eq(value).any())
+
+
+def _look_for_note(*beginnings: str) -> Callable[[Scenario], bool]:
+    """Return the condition that the reader of some file has a note with one of these beginnings."""
+    return lambda scenario: affected_runs.has_file_note(scenario, beginnings)
+
+
+def _build_cut_correction(
+    mechanism: str, meaning: str, concerns_count: Callable[[int], bool]
+) -> Correction[Any]:
+    """Return a correction of the placement `cut` under one mechanism, for some numbers of traitors."""
+    symptom = partial(has_missed_stall, mechanism=mechanism, concerns_count=concerns_count)
+    return Correction("price-ledger", meaning, looks_for_stalls, folder_symptom=symptom)
 
 
 # These names tell the type checker which scenario a lambda receives.
@@ -330,11 +343,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "stale-relay": _GeneralsCorrection(
         "generals",
         "stale traitors also answer the parties that they reach through a relay",
-        lambda scenario: (
-            scenario.relay
-            and scenario.traitors > 0
-            and any(isinstance(conduct, Stale) for conduct in scenario.conduct.singles)
-        ),
+        lambda scenario: scenario.relay and affected_runs.has_traitors_with(scenario, Stale),
     ),
     "checked-tables": Correction(
         ANY,
@@ -485,19 +494,13 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     ),
     "truth-values": Correction(OWN_CODE, "in a Society, a lie about a truth value is a truth value"),
     "yed-arrowheads": Correction(
-        FILES,
-        "the arrowheads in a drawing of yEd give the directions",
-        lambda scenario: affected_runs.has_file_note(scenario, AS_DRAWN),
+        FILES, "the arrowheads in a drawing of yEd give the directions", _look_for_note(AS_DRAWN)
     ),
     "commas-in-names": Correction(
-        FILES,
-        "names between blanks are no longer split at their commas",
-        lambda scenario: affected_runs.has_file_note(scenario, COMMAS_IN_NAMES),
+        FILES, "names between blanks are no longer split at their commas", _look_for_note(COMMAS_IN_NAMES)
     ),
     "column-types": Correction(
-        FILES,
-        "rows with the types and flags of columns are not data",
-        lambda scenario: affected_runs.has_file_note(scenario, TYPES_LEFT_OUT),
+        FILES, "rows with the types and flags of columns are not data", _look_for_note(TYPES_LEFT_OUT)
     ),
     "mean-delays": Correction(
         FILES,
@@ -517,9 +520,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "workers get the values of your installed packages, and runs share the levels that these packages name",
     ),
     "trade-columns": Correction(
-        FILES,
-        "columns such as buyer and seller have the ends of links",
-        lambda scenario: affected_runs.has_file_note(scenario, TRADERS_AS_ENDS),
+        FILES, "columns such as buyer and seller have the ends of links", _look_for_note(TRADERS_AS_ENDS)
     ),
     "default-scenario": Correction(
         DEFAULT_SCENARIO,
@@ -580,7 +581,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "vectors",
         "the property average is inconclusive on links with delays",
         affected_runs.has_delays,
-        symptom=_look_for("average", "violated"),
+        symptom=_look_for_value("average", "violated"),
         fits_levels=stored_parts.may_delay_links,
         ignores_conduct=True,
     ),
@@ -602,7 +603,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         _OPINION_MODELS,
         "a run on changing links ends when its result is certain",
         affected_runs.may_end_earlier,
-        symptom=_look_for("termination", "inconclusive"),
+        symptom=_look_for_value("termination", "inconclusive"),
         fits_levels=stored_parts.may_change_links,
         ignores_conduct=True,
     ),
@@ -692,7 +693,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         ("generals", "treaty"),
         "a run that has stalled no longer waits for a fault that begins after the step limit",
         late_faults.outlasts_the_step_limit,
-        symptom=_look_for("ended", "step-limit"),
+        symptom=_look_for_value("ended", "step-limit"),
         fits_levels=late_faults.may_stop_later,
     ),
     "zero-delays": Correction(
@@ -737,19 +738,15 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "in bargain, a crash that is joined with another conduct is no lie before it happens",
         late_faults.joins_a_later_crash,
     ),
-    "cut-signed-quorum": Correction(
-        "price-ledger",
+    "cut-signed-quorum": _build_cut_correction(
+        "signed-quorum",
         "under signed-quorum, the placement cut also hides half of the witnesses",
-        looks_for_stalls,
-        folder_symptom=partial(
-            has_missed_stall, mechanism="signed-quorum", concerns_count=lambda count: count > 0
-        ),
+        lambda count: count > 0,
     ),
-    "cut-quorum": Correction(
-        "price-ledger",
+    "cut-quorum": _build_cut_correction(
+        "quorum",
         "under quorum, the placement cut tries every node for a single traitor",
-        looks_for_stalls,
-        folder_symptom=partial(has_missed_stall, mechanism="quorum", concerns_count=lambda count: count == 1),
+        lambda count: count == 1,
     ),
     "worst-losses": Correction(
         ("negotiation", "market"),
@@ -766,14 +763,13 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "decimal-zeros": Correction(
         FILES,
         "a matrix with 4 rows and 3 columns of 0.0 and 1.0 keeps its first row, and has two modes",
-        lambda scenario: affected_runs.has_file_note(scenario, "two modes with 4 and 3 nodes"),
+        _look_for_note("two modes with 4 and 3 nodes"),
         symptom=lambda runs: bool((runs["nodes"] <= 3).any()),
     ),
-    "cut-quorum-sets": Correction(
-        "price-ledger",
+    "cut-quorum-sets": _build_cut_correction(
+        "quorum",
         "under quorum, the placement cut tries every set of nodes for several traitors",
-        looks_for_stalls,
-        folder_symptom=partial(has_missed_stall, mechanism="quorum", concerns_count=lambda count: count > 1),
+        lambda count: count > 1,
     ),
     "ids-from-zero": Correction(
         ("market", "settlement", "dispatch", "treaty"),
@@ -801,23 +797,21 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "matrix-gaps": Correction(
         FILES,
         "a matrix with empty cells, NA or dashes keeps all its nodes",
-        lambda scenario: any(
-            affected_runs.has_file_note(scenario, note) for note in (READ_AS_WEIGHTS, GAPS_AS_ZEROS)
-        ),
+        _look_for_note(READ_AS_WEIGHTS, GAPS_AS_ZEROS),
         refusal="with a weight, or with 0 for no link",
     ),
     "relayed-lies": Correction(
         ("generals", "servers", "registers", "disks", "treaty"),
         "with a relay, traitors choose their lies by the final recipient",
         broken_conducts.relays_lies,
-        symptom=_look_for("covered", False),
+        symptom=_look_for_value("covered", False),
         fits_levels=broken_conducts.may_relay_lies,
     ),
     "random-floods": Correction(
         "servers",
         "under PBFT, random traitors no longer flood each other until the event limit",
         broken_conducts.can_flood_pbft,
-        symptom=_look_for("ended", "event-limit"),
+        symptom=_look_for_value("ended", "event-limit"),
         fits_levels=lambda factors: may_mention_conduct(factors, "random"),
     ),
     "switching-lies": Correction(
@@ -896,7 +890,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "sampling",
         "a voter of Snowball decides for the opinion of its successes in a row",
         lambda scenario: scenario.rule == "snowball",
-        symptom=_look_for("agreement", "violated"),
+        symptom=_look_for_value("agreement", "violated"),
         fits_levels=lambda factors: "snowball" in factors.get("rule", ["snowball"]),
     ),
     "matrix-diagonal": Correction(
@@ -934,7 +928,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "servers",
         "the ledgers of traitors that act honestly or only crash count for durability",
         misjudged_ledgers.ignored_truthful_ledgers,
-        symptom=_look_for("durability", "violated"),
+        symptom=_look_for_value("durability", "violated"),
         fits_levels=misjudged_ledgers.may_have_truthful_traitors,
     ),
     "hidden-forks": Correction(
@@ -955,23 +949,20 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "servers",
         "under PBFT, a stale server no longer floods the others after a view change",
         broken_conducts.has_stale_pbft_server,
-        symptom=_look_for("ended", "event-limit"),
+        symptom=_look_for_value("ended", "event-limit"),
         fits_levels=lambda factors: may_mention_conduct(factors, "stale"),
     ),
     "following-lies": Correction(
         "price-ledger",
         "under plausible and colluding, averaging ends when the opinions have converged",
         broken_conducts.averages_with_following_lies,
-        symptom=_look_for("validity", "inconclusive"),
+        symptom=_look_for_value("validity", "inconclusive"),
         fits_levels=lambda factors: may_mention_conduct(factors, "plausible", "colluding"),
     ),
-    "cut-signed-median": Correction(
-        "price-ledger",
+    "cut-signed-median": _build_cut_correction(
+        "signed-median",
         "under signed-median, the placement cut also hides the votes that a server needs",
-        looks_for_stalls,
-        folder_symptom=partial(
-            has_missed_stall, mechanism="signed-median", concerns_count=lambda count: count > 0
-        ),
+        lambda count: count > 0,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -39,7 +39,7 @@ from ..folders.old_report import old_report
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..folders.separators import build_folder_pattern
-from ..folders.shards import write_shards
+from ..folders.shards import encode_table, write_shards
 from ..folders.writing import write_file_atomically
 from ..maintenance.verifying import check_question, check_runs
 from ..result import Result
@@ -514,11 +514,7 @@ class _Content:
                 column = pa.array([new_texts[text] for text in table[name].to_pylist()], pa.string())
                 table = table.set_column(table.column_names.index(name), name, column)
                 changed = True
-        if not changed:
-            return path.read_bytes()
-        buffer = BytesIO()
-        pq.write_table(table, buffer, compression="zstd", write_page_checksum=True)
-        return buffer.getvalue()
+        return encode_table(table) if changed else path.read_bytes()
 
     def _move_run_file(self, path: Path, to_sweep: str) -> str:
         """Return the text of a run file with the new paths. `to_sweep` is the path from its folder to the sweep's."""
