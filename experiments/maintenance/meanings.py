@@ -79,9 +79,11 @@ def _has_names(plan: Plan, example: str | None = None) -> bool:
     Only some points of the design are tried: the first one, and the first with each level of a factor that has objects
     among its levels, such as networks.
     """
-    levels = plan.design.levels
-    factors = [factor for factor in levels if any(isinstance(level, Parameters) for level in levels[factor])]
-    points = plan.design.find_first_points(factors)
+    factors_with_objects = []
+    for factor, levels in plan.design.levels.items():
+        if any(isinstance(level, Parameters) for level in levels):
+            factors_with_objects.append(factor)
+    points = plan.design.find_first_points(factors_with_objects)
 
     with suppress(Exception):  # a run that cannot start has no names
         for point in points:

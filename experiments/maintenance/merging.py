@@ -183,7 +183,8 @@ def _list_sessions_with_new_runs(
 def _list_shared_corrections(manifests: list[Any]) -> list[str]:
     """Return the corrections that all parts include, in the order of the first part."""
     first, *others = (manifest.get("corrections", ()) for manifest in manifests)
-    return [name for name in first if all(name in other for other in others)]
+    shared = set(first).intersection(*others)
+    return [name for name in first if name in shared]
 
 
 def _list_started_parts(folder: Path) -> list[Path]:

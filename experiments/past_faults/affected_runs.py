@@ -183,7 +183,9 @@ def misreports_a_limit(scenario: "NegotiationScenario") -> bool:
     return has_traitors_with(scenario, Misreport) and isinstance(scenario.domain, Trade)
 
 
-def has_traitors_with(scenario: Any, kind: type[Conduct]) -> bool:
+def has_traitors_with(
+    scenario: "AveragingScenario | MessageScenario | NegotiationScenario", kind: type[Conduct]
+) -> bool:
     """Return whether there are traitors, and their conduct has a part of this kind."""
     return scenario.traitors > 0 and any(isinstance(single, kind) for single in scenario.conduct.singles)
 
