@@ -221,7 +221,7 @@ def test_until_narrows_the_padded_interval():
 
 def test_a_folder_knows_its_shares_without_the_model(tmp_path, monkeypatch):
     accord.sweep(OwnLedger, {"mechanism": "merkle", "pairs": 1}, replicates=5, seed=1, out=tmp_path)
-    monkeypatch.setattr("accord.experiments.frames.bounds.find_known_model", lambda _: None)
+    monkeypatch.setattr("accord.experiments.frames.bounds.find_model_of_runs", lambda _: None)
     table = accord.Result.open(tmp_path).summary("true_share")
     assert table.loc[0, ENDS].tolist() == compute_t_interval([1] * 6 + [0])
 
