@@ -6,8 +6,6 @@ from collections.abc import Iterator
 from math import inf
 from typing import TYPE_CHECKING
 
-import numpy as np
-
 from ...agents.conducts import Conduct
 from ...agents.conducts.breach import Breach
 from ...agents.conducts.misreport import Misreport
@@ -23,12 +21,12 @@ from ...agents.reputation.rules import Reputation
 from ...agents.reputation.rules.accusers import Accusers
 from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
-from ..networks.built import build, build_undirected_network
+from ..networks.built import build_undirected_network
 from ..seeds import UNUSED
 from .institutions import Auction
 from .institutions.call_auction import CallAuction
 from .institutions.english import English
-from .supply_demand import Schedules, Units
+from .supply_demand import Units
 
 if TYPE_CHECKING:
     from .scenario import MarketScenario
@@ -60,7 +58,7 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
         isinstance(conduct, Breach)
         and not conduct.lure  # a lure changes the prices, even if no deal is broken
         and conduct.above is not None
-        and conduct.above > _schedules(scenario).stages[-1].high
+        and conduct.above > scenario.valuation.build_example().stages[-1].high
     ):
         return "no price reaches `above`; lower it"
     return ""
@@ -80,7 +78,7 @@ def count_listeners(scenario: MarketScenario) -> float:
 
 def sells_one_lot(scenario: MarketScenario) -> bool:
     """Return whether each period is one auction of a single unit. Each further unit would have its own auction."""
-    return isinstance(scenario.institution, Auction) and len(_schedules(scenario).supply) == 1
+    return isinstance(scenario.institution, Auction) and len(scenario.valuation.build_example().supply) == 1
 
 
 def can_deals_break(scenario: MarketScenario) -> bool:
@@ -156,7 +154,7 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
 
 def largest_ring(scenario: MarketScenario) -> float:
     """Return the greatest number of units that the traitors on one side can have."""
-    if _schedules(scenario).shocks:
+    if scenario.valuation.build_example().shocks:
         return inf
     return max(
         sum(sorted(map(len, side), reverse=True)[: scenario.traitors]) for side in _possible_units(scenario)
@@ -177,7 +175,7 @@ def _ignores_losing_bids(scenario: MarketScenario) -> bool:
 
 def _repeats_its_quote(scenario: MarketScenario) -> bool:
     """Return whether a traitor would always name the same price if it were honest."""
-    institution, schedules = scenario.institution, _schedules(scenario)
+    institution, schedules = scenario.institution, scenario.valuation.build_example()
     # bidders in an English auction bid several times
     is_one_lot = sells_one_lot(scenario) and not isinstance(institution, English)
     quotes_once = scenario.periods == 1 and (is_one_lot or isinstance(institution, CallAuction))
@@ -189,7 +187,7 @@ def _repeats_its_quote(scenario: MarketScenario) -> bool:
 
 def _possible_units(scenario: MarketScenario) -> tuple[Units, Units]:
     """Return the values of the buyers and the costs of the sellers that can be traitors, in all periods."""
-    schedules = _schedules(scenario)
+    schedules = scenario.valuation.build_example()
     nodes = None
     if scenario.topology is None and scenario.placement.is_fixed:  # on a network, traders get random nodes
         nodes = scenario.placement.fixed(scenario.build_all_to_all_network(schedules), scenario.traitors)
@@ -199,9 +197,3 @@ def _possible_units(scenario: MarketScenario) -> tuple[Units, Units]:
         for node in range(stage.n) if nodes is None else nodes:
             (values if node < stage.buyers else costs).append(units[node])
     return tuple(values), tuple(costs)
-
-
-def _schedules(scenario: MarketScenario) -> Schedules:
-    """Return supply and demand, or an example if the valuation is random."""
-    schedules: Schedules = build(scenario.valuation, np.random.default_rng(0))
-    return schedules

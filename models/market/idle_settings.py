@@ -5,12 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-import numpy as np
-
 from ...agents.market.traders import Trader, traders
 from ...core.by_party import PerParty
 from ...core.cautions import Caution, Finding
-from ..networks.built import build
 from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction
 from .institutions.uniform_price import UniformPrice
@@ -51,7 +48,7 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
     limits = scenario.interventions
     if not (has_tolerance or is_mixed or limits.controls_prices or limits.reserve):
         return  # a random valuation costs time
-    schedules = build(scenario.valuation, np.random.default_rng(0))
+    schedules = scenario.valuation.build_example()
     if has_tolerance and _has_one_price(scenario, schedules):
         yield (
             Caution.idle(

@@ -197,7 +197,7 @@ def _has_slow_zip_traders(scenario: MarketScenario) -> bool:
 
 def _is_on_grid(scenario: MarketScenario) -> bool:
     """Return whether all values and costs are multiples of the tick."""
-    stages = build(scenario.valuation, np.random.default_rng(0)).stages
+    stages = scenario.valuation.build_example().stages
     ticks = (
         np.concatenate([side for stage in stages for side in (stage.demand, stage.supply)]) / scenario.tick
     )

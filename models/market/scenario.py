@@ -269,7 +269,7 @@ class MarketScenario(DealingScenario, FittedScenario):
                 "use institution=call-auction, continuous-double-auction or posted-prices"
             )
         if refuser and self.network is None:
-            n = build(self.valuation, np.random.default_rng(0)).n
+            n = self.valuation.build_example().n
             raise InputError(
                 f"{refuser} needs a network, because traders can refuse each other only if they "
                 f"deal in pairs; add network=complete(n={n})"
@@ -326,17 +326,16 @@ class MarketScenario(DealingScenario, FittedScenario):
     def _joined(self) -> Join:
         if self.topology is not None or self.parties is None:
             return super()._joined()
-        return self._join(everybody(build(self.valuation, np.random.default_rng(0))))
+        return self._join(everybody(self.valuation.build_example()))
 
     def _get_party_network(self) -> Network:
         if self.topology is not None:
             network: Network = build(self.topology, np.random.default_rng(0), changing=True)
             return network
-        return self.build_all_to_all_network(build(self.valuation, np.random.default_rng(0)))
+        return self.build_all_to_all_network(self.valuation.build_example())
 
     def _list_seated_names(self) -> Sequence[str]:
-        names: Sequence[str] = build(self.valuation, np.random.default_rng(0)).names
-        return names
+        return self.valuation.build_example().names
 
     def _cast(self) -> tuple[Network, Sequence[str]]:
         rng = np.random.default_rng(0)
@@ -366,7 +365,7 @@ class MarketScenario(DealingScenario, FittedScenario):
         """Whether this is a double auction with few units and few shouts."""
         if type(self.institution) is not ContinuousDoubleAuction or self.shouts * self.periods > 1000:
             return False
-        schedules = build(self.valuation, np.random.default_rng(0))
+        schedules = self.valuation.build_example()
         return (len(schedules.demand) + len(schedules.supply)) * self.periods <= 500
 
     @property
@@ -451,7 +450,7 @@ class MarketScenario(DealingScenario, FittedScenario):
         if not mix.shares:
             return list(self.used_strategies)
 
-        is_mixed = self.does_mix_apply_to_each_side(build(self.valuation, np.random.default_rng(0)))
+        is_mixed = self.does_mix_apply_to_each_side(self.valuation.build_example())
         of_sides = [usual for usual, mixed in zip(self.sides, is_mixed, strict=True) if mix.rest or not mixed]
         return [*of_sides, *compress(mix.strategies, mix.shares), *self.traders.by_name.values()]
 
@@ -513,9 +512,7 @@ class MarketScenario(DealingScenario, FittedScenario):
         if own and (unused := sorted(list_changed_parameters(self) & {"sellers", "mix"})):
             raise InputError(f"trader={self.trader} gives all traders their strategies; omit {unused[0]}")
         if len(self.mix.shares) > 1 and not self.mix.rest:
-            buyers, sellers = self.does_mix_apply_to_each_side(
-                build(self.valuation, np.random.default_rng(0))
-            )
+            buyers, sellers = self.does_mix_apply_to_each_side(self.valuation.build_example())
             replaced = {"sellers": sellers, "trader": buyers and (sellers or self.sellers is not None)}
             idle = [name for name in replaced if replaced[name] and name in list_changed_parameters(self)]
             if idle:

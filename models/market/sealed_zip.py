@@ -9,11 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-import numpy as np
-
 from ...agents.market.traders.zip import Zip
 from ...core.cautions import Caution, CautionKind
-from ..networks.built import build
 from .institutions.call_auction import CallAuction
 
 if TYPE_CHECKING:
@@ -31,7 +28,7 @@ def generate_sealed_zip_cautions(scenario: MarketScenario) -> Iterator[Caution]:
     if not all(isinstance(strategy, Zip) for strategy in scenario.assigned_strategies):
         return
 
-    lowest_cost = build(scenario.valuation, np.random.default_rng(0)).supply[0]
+    lowest_cost = scenario.valuation.build_example().supply[0]
     if lowest_cost + scenario.tax > 0:  # a seller without costs never raises its ask
         yield Caution(
             "zip traders do not learn from the rejected orders of a call auction, so their margins can grow until "

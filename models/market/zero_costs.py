@@ -15,7 +15,6 @@ import numpy as np
 from ...agents.market.traders.zip import Zip
 from ...core.by_party import PerParty
 from ...core.cautions import Caution, CautionKind
-from ..networks.built import build
 from .institutions.call_auction import CallAuction
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .institutions.posted_prices import PostedPrices
@@ -34,7 +33,7 @@ def generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
     has_zip = any(isinstance(strategy, Zip) for strategy in scenario.used_strategies)
     if not (has_zip and _does_each_ask_set_a_price(scenario)):
         return
-    stages = build(scenario.valuation, np.random.default_rng(0)).stages
+    stages = scenario.valuation.build_example().stages
     if not any(_has_many_stuck_asks(scenario, stage) for stage in stages):
         return
 

@@ -38,8 +38,12 @@ class Valuation(Parameters, ABC):
 
     def count_traders(self) -> int:
         """Return the number of buyers and sellers."""
-        traders: int = self.traders_and_units[0] or build(self, np.random.default_rng(0)).n
-        return traders
+        return self.traders_and_units[0] or self.build_example().n
+
+    def build_example(self) -> Schedules:
+        """Return supply and demand for checks before a run. A random valuation always gives the same draw."""
+        schedules: Schedules = build(self, np.random.default_rng(0))
+        return schedules
 
     @abstractmethod
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
