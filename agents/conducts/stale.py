@@ -23,9 +23,8 @@ from typing import Any, NamedTuple
 
 from pydantic import Field
 
-from ..messages.faulty_machine import FaultyState, Puppet, Role, belongs_to_conduct, rewound
+from ..messages.faulty_machine import FaultyState, Puppet, Role, is_outside_protocol, rewound
 from ..messages.machine import Effect, Message, State, Step, Timer
-from ..messages.queueing_server import ends_service
 from ..messages.relay import open_packet
 from . import Conduct
 
@@ -71,7 +70,7 @@ class _Stale(Puppet):
             return FaultyState(state.inner, _Past(state.inner)), ()
         if state.memory is None:
             return super().timeout(state, name)
-        if _is_still_heeded(name):
+        if is_outside_protocol(name):
             return super().timeout(_return_to_past(state), name)
         return state, ()
 
@@ -100,9 +99,4 @@ def _return_to_past(state: FaultyState) -> FaultyState:
 
 
 def _is_ignored_timer(effect: Effect) -> bool:
-    return isinstance(effect, Timer) and not _is_still_heeded(effect.name)
-
-
-def _is_still_heeded(name: Any) -> bool:
-    """Return whether a timer belongs to the queue or to a joined conduct. Only those of the protocol are ignored."""
-    return ends_service(name) or belongs_to_conduct(name)
+    return isinstance(effect, Timer) and not is_outside_protocol(effect.name)

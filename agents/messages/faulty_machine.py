@@ -142,7 +142,7 @@ class _Own(NamedTuple):
     key: Hashable
 
     @property
-    def belongs_to_conduct(self) -> bool:
+    def is_outside_protocol(self) -> bool:
         return True
 
     def __str__(self) -> str:
@@ -161,9 +161,9 @@ def begins_fault(name: Hashable) -> bool:
     return getattr(name, "begins_fault", False)
 
 
-def belongs_to_conduct(name: Hashable) -> bool:
-    """Return whether the timer with this name belongs to a conduct, and not to the protocol or the queue."""
-    return getattr(name, "belongs_to_conduct", False)
+def is_outside_protocol(name: Hashable) -> bool:
+    """Return whether the timer or coin flip with this name belongs to a conduct or to the queue of a server."""
+    return getattr(name, "is_outside_protocol", False)
 
 
 class Puppet(Machine):

@@ -12,9 +12,8 @@ from pydantic import Field, model_validator
 from ...core.errors import InputError
 from ...core.parameters import Parameters
 from .base import Faults
-from .faulty_machine import FaultyState, Puppet, Role, begins_fault, belongs_to_conduct
+from .faulty_machine import FaultyState, Puppet, Role, begins_fault, is_outside_protocol
 from .machine import Decide, Effect, Flip, Machine, Message, Persist, Restart, Send, State, Step, Stop, Timer
-from .queueing_server import ends_service
 
 __all__ = ["Falling", "Life", "Outage", "Phase", "is_down_without_disk"]
 
@@ -101,14 +100,9 @@ class _Again(NamedTuple):
         return begins_fault(self.name)
 
     @property
-    def belongs_to_conduct(self) -> bool:
-        """Whether the timer belongs to a conduct that this one wraps."""
-        return belongs_to_conduct(self.name)
-
-    @property
-    def ends_service(self) -> bool:
-        """Whether the timer belongs to the party's queue."""
-        return ends_service(self.name)
+    def is_outside_protocol(self) -> bool:
+        """Whether the timer belongs to the queue, or to a conduct that this one wraps."""
+        return is_outside_protocol(self.name)
 
     def __str__(self) -> str:
         return str(self.name)
@@ -245,7 +239,7 @@ class Falling(Puppet):
 
 
 def _is_flip_of_conduct(effect: Effect) -> bool:
-    return isinstance(effect, Flip) and belongs_to_conduct(effect.key)
+    return isinstance(effect, Flip) and is_outside_protocol(effect.key)
 
 
 def _replace_first_flip(held: Sequence[Effect], results: Sequence[Effect]) -> tuple[Effect, ...]:

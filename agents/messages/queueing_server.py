@@ -5,13 +5,12 @@ once. With a service time s, the party handles at most 1 / s messages from other
 party handles any number of messages at the same time.
 """
 
-from collections.abc import Hashable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from .machine import Effect, Machine, Message, Seat, State, Step, Timer
 
-__all__ = ["QueueingServer", "QueueingState", "ends_service"]
+__all__ = ["QueueingServer", "QueueingState"]
 
 
 class QueueingState(NamedTuple):
@@ -28,13 +27,8 @@ class _Handled(NamedTuple):
     number: int
 
     @property
-    def ends_service(self) -> bool:
+    def is_outside_protocol(self) -> bool:
         return True
-
-
-def ends_service(name: Hashable) -> bool:
-    """Return whether the timer with this name belongs to the queue, and not to the protocol or a conduct."""
-    return getattr(name, "ends_service", False)
 
 
 @dataclass(frozen=True)

@@ -15,9 +15,8 @@ from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
-from .faulty_machine import HonestCopy, Puppet, Role, begins_fault, belongs_to_conduct, taken_over
+from .faulty_machine import HonestCopy, Puppet, Role, begins_fault, is_outside_protocol, taken_over
 from .machine import Effect, Flip, Lead, Machine, Message, Send, State, Step, Timer, Value
-from .queueing_server import ends_service
 from .relay import open_packet
 
 __all__ = ["Twins"]
@@ -49,14 +48,9 @@ class _Of(NamedTuple):
         return begins_fault(self.key)
 
     @property
-    def belongs_to_conduct(self) -> bool:
-        """Whether the timer belongs to a conduct that the copy follows."""
-        return belongs_to_conduct(self.key)
-
-    @property
-    def ends_service(self) -> bool:
-        """Whether the timer belongs to the party's queue."""
-        return ends_service(self.key)
+    def is_outside_protocol(self) -> bool:
+        """Whether the timer belongs to the queue, or to a conduct that the copy follows."""
+        return is_outside_protocol(self.key)
 
     def __str__(self) -> str:
         return f"{self.key}, copy {self.side}"
