@@ -353,6 +353,11 @@ class Seat:
         return tuple(node for node in range(self.n) if node != self.node)
 
     @cached_property
+    def other_servers(self) -> tuple[int, ...]:
+        """All servers except this party."""
+        return tuple(node for node in range(self.servers) if node != self.node)
+
+    @cached_property
     def kinds(self) -> tuple[range, ...]:
         """The range of servers and the range of clients."""
         return range(self.servers), range(self.servers, self.n)

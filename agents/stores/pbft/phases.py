@@ -7,7 +7,6 @@ checkpoints, missed messages and view changes.
 from abc import abstractmethod
 from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import cached_property
 
 from ...messages.keys import Signature
 
@@ -35,10 +34,6 @@ class Phases(Machine):
     pipeline: int
     interval: int
     notary: Notary
-
-    @cached_property
-    def _others(self) -> tuple[int, ...]:
-        return tuple(node for node in range(self.servers) if node != self.seat.node)
 
     @abstractmethod
     def heard(self, state: State, sender: int, message: Message) -> Step:
@@ -97,7 +92,7 @@ class Phases(Machine):
             signature = notary.sign("prepare", state.view, number, name)
             vouched = tuple([request.signature for request in chosen])
             proposal = PrePrepare(state.view, number, batch, signature, vouched)  # type: ignore[arg-type]
-            effects.append(Send(self._others, proposal))
+            effects.append(Send(self.seat.other_servers, proposal))
             state, more = self._accept_batch(state._replace(assigned=number), proposal, name)
             effects += more
         return state, effects
@@ -129,7 +124,7 @@ class Phases(Machine):
             mine = self.notary.sign("prepare", state.view, number, name)
             prepares |= 1 << me
             signatures = (signature, mine)
-            effects.append(Send(self._others, Prepare(state.view, number, name, mine)))
+            effects.append(Send(self.seat.other_servers, Prepare(state.view, number, name, mine)))
 
         early = slot.early
         slot = Slot(state.view, proposal, name, prepares, signatures, 0, slot.proof)
@@ -175,7 +170,7 @@ class Phases(Machine):
         batch = slot.proposal.batch  # type: ignore[union-attr]
         proof = Prepared(slot.view, number, batch, slot.signatures)
         slot = slot._replace(commits=slot.commits | 1 << self.seat.node, proof=proof)
-        vote = Send(self._others, Commit(slot.view, number, slot.digest))
+        vote = Send(self.seat.other_servers, Commit(slot.view, number, slot.digest))
         state, effects = self._execute_if_committed(state, number, slot)
         return state, (vote, *effects)
 
@@ -245,7 +240,7 @@ class Phases(Machine):
             if answer and executed % self.interval == 0:
                 mine = Checkpoint(executed, name, self.notary.sign("checkpoint", executed, name))
                 checkpoints = voted(checkpoints, mine)
-                effects.append(Send(self._others, mine))
+                effects.append(Send(self.seat.other_servers, mine))
 
         awaited = state.awaited
         if awaited:

@@ -43,7 +43,7 @@ class Replica(Phases):
 
     def recover(self, kept: Any) -> Step:
         """Start with an empty state, and ask the other servers for the missed messages."""
-        return self._empty, (*self._announce_leader(0), Send(self._others, Fetch(0, True, 0)))
+        return self._empty, (*self._announce_leader(0), Send(self.seat.other_servers, Fetch(0, True, 0)))
 
     @property
     def _empty(self) -> State:
@@ -136,14 +136,14 @@ class Replica(Phases):
         if kind == "new-view":
             return self._leave_view(state, view + 1)
 
-        fetch = Send(self._others, Fetch(view, state.active, state.executed))
+        fetch = Send(self.seat.other_servers, Fetch(view, state.active, state.executed))
         if kind == "change":  # the view has not started: send the view change again, because it may be lost
             (times,) = rest
             mine = tuple(change for change in state.changes if change.signature.signer == self.seat.node)
             again = Timer(
                 ("change", view, min(times + 1, _DOUBLINGS)), self._compute_timeout(state) * 2**times
             )
-            return state, (Send(self._others, mine[0]), fetch, again)
+            return state, (Send(self.seat.other_servers, mine[0]), fetch, again)
 
         before, tries = rest
         cause = self._find_cause_of_wait(state)
@@ -214,7 +214,7 @@ class Replica(Phases):
         state, effects = self._execute_batches(state, batches, answer=False)
         state = state.let_go(stable)
         # later messages may be missing too
-        effects.append(Send(self._others, Fetch(state.view, state.active, state.executed)))
+        effects.append(Send(self.seat.other_servers, Fetch(state.view, state.active, state.executed)))
         return self._propose_batches(state, effects)
 
     # Views ------------------------------------------------------------------------------------------------
@@ -233,7 +233,10 @@ class Replica(Phases):
             watched=False,
         )
 
-        effects = (Send(self._others, change), Timer(("change", view, 0), self._compute_timeout(state)))
+        effects = (
+            Send(self.seat.other_servers, change),
+            Timer(("change", view, 0), self._compute_timeout(state)),
+        )
         state, more = self._count_view_changes(state)
         return state, (*effects, *more)
 
@@ -273,7 +276,7 @@ class Replica(Phases):
 
         new = self.notary.begins(state.view, here[: self.notary.change])
         state, effects = self._enter_view(state, new)
-        return state, (Send(self._others, new), *effects)
+        return state, (Send(self.seat.other_servers, new), *effects)
 
     def _handle_new_view(self, state: State, _: int, new: NewView) -> Step:
         if not is_count(new.view) or new.view < state.view + state.active:
@@ -298,7 +301,7 @@ class Replica(Phases):
         if state.stable.number < stable.number <= state.executed:
             state = state.let_go(stable)
         elif stable.number > state.executed:
-            effects.append(Send(self._others, Fetch(view, True, state.executed)))
+            effects.append(Send(self.seat.other_servers, Fetch(view, True, state.executed)))
 
         for number, (batch, signature) in enumerate(
             zip(batches, new.prepares, strict=True), stable.number + 1

@@ -45,7 +45,7 @@ Examples
 
 from bisect import insort
 from dataclasses import dataclass
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from typing import Any, ClassVar, Literal, NamedTuple
 
 from pydantic import Field, model_validator
@@ -203,10 +203,6 @@ class _Server(Machine):
     hashing: Hashing
     patience: float
 
-    @cached_property
-    def _others(self) -> tuple[int, ...]:
-        return tuple(node for node in range(self.servers) if node != self.seat.node)
-
     def start(self) -> Step:
         blank = _Kept(Disk.blank(self.seat.size, BLANK, self.hashing))
         return (blank,) * (self.seat.n - self.servers), ()
@@ -237,7 +233,7 @@ class _Server(Machine):
         if kept.known <= have or kept.waits <= 1:
             return self._with(state, name, kept._replace(waits=0)), ()
         state = self._with(state, name, kept._replace(waits=kept.waits - 1))
-        return state, (Send(self._others, _Lacking(name, have)), Timer(name, self.patience))
+        return state, (Send(self.seat.other_servers, _Lacking(name, have)), Timer(name, self.patience))
 
     def _fetched(self, state: _State, owner: int, message: Fetch) -> Step:
         key, version = message.key, message.version

@@ -48,7 +48,6 @@ Examples
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum
-from functools import cached_property
 from typing import Any, ClassVar, NamedTuple
 
 from pydantic import Field, model_validator
@@ -298,10 +297,6 @@ class _Server(Machine):
     heartbeat: int
     pre_vote: bool = False
 
-    @cached_property
-    def _others(self) -> tuple[int, ...]:
-        return tuple(node for node in range(self.servers) if node != self.seat.node)
-
     def start(self) -> Step:
         return self.recover(None)
 
@@ -383,7 +378,9 @@ class _Server(Machine):
             return self._start_election(state)
         log = state.kept.log
         state = state._replace(role=_Role.PRE_CANDIDATE, leader=None, quiet=0, votes=1 << self.seat.node)
-        return state, (Send(self._others, _RequestPreVote(state.kept.term, len(log), _get_last_term(log))),)
+        return state, (
+            Send(self.seat.other_servers, _RequestPreVote(state.kept.term, len(log), _get_last_term(log))),
+        )
 
     def _handle_pre_vote_request(self, state: _State, sender: int, message: _RequestPreVote) -> Step:
         term, log = state.kept.term, state.kept.log
@@ -402,7 +399,7 @@ class _Server(Machine):
             return state, (*effects, *more)
 
         kept = state.kept
-        ask = Send(self._others, _RequestVote(kept.term, len(kept.log), _get_last_term(kept.log)))
+        ask = Send(self.seat.other_servers, _RequestVote(kept.term, len(kept.log), _get_last_term(kept.log)))
         return state._replace(votes=1 << me), (*effects, ask)
 
     def _handle_vote_request(self, state: _State, sender: int, message: _RequestVote) -> Step:
@@ -466,7 +463,7 @@ class _Server(Machine):
 
     def _replicate_log(self, state: _State) -> Step:
         """Send each follower the entries that the leader has not sent it yet."""
-        return self._send_entries(state._replace(quiet=0), self._others)
+        return self._send_entries(state._replace(quiet=0), self.seat.other_servers)
 
     def _send_entries(self, state: _State, to: tuple[int, ...]) -> Step:
         """Send some followers their next entries. Followers with the same next entry get the same message."""
