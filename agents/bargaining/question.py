@@ -37,6 +37,11 @@ class Question:
     offer: int | None
 
     @property
+    def can_offer(self) -> bool:
+        """Whether a round is left for another offer."""
+        return self.view.deadline is None or self.view.round < self.view.deadline
+
+    @property
     def moves(self) -> list[str]:
         """The names of the valid moves."""
         return ["offer", "leave"] if self.offer is None else ["accept", "offer", "leave"]
@@ -90,15 +95,12 @@ class Question:
                 f"Somebody else has offered you a deal with {points:g} points. You cannot sign both deals."
             )
         if view.told:
-            beats = (
-                "No deal beats it."
-                if view.matching is None
-                else f"This beats it: {self._worth(view.matching)}."
+            lines.append(
+                f"A rival offer to {self._name(1 - view.seat)} is reported. {self._describe_better_deal()}"
             )
-            lines.append(f"A rival offer to {self._name(1 - view.seat)} is reported. {beats}")
         if self.offer is not None:
             lines.append(f"You can accept {self._worth(self.offer)}.")
-        if view.deadline is not None and view.round >= view.deadline:
+        if not self.can_offer:
             lines.append("This was the last round. If you do not accept, there is no deal.")
         else:
             limit = f" of at most {view.deadline}" if view.deadline else ""
@@ -185,6 +187,11 @@ class Question:
     def _worth(self, outcome: int) -> str:
         view = self.view
         return f"{outcome_text(view.space, outcome)} ({view.profile.utilities[outcome]:g} points for you)"
+
+    def _describe_better_deal(self) -> str:
+        """Return a sentence about the deal that beats the rival offer of the other party."""
+        matching = self.view.matching
+        return "No deal beats it." if matching is None else f"This beats it: {self._worth(matching)}."
 
     def _line(self, move: Move) -> str:
         """Return a move as one line. The text has quotes, so that it cannot pass for further moves."""

@@ -56,7 +56,7 @@ class ShortQuestion(Question):
         """The names of the valid moves."""
         if self.offer is None:
             return ["offer", "leave"]
-        return ["accept", "offer" if self._can_offer else "reject", "leave"]
+        return ["accept", "offer" if self.can_offer else "reject", "leave"]
 
     @property
     def rules(self) -> str:
@@ -133,10 +133,6 @@ class ShortQuestion(Question):
         return Question(self.view, self.offer).check({"move": move, "offer": offer, "text": text})
 
     @property
-    def _can_offer(self) -> bool:
-        return self.view.deadline is None or self.view.round < self.view.deadline
-
-    @property
     def _has_rounds(self) -> bool:
         return not self._transcript.rules.startswith(ONE_ROUND)
 
@@ -179,15 +175,12 @@ class ShortQuestion(Question):
                 "cannot sign both deals."
             )
         if view.told:
-            beats = (
-                "No deal beats it."
-                if view.matching is None
-                else f"This beats it: {self._worth(view.matching)}."
+            lines.append(
+                f"{self._name(1 - view.seat)} claims to have an offer from somebody else. {self._describe_better_deal()}"
             )
-            lines.append(f"{self._name(1 - view.seat)} claims to have an offer from somebody else. {beats}")
         if self.offer is not None:
             lines.append(f"You can accept {self._worth(self.offer)}.{self._factor(view.round - 1)}")
-        if not self._can_offer:
+        if not self.can_offer:
             lines.append("This was the last round, so you cannot make another offer.")
         elif self._has_rounds:
             limit = f" of at most {view.deadline}" if view.deadline else ""
@@ -199,7 +192,7 @@ class ShortQuestion(Question):
 
     def _factor(self, number: int) -> str:
         """Return a sentence with the discount of a deal in a round, from 0; empty if there is none."""
-        if not self._can_offer:  # after the deadline, all answers belong to the last round
+        if not self.can_offer:  # after the deadline, all answers belong to the last round
             number = self._transcript.offers[0][-1] if self._transcript.offers[0] else number
         factor = self.view.profile.discount**number
         return "" if factor == 1 else f" Your points for this deal are multiplied by {factor:.4g}."

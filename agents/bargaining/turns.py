@@ -71,7 +71,7 @@ class Turn(NamedTuple):
     @property
     def can_offer(self) -> bool:
         """Whether a round is left for an offer."""
-        return self.view.deadline is None or self.view.round < self.view.deadline
+        return self.question.can_offer
 
     def outcome(self, typed: Sequence[str]) -> int:
         """Return the number of the outcome whose values a person has typed, one for each issue.
