@@ -36,7 +36,7 @@ from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.assumptions import MessageAssumptions, describe_first_node
-from ..messages.base import CONNECTIVITY, MessageModel
+from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.judge import PROPERTIES, judge
@@ -177,15 +177,8 @@ class Generals(MessageModel[GeneralsScenario]):
         "nodes": Column("int64", "parties", "parties in the network", title="Number of parties"),
         "edges": Column("int64", "edges", "links in the network", title="Number of links"),
         "connectivity": CONNECTIVITY,
-        "covered": Column(
-            "bool",
-            "1",
-            "whether the run is within the proven bounds for safety",
-            title="Within the proven bounds (share of runs)",
-        ),
-        "uncovered": Column(
-            "str", "1", "reason why the run is outside the proven bounds; empty if it is within"
-        ),
+        "covered": COVERED,
+        "uncovered": UNCOVERED,
         "ended": Column(
             "str",
             "1",
@@ -249,18 +242,8 @@ class Generals(MessageModel[GeneralsScenario]):
             "total size of the messages that parties sent to other parties",
             title="Total size of messages (bytes)",
         ),
-        "events": Column(
-            "int64",
-            "events",
-            "events of the run: starts, arrivals of messages and timers",
-            title="Number of events",
-        ),
-        "accusations": Column(
-            "int64",
-            "1",
-            "number of times that an honest party accused another party of lying",
-            title="Number of accusations",
-        ),
+        "events": EVENTS,
+        "accusations": ACCUSATIONS,
         "traitor_nodes": Column(
             "str",
             "1",

@@ -57,7 +57,16 @@ from .setup import MessageSetup
 from .simulation import Luck, Simulation
 from .trace import Promise, Schedule, Script
 
-__all__ = ["CONNECTIVITY", "USUAL_STEPS", "MessageModel", "MessageScenario"]
+__all__ = [
+    "ACCUSATIONS",
+    "CONNECTIVITY",
+    "COVERED",
+    "EVENTS",
+    "UNCOVERED",
+    "USUAL_STEPS",
+    "MessageModel",
+    "MessageScenario",
+]
 
 _NOT_RANDOM = Constant, Earliest  # a class derived from them can be random
 USUAL_STEPS = 1000
@@ -69,6 +78,25 @@ CONNECTIVITY = Column(
     "vertex connectivity of the network, which is the smallest number of nodes whose removal disconnects it or "
     "leaves one node; missing without a relay",
     title="Vertex connectivity",
+)
+COVERED = Column(
+    "bool",
+    "1",
+    "whether the run is within the proven bounds for safety",
+    title="Within the proven bounds (share of runs)",
+)
+UNCOVERED = Column("str", "1", "reason why the run is outside the proven bounds; empty if it is within")
+EVENTS = Column(
+    "int64",
+    "events",
+    "events of the run: starts, arrivals of messages and timers",
+    title="Number of events",
+)
+ACCUSATIONS = Column(
+    "int64",
+    "1",
+    "number of times that an honest party accused another party of lying",
+    title="Number of accusations",
 )
 
 

@@ -1,6 +1,6 @@
 """The columns that the frames of all stores have."""
 
-from ..messages.base import CONNECTIVITY
+from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED
 from ..records import PARTY_POSITION, Column
 
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
@@ -15,13 +15,8 @@ OUTCOMES = {
         "number of faulty servers that the protocol is configured to tolerate",
         title="Configured fault threshold f",
     ),
-    "covered": Column(
-        "bool",
-        "1",
-        "whether the run is within the proven bounds for safety",
-        title="Within the proven bounds (share of runs)",
-    ),
-    "uncovered": Column("str", "1", "reason why the run is outside the proven bounds; empty if it is within"),
+    "covered": COVERED,
+    "uncovered": UNCOVERED,
     "ended": Column(
         "str",
         "1",
@@ -82,18 +77,8 @@ OUTCOMES = {
     "bytes": Column(
         "int64", "bytes", "total size of the messages sent to others", title="Total size of messages (bytes)"
     ),
-    "events": Column(
-        "int64",
-        "events",
-        "events of the run: starts, arrivals of messages and timers",
-        title="Number of events",
-    ),
-    "accusations": Column(
-        "int64",
-        "1",
-        "number of times that an honest party accused another party of lying",
-        title="Number of accusations",
-    ),
+    "events": EVENTS,
+    "accusations": ACCUSATIONS,
     "traitor_nodes": Column(
         "str",
         "1",
