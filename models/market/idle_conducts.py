@@ -117,21 +117,18 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
             "patient", f"patient has no effect without tallies; {tallies_fix}, or omit patient"
         )
     for option in ("prey", "careful", "defenceless", "drain"):
-        if any(isinstance(single, Breach) and getattr(single, option) for single in singles):
-            fault = "finds no victim" if option == "defenceless" else "has no effect"
-            if not rule.takes_accusations:
-                yield Caution.idle(
-                    option,
-                    f"{option} {fault} without accusations; use reputation=accusers{network}, or omit {option}",
-                )
-            elif lacks_tallies:
-                yield Caution.idle(
-                    option, f"{option} {fault} without tallies; {tallies_fix}, or omit {option}"
-                )
-            elif is_unlimited and option in ("defenceless", "drain"):
-                yield Caution.idle(
-                    option, f"{option} {fault} without a quota; give accusers a quota, or omit {option}"
-                )
+        if not any(isinstance(single, Breach) and getattr(single, option) for single in singles):
+            continue
+        if not rule.takes_accusations:
+            missing, fix = "accusations", f"use reputation=accusers{network}"
+        elif lacks_tallies:
+            missing, fix = "tallies", tallies_fix
+        elif is_unlimited and option in ("defenceless", "drain"):
+            missing, fix = "a quota", "give accusers a quota"
+        else:
+            continue
+        fault = "finds no victim" if option == "defenceless" else "has no effect"
+        yield Caution.idle(option, f"{option} {fault} without {missing}; {fix}, or omit {option}")
     if isinstance(rule, Accusers) and rule.forfeit != "ban" and not rule.deposit:
         yield Caution.idle(
             "forfeit",
