@@ -175,8 +175,9 @@ class ShortQuestion(Question):
                 "cannot sign both deals."
             )
         if view.told:
+            better_deal = self._describe_better_deal()
             lines.append(
-                f"{self._name(1 - view.seat)} claims to have an offer from somebody else. {self._describe_better_deal()}"
+                f"{self._name(1 - view.seat)} claims to have an offer from somebody else. {better_deal}"
             )
         if self.offer is not None:
             lines.append(f"You can accept {self._worth(self.offer)}.{self._factor(view.round - 1)}")
