@@ -20,8 +20,12 @@ SWEEP = "sweep price-ledger traitors=0,3,6,9 mechanism=averaging,quorum,merkle -
 PLOTTING = """
 import accord
 result = accord.Result.open("ledgers")
-for _ in range(5):
-    result.plot("true_share").savefig("figure.pdf")
+for _ in range(10):
+    grid = result.plot("true_share")
+"""
+SAVING = """
+    grid.savefig("figure.pdf")
+    grid.savefig("figure.png")
 """
 JOBS = {
     "accord run mechanisms --small": [
@@ -35,7 +39,8 @@ JOBS = {
         "--overwrite",
     ],
     "accord plot": ["-m", "accord", "plot", "ledgers"],
-    "a script that saves result.plot() five times": ["-c", PLOTTING],
+    "a script that calls result.plot() ten times": ["-c", PLOTTING],
+    "the same, saving each figure as PDF and PNG": ["-c", PLOTTING + SAVING],
 }
 
 
