@@ -5,7 +5,7 @@ traitors. `versus` compares these differences between the levels of a second fac
 """
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from logging import getLogger
 from typing import Any, NamedTuple
 
@@ -39,7 +39,7 @@ from .latex.arrangement import (
 from .latex.content import Table
 from .latex.floats import make_label, typeset_floats
 from .latex.notes import check_caption_and_label, remove_advice
-from .latex.summary_note import add_note, can_explain
+from .latex.summary_note import add_note, can_explain, rank_sentences
 from .summary_labels import find_factor_columns, word_summary
 
 __all__ = ["PaperTable", "build_paper_table", "format_latex_summary", "format_latex_table"]
@@ -138,22 +138,24 @@ def build_paper_table(
     cautions = _list_cautions(result, wanted.names, against, versus)
     chosen = choose_arrangement(means, wanted, cautions, are_named=are_named, wide=wide)
     runs = _select_shown_runs(result, summary, means)
-    if not are_named:
-        chosen = _make_room_for_note(means, chosen, Table([], [], "", notes), runs)
-    if chosen.names != wanted.names:
-        cautions = _list_cautions(result, chosen.names, against, versus)
-    caption = title.strip() or _write_caption(means, chosen)
-    content = arrange_means(means, chosen, Table([], [], caption, notes, cautions))
-    if len(chosen.names) == 1 and not title.strip():
+    for shown in [chosen] if are_named else _generate_reductions(means, chosen):
+        content = arrange_means(means, shown, Table([], [], "", notes))
+        sentences = rank_sentences(content, means, shown, runs)
+        if can_explain(sentences):
+            break
+    if shown.names != wanted.names:
+        cautions = _list_cautions(result, shown.names, against, versus)
+    content = content._replace(caption=title.strip() or _write_caption(means, shown), cautions=cautions)
+    if len(shown.names) == 1 and not title.strip():
         content = content._replace(panels=())  # the caption says the same
 
-    content = add_note(content, means, chosen, runs)
+    content = add_note(content, means, shown.names, sentences)
     settings = (result.model, str(result.factors), against, versus, wanted.across)
     return PaperTable(
         content,
         label=make_label(wanted.names, list(means.levels.columns), settings),
         kind="differences" if against else "means",
-        omitted=[name for name in wanted.names if name not in chosen.names],
+        omitted=[name for name in wanted.names if name not in shown.names],
     )
 
 
@@ -182,14 +184,13 @@ def _set_aside_constants(means: Means, wanted: Arrangement) -> tuple[Arrangement
     return wanted._replace(names=kept), sentences
 
 
-def _make_room_for_note(means: Means, chosen: Arrangement, blank: Table, runs: pd.DataFrame) -> Arrangement:
-    """Leave out the last results if the note can then explain the others and state the settings. Two results stay."""
+def _generate_reductions(means: Means, chosen: Arrangement) -> Iterator[Arrangement]:
+    """Yield versions with ever fewer results, whose notes are shorter. If none is short enough, all results return."""
     ranked = rank_results(means, chosen.names)
-    for count in range(len(ranked), 1, -1):
-        fewer = chosen._replace(names=[name for name in chosen.names if name in ranked[:count]])
-        if len(ranked) == 2 or can_explain(arrange_means(means, fewer, blank), means, fewer, runs):
-            return fewer
-    return chosen
+    if len(ranked) > 2:  # two results stay in any case
+        for count in range(len(ranked), 1, -1):
+            yield chosen._replace(names=[name for name in chosen.names if name in ranked[:count]])
+    yield chosen
 
 
 def _list_cautions(

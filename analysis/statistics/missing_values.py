@@ -13,7 +13,7 @@ import pandas as pd
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...experiments.frames.gain_changes import list_group_changes
-from ...experiments.frames.outcomes import is_ok, is_property, marks
+from ...experiments.frames.outcomes import find_quantity, is_ok, is_property, marks
 from ...experiments.frames.populations import list_gains
 from ..labels import join_names, plural, share
 from ..runs.frames import number_groups
@@ -57,13 +57,22 @@ def read_incomplete_outcomes(runs: pd.DataFrame, names: Iterable[str]) -> dict[s
     of_roles = [*list_group_changes(runs, "honest_change"), *list_group_changes(runs, "traitor_change")]
     outcomes = {}
     for name in names:
+        if name in of_roles or _is_complete_column(runs, name):
+            continue
         try:
             outcome = read_outcome(runs, name)
         except InputError:  # a figure can also need factors, or columns that exist only over time
             continue
-        if name not in of_roles and _mark_missing(runs, outcome).any():
+        if _mark_missing(runs, outcome).any():
             outcomes[name] = outcome
     return outcomes
+
+
+def _is_complete_column(runs: pd.DataFrame, name: str) -> bool:
+    """Return whether all runs have stored a number that accord does not derive again. This is quick to find out."""
+    if name not in runs or runs[name].dtype.kind not in "biuf":
+        return False
+    return not runs[name].hasnans and find_quantity(runs, name) is None
 
 
 def describe_missing_values(

@@ -78,6 +78,10 @@ def label_means(result: Result, rows: pd.DataFrame, names: Sequence[str], across
 
     gains = list_gains(result.runs)  # a group without members has no gain, which needs no count
     events = {name: "" if name in gains else find_missing_event(result.runs, name) for name in names}
+    # pandas copies the attributes in each operation, so only those stay that the note reads
+    rows.attrs = {
+        key: rows.attrs[key] for key in rows.attrs.keys() & {"against", "versus", "padding", "padded"}
+    }
     return Means(result, rows, levels, texts, columns, headings, events)
 
 

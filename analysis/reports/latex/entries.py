@@ -10,6 +10,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ....experiments.frames.summary_names import ENDS
 from ...labels import plural, span
 from ...statistics.cells import count_decimals
 
@@ -52,7 +53,8 @@ def format_entries(
 
     entries = []
     formats = choose_formats(rows, column)
-    for position, row in enumerate(rows.to_dict("records")):
+    needed = rows.loc[:, rows.columns.isin([column, *(column + end for end in ENDS), "covered"])]
+    for position, row in enumerate(needed.to_dict("records")):
         # a difference of unfinished durations can err in both directions, so it is not a bound
         is_bound = row.get(f"{column}_unfinished", 0) > 0 and "against" not in rows.attrs
         value, *details = _format_numbers(row, column, formats[position], is_bound=is_bound)
@@ -74,8 +76,9 @@ def count_endings(rows: pd.DataFrame, columns: Sequence[str], *, counts_runs: bo
     [[], ['error in 2', 'stopped in 4']]
     """
     endings = []
-    for row in rows.loc[:, "runs":].to_dict("records"):
-        counted = {row.get(f"{column}_{gap}") for column in columns for gap in _WORDS_FOR_GAPS}
+    gap_columns = [f"{column}_{gap}" for column in columns for gap in _WORDS_FOR_GAPS]
+    for row in rows.loc[:, "runs":].filter(["runs", *_WORDS_FOR_ENDINGS, *gap_columns]).to_dict("records"):
+        counted = set(map(row.get, gap_columns))
         details = [plural(row["runs"] + row.get("failed", 0), "run")] if counts_runs else []
         for name, words in _WORDS_FOR_ENDINGS.items():
             is_repeated = words == "stopped" and row.get(name) in counted

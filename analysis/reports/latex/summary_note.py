@@ -38,7 +38,7 @@ from .notes import describe_padding, explain_missing_intervals
 from .settings import list_exact_settings
 from .short_note import MAX_WORDS, Rank, fit_note, name_attacks, rank_settings
 
-__all__ = ["add_note", "can_explain"]
+__all__ = ["add_note", "can_explain", "rank_sentences"]
 
 _MEANINGS_OF_COUNTS = {
     "error": "failed, and gave no result",
@@ -48,10 +48,9 @@ _MEANINGS_OF_COUNTS = {
 }
 
 
-def add_note(table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame) -> Table:
-    """Return a table with its note and its comments. `runs` are those behind its rows."""
-    result, names = means.result, arrangement.names
-    ranked = _rank_sentences(table, means, arrangement, runs)
+def add_note(table: Table, means: Means, names: Sequence[str], ranked: Sequence[tuple[Rank, str]]) -> Table:
+    """Return a table of the results `names` with its comments, and with a note of the `ranked` sentences."""
+    result = means.result
     notes, surplus = fit_note(ranked)
     if len(" ".join(notes).split()) > MAX_WORDS:  # the warnings must stay, so they join the cautions
         warnings = list(filter(None, _list_warnings(means, names)))
@@ -68,16 +67,16 @@ def add_note(table: Table, means: Means, arrangement: Arrangement, runs: pd.Data
     return table._replace(notes=notes, comments=[*comments, *surplus])
 
 
-def can_explain(table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame) -> bool:
-    """Return whether the note has room for everything but the defaults."""
-    ranked = _rank_sentences(table, means, arrangement, runs)
+def can_explain(ranked: Sequence[tuple[Rank, str]]) -> bool:
+    """Return whether a note has room for everything but the defaults."""
     _, surplus = fit_note([(Rank.SETTING, text) for rank, text in ranked if rank < Rank.DEFAULT])
     return not surplus
 
 
-def _rank_sentences(
+def rank_sentences(
     table: Table, means: Means, arrangement: Arrangement, runs: pd.DataFrame
 ) -> list[tuple[Rank, str]]:
+    """Return all that the note of a table could say, with the rank of each text. `runs` are those behind its rows."""
     result, names = means.result, arrangement.names
     cells = [cell for column in table.values for cell in column.cells]
     baseline = means.rows.attrs.get("against", {})

@@ -66,6 +66,7 @@ def measure_text(text: str) -> float:
     return wrap_text(text, float("inf")).width
 
 
+@lru_cache(maxsize=4096)
 def measure_numbers(numbers: str) -> float:
     """Return the width of numbers, whose minus signs and powers of ten are wider than the plain characters."""
     return measure_text(re.sub("e([+-])0?", r".10\1", numbers).replace("-", "−"))
@@ -88,6 +89,7 @@ def wrap_text(text: str, limit: float) -> Box:
     return Box(max(lines), len(lines))
 
 
+@lru_cache(maxsize=4096)
 def allow_breaks(text: str, longest: int = _MAX_UNBROKEN_LENGTH) -> str:
     """Let each word with more than `longest` characters break at its punctuation, or anywhere if it has none.
 
