@@ -9,13 +9,14 @@ scenario for each *design point* (a combination of levels of the factors), and c
 point.
 """
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 import pandas as pd
 from pydantic.fields import FieldInfo
 
 from ...experiments.result import Result
+from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ...models.shares import SHARE as TRAITOR_SHARE
 from .frames import require_rows_and_columns, select_finished_runs
@@ -51,13 +52,19 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     model_class = find_model_class(frame)
     if model_class is None:
         return frame
+    return _add_fields(frame, model_class, model_class.Scenario.model_fields)
+
+
+def _add_fields(
+    frame: pd.DataFrame, model_class: type[AgreementModel], fields: Mapping[str, FieldInfo]
+) -> pd.DataFrame:
+    """Return a frame of runs with a complete column for each of some fields of the scenario."""
     factors = list_settings(model_class, frame.columns)
     points = find_design_points(frame, factors)
     scenarios = [read_valid_scenario(model_class, row) for row in points.rows]  # None if invalid
 
     # A field that is not a factor has a column if the runs recorded the value that they used. This column stays, but
     # failed runs left gaps in it.
-    fields = model_class.Scenario.model_fields
     recorded_fields = {field for field in fields if field in frame.columns and field not in factors}
     are_all_valid = None not in scenarios
     if TRAITOR_SHARE in factors and are_all_valid:
@@ -146,13 +153,9 @@ def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.Da
     model_class = find_model_class(frame)
     if model_class is None:
         return frame
-    settings = [name for name in columns if name in model_class.Scenario.model_fields]
-    missing = [name for name in settings if name not in frame.columns]
-    if not missing:
-        return frame
-    completed = frame.join(described(frame)[missing])
-    completed.attrs = dict(frame.attrs)
-    return completed
+    fields = model_class.Scenario.model_fields
+    missing = {name: fields[name] for name in columns if name in fields and name not in frame.columns}
+    return _add_fields(frame, model_class, missing) if missing else frame
 
 
 def join_run_settings(result: Result, frame: str, runs: pd.DataFrame | None = None) -> pd.DataFrame:

@@ -35,22 +35,21 @@ def mark_equal_replicates(
     # each group with runs counts as equal until a column shows a difference
     is_group_equal = np.bincount(groups, minlength=group_count) > 0
     rows = np.argsort(replicates, kind="stable")  # the positions of the runs to compare, sorted by replicate
-    for column in _list_result_columns(runs):
+    for name in _list_result_columns(runs):
         is_in_equal_group = is_group_equal[groups[rows]]
         rows = rows[is_in_equal_group]
         if not len(rows):
             break
-        differing_groups = _find_differing_groups(column.iloc[rows], groups[rows], replicates[rows])
+        differing_groups = _find_differing_groups(runs[name].iloc[rows], groups[rows], replicates[rows])
         is_group_equal[differing_groups] = False
     return is_group_equal
 
 
-def _list_result_columns(runs: pd.DataFrame) -> "list[pd.Series[Any]]":
+def _list_result_columns(runs: pd.DataFrame) -> list[Any]:
     ignored = {*_NOT_RESULTS, *list_settings(find_model_class(runs), runs.columns)}
-    results = [runs[name] for name in runs.columns.tolist() if name not in ignored]
+    is_float = {name: dtype.kind == "f" for name, dtype in runs.dtypes.items() if name not in ignored}
     # floats first: they differ in almost all random runs, which ends the comparison early
-    results.sort(key=lambda column: column.dtype.kind != "f")
-    return results
+    return sorted(is_float, key=lambda name: not is_float[name])
 
 
 def _find_differing_groups(values: pd.Series, groups: Integers, replicates: Integers) -> Integers:
