@@ -11,7 +11,7 @@ vary the traitors' conduct only in the runs that have traitors. Such a factor is
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 import pandas as pd
 
@@ -43,11 +43,6 @@ __all__ = [
 ]
 
 
-class _Summary(NamedTuple):
-    table: pd.DataFrame
-    notes: list[str]
-
-
 def list_column_names(columns: Iterable[Any]) -> list[str]:
     """Return the different names in some arguments, each of which is a name or a list of names.
 
@@ -74,9 +69,7 @@ def summarise_result(
 
     The table's `attrs` can have a `note` for readers, and the levels of the baselines `against` and `versus`.
     """
-    requested = list_column_names(columns)
-    shown = _choose_shown_results(result, requested, against)
-    return _build_summary(add_reporter_means(result, requested), shown.names, shown, against, versus)
+    return _build_summary(result, list_column_names(columns), against, versus, for_frame=False)
 
 
 def summarise_for_frame(
@@ -86,28 +79,22 @@ def summarise_for_frame(
     versus: Mapping[str, Any] | None = None,
 ) -> pd.DataFrame:
     """Return the table of `summarise_result`, by default also with the gains that other results replace for readers."""
-    requested = list_column_names(columns)
-    shown = _choose_shown_results(result, requested, against)
-    names = requested or list_summary_columns(result)
-    return _build_summary(add_reporter_means(result, requested), names, shown, against, versus)
-
-
-def _choose_shown_results(
-    result: Result, requested: Sequence[str], against: Mapping[str, Any] | None
-) -> Headlines:
-    """Return the requested results, or else the headlines. Raise InputError if there are no runs."""
-    require_rows_and_columns(result.runs, (), "a summary")
-    return Headlines(tuple(requested)) if requested else find_frame_headlines(result, against)
+    return _build_summary(result, list_column_names(columns), against, versus, for_frame=True)
 
 
 def _build_summary(
     result: Result,
-    names: Sequence[str],
-    shown: Headlines,
+    requested: Sequence[str],
     against: Mapping[str, Any] | None,
     versus: Mapping[str, Any] | None,
+    *,
+    for_frame: bool,
 ) -> pd.DataFrame:
-    """Return the summary of the results in `names`, with a note on those that are `shown` to readers."""
+    """Return the summary of the requested results or of the headlines, with a note on those that readers see."""
+    require_rows_and_columns(result.runs, (), "a summary")
+    shown = Headlines(tuple(requested)) if requested else find_frame_headlines(result, against)
+    names = list_summary_columns(result) if for_frame and not requested else shown.names
+    result = add_reporter_means(result, requested)
     if versus is not None and against is None:
         raise InputError(
             "versus compares the changes from a baseline; name one, as in against={'traitors': 0}"
@@ -116,17 +103,15 @@ def _build_summary(
     runs = result.runs
     outcomes = _read_outcomes(result, runs, names)
 
+    explanations: list[str] = []
     # if an interval is widened ("padded") to allow for rare extreme runs, `padding.note` says so
     with watch_padding() as padding:
         if against is None:
-            summary = _summarise_means(result, runs, outcomes)
-        elif versus is None:
-            summary = _compare_with_baseline(result, outcomes, against)
+            table = _summarise_means(result, runs, outcomes)
         else:
-            summary = _compare_with_two_baselines(result, outcomes, against, versus)
+            table, explanations = _compare_with_baselines(result, outcomes, against, versus)
 
-    table = summary.table
-    notes = [describe_missing_runs(result), shown.note, *summary.notes]
+    notes = [describe_missing_runs(result), shown.note, *explanations]
     notes += describe_misleading_means(runs, shown.names)
     notes += [describe_single_replicate(result), padding.note]
     if padding.note:
@@ -150,37 +135,37 @@ def _read_outcomes(result: Result, runs: pd.DataFrame, names: Sequence[str]) -> 
         raise add_reporter_advice(error, result, *names) from None
 
 
-def _summarise_means(result: Result, runs: pd.DataFrame, outcomes: Mapping[str, Outcome]) -> _Summary:
+def _summarise_means(result: Result, runs: pd.DataFrame, outcomes: Mapping[str, Outcome]) -> pd.DataFrame:
     by = list_varied_factors(result) or ["model"]  # without factors, all runs form one row
     table = summarise(runs, by, outcomes=outcomes)
     _add_share_within_proven_bounds(table, runs, by)
     _add_count_without_agreement(table, runs, by, first_result=next(iter(outcomes)))
-    return _Summary(table, notes=[])
+    return table
 
 
-def _compare_with_baseline(
-    result: Result, outcomes: Mapping[str, Outcome], against: Mapping[str, Any]
-) -> _Summary:
-    pairs = pair_with_baseline(result, against)
-    table = summarise_changes(result, outcomes, pairs)
-    table.attrs["against"] = _list_baseline_levels(result, pairs, against)
-
-    explanation = f"Each value is the change from {_format_levels(against)}."
-    unmatched = _list_unmatched_factors(pairs, against)
-    return _Summary(table, [explanation, _describe_unmatched_factors(unmatched)])
-
-
-def _compare_with_two_baselines(
-    result: Result, outcomes: Mapping[str, Outcome], against: Mapping[str, Any], versus: Mapping[str, Any]
-) -> _Summary:
+def _compare_with_baselines(
+    result: Result,
+    outcomes: Mapping[str, Outcome],
+    against: Mapping[str, Any],
+    versus: Mapping[str, Any] | None,
+) -> tuple[pd.DataFrame, list[str]]:
+    """Return the summary of the changes, and the sentences that explain it."""
     first = pair_with_baseline(result, against)
-    second = pair_with_baseline(result, versus, option="versus")
+    second = None if versus is None else pair_with_baseline(result, versus, option="versus")
     table = summarise_changes(result, outcomes, first, second)
     table.attrs["against"] = _list_baseline_levels(result, first, against)
-    table.attrs["versus"] = _list_baseline_levels(result, second, versus)
 
-    unmatched = _list_unmatched_factors(first, against) + _list_unmatched_factors(second, versus)
-    return _Summary(table, [describe_versus(table), _describe_unmatched_factors(unmatched)])
+    sentences = [f"Each value is the change from {_format_levels(against)}."]
+    unmatched = first.factors[len(against) :]  # the named factors come first
+    if versus is not None and second is not None:
+        table.attrs["versus"] = _list_baseline_levels(result, second, versus)
+        sentences = [describe_versus(table)]
+        unmatched += second.factors[len(versus) :]
+    if unmatched:
+        sentences.append(
+            f"The baseline has only one level of {' and '.join(unmatched)}, so pairs can differ in it."
+        )
+    return table, sentences
 
 
 def summarise_changes(
@@ -235,17 +220,6 @@ def _format_levels(levels: Mapping[str, Any]) -> str:
     return ", ".join(f"{factor} = {number(level) or 'none'}" for factor, level in levels.items())
 
 
-def _list_unmatched_factors(pairs: Pairs, named: Mapping[str, Any]) -> list[str]:
-    """Return the factors in which partners can differ although the user has not named them."""
-    return pairs.factors[len(named) :]  # the named factors come first
-
-
-def _describe_unmatched_factors(factors: Sequence[str]) -> str:
-    if not factors:
-        return ""
-    return f"The baseline has only one level of {' and '.join(factors)}, so pairs can differ in it."
-
-
 def _list_baseline_levels(result: Result, pairs: Pairs, named: Mapping[str, Any]) -> dict[str, Any]:
     """Return the levels that the user has named, and the baseline's level of other factors in which pairs differ."""
     # all runs of the baseline have the same level of these factors
@@ -260,9 +234,7 @@ def _add_share_within_proven_bounds(table: pd.DataFrame, runs: pd.DataFrame, by:
 
     The column `covered` marks these runs. The table already has their share if the user has asked for this result.
     """
-    if "covered" not in runs.columns or "covered" in table.columns:
-        return
-    if not has_built_in_covered_column(runs):
+    if "covered" not in runs.columns or "covered" in table.columns or not has_built_in_covered_column(runs):
         return
 
     shares = as_floats(runs["covered"]).groupby(number_groups(runs, by)).mean()
