@@ -66,18 +66,18 @@ def availability(runs: DataFrame) -> DataFrame:
     strata = summarise(runs, [*by, "traitors"], shares=shares)
 
     # A point is one combination of the settings in `by`. It has a stratum for each number of down servers.
-    points = []
-    for levels, strata_of_point in strata.groupby(by, sort=False, dropna=False):
-        settings = dict(zip(by, levels, strict=True))
-        points.append((settings, _count_runs(strata_of_point)))
+    by_point = strata.groupby(by, sort=False, dropna=False)
+    points = [(dict(zip(by, levels, strict=True)), _count_runs(rows)) for levels, rows in by_point]
 
     def tabulate_estimates(confidence: float) -> DataFrame:
         estimates = []
-        for settings, counts in points:
-            totals, answered, trials = counts
+        for settings, (totals, answered, trials) in points:
             for p in _PROBABILITIES:
-                estimate = _estimate_availability(totals, answered, trials, p, confidence)
-                estimates.append({**settings, "p": p, **estimate})
+                weights = _compute_down_probabilities(len(trials), p)
+                available, low, high = combine_strata(answered, trials, weights, confidence)
+                estimates.append(
+                    {**settings, "p": p, **totals, "available": available, "low": low, "high": high}
+                )
         return DataFrame(estimates)
 
     table = tabulate_estimates(0.95)
@@ -108,15 +108,6 @@ def _count_runs(strata: DataFrame) -> tuple[dict[str, int], Counts, Counts]:
     answered_shares = strata["answered"].reindex(range(n)).fillna(0.0)
     answered = (answered_shares * trials).round().to_numpy()
     return totals, answered, trials
-
-
-def _estimate_availability(
-    totals: dict[str, int], answered: Counts, trials: Counts, p: float, confidence: float
-) -> dict[str, float]:
-    """Return the numbers of runs, the availability and its interval."""
-    weights = _compute_down_probabilities(len(trials), p)
-    available, low, high = combine_strata(answered, trials, weights, confidence)
-    return {**totals, "available": available, "low": low, "high": high}
 
 
 @lru_cache(maxsize=1_000)

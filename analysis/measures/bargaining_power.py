@@ -151,14 +151,9 @@ def _find_extremes(
     mean = np.mean(gains, axis=0)
     resolution = _GAIN_RESOLUTION * max(mean.max(), 0.0)
     names = np.array([party_name(label) for label in networks[0].node_labels])
-    strongest = names[mean >= mean.max() - resolution]
-    weakest = names[mean <= mean.min() + resolution]
-    return (
-        float(mean.max()),
-        _join_names(strongest.tolist()),
-        float(mean.min()),
-        _join_names(weakest.tolist()),
-    )
+    strongest = _join_names(names[mean >= mean.max() - resolution].tolist())
+    weakest = _join_names(names[mean <= mean.min() + resolution].tolist())
+    return float(mean.max()), strongest, float(mean.min()), weakest
 
 
 def _join_names(names: Sequence[str]) -> str:

@@ -15,7 +15,6 @@ __all__ = ["inequality"]
 
 _POINT = ("exchange", "network", "endowment", "traitors")
 _MEANS = ("gini", "top_share", "broke", "traitor_wealth")
-_THEORY = {"gini": "gini_theory", "broke": "broke_theory", "traitor_wealth": "traitor_theory"}
 
 
 def _digest(table: DataFrame) -> DataFrame:
@@ -50,6 +49,6 @@ def inequality(runs: DataFrame) -> DataFrame:
     ranges = {"gini": (0, most), "top_share": (0, most), "broke": (0, 1)}
     table = summarise(runs, by, means=_MEANS, ranges=ranges)
     theory = DataFrame(wealth.of(runs).tolist(), index=runs.index)
-    theory.columns = [_THEORY[name] for name in ("gini", "broke", "traitor_wealth")]
+    theory.columns = ["gini_theory", "broke_theory", "traitor_theory"]
     theory = runs[by].join(theory).groupby(by, sort=False, dropna=False).mean().reset_index()
     return table.merge(theory, on=by)

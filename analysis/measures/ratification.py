@@ -109,12 +109,7 @@ def ratification(runs: DataFrame) -> DataFrame:
         -_ROUNDING,
         _ROUNDING,
     )
-    limits = [
-        (most_safe(n, q), most_borne(n, q)) for n, q in zip(table["nodes"], table["needed"], strict=True)
-    ]
-    return table.assign(
-        within=~differs,
-        traitor_change_sure=gained,
-        safe=[safe for safe, _ in limits],
-        live=[live for _, live in limits],
-    )
+    sizes = list(zip(table["nodes"], table["needed"], strict=True))
+    safe = [most_safe(n, q) for n, q in sizes]
+    live = [most_borne(n, q) for n, q in sizes]
+    return table.assign(within=~differs, traitor_change_sure=gained, safe=safe, live=live)

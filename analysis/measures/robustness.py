@@ -103,13 +103,10 @@ def _proven(rows: Sequence[Row]) -> tuple[float, float, bool]:
     for network in networks:
         try:
             r = r_robustness(network, time_limit=_SECONDS)
-            found = (
-                r,
-                tolerated_traitors(network, equivocating=equivocating, time_limit=_SECONDS, r=r),
-            )
+            most = tolerated_traitors(network, equivocating=equivocating, time_limit=_SECONDS, r=r)
         except TimeoutError:
             return np.nan, np.nan, False
-        least = np.minimum(least, found)
+        least = np.minimum(least, (r, most))
     return float(least[0]), float(least[1]), is_covered(model)
 
 

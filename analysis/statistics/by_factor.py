@@ -120,11 +120,8 @@ def summarise_by_factor(
     5      x  12 to 15       4     4       0    0.75
     """
     # the columns to average; `solved_upper` is `solved` with the inconclusive runs counted as successes
-    quantities = []
-    for name in list_quantities(table):
-        quantities.append(name)
-        if f"{name}_upper" in table.columns:
-            quantities.append(f"{name}_upper")
+    candidates = [column for name in list_quantities(table) for column in (name, f"{name}_upper")]
+    quantities = [column for column in candidates if column in table.columns]
 
     # the columns to sum; a gap column, such as `price_missing`, counts the runs without a final value
     run_counts = [name for name in ("runs", "failed") if name in table.columns]
@@ -182,10 +179,7 @@ def find_varied_factors(table: pd.DataFrame, control: Mapping[str, Any]) -> Iter
 def _mark_control_points(table: pd.DataFrame, control: Mapping[str, Any]) -> "pd.Series[bool]":
     """Mark the points with the levels in `control`. A table with none of these factors has no control group."""
     control_columns = [name for name in control if name in table.columns]
-    if not control_columns:
-        return pd.Series(False, index=table.index)
-
-    is_control = pd.Series(True, index=table.index)
+    is_control = pd.Series(bool(control_columns), index=table.index)
     for name in control_columns:
         is_control &= table[name].map(str) == str(control[name])
     return is_control

@@ -46,17 +46,10 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
             levels = group_levels(runs.loc[values.index, factor])
             groups = values.groupby(levels, sort=False, observed=True)
             means = groups.mean()
-            rows.append(
-                {
-                    "outcome": outcome,
-                    "factor": factor,
-                    "explains": _compute_epsilon_squared(values, means, groups.size(), total_squares),
-                    "least": float(means.min()),
-                    "least_at": means.idxmin(),
-                    "most": float(means.max()),
-                    "most_at": means.idxmax(),
-                }
-            )
+            explains = _compute_epsilon_squared(values, means, groups.size(), total_squares)
+            least = float(means.min()), means.idxmin()
+            most = float(means.max()), means.idxmax()
+            rows.append((outcome, factor, explains, *least, *most))
 
     columns = ["outcome", "factor", "explains", "least", "least_at", "most", "most_at"]
     table = pd.DataFrame(rows, columns=columns)

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 import pandas as pd
 
-from ..runs.setting_columns import add_traitor_share, find_model_class, list_settings
+from ..runs.setting_columns import add_traitor_share, find_model_class, get_field_name, list_settings
 
 __all__ = ["factors"]
 
@@ -52,8 +52,7 @@ def _is_pooled(column: str, pooled: Collection[str]) -> bool:
     - Pooling a setting such as `network` also pools its parameters, such as `network.n`.
     - Pooling `traitors` also pools `traitor_share`, which is another way to state their number.
     """
-    setting, _, _ = str(column).partition(".")
-    return setting in add_traitor_share(pooled)
+    return get_field_name(column) in add_traitor_share(pooled)
 
 
 def _may_be_redundant(column: str, named: Collection[str]) -> bool:

@@ -39,12 +39,8 @@ def build_duration(values: pd.Series, unfinished: pd.Series, least: float | None
     The `unfinished` runs were still waiting, so a mean with them is a lower bound. `least` is the shortest
     possible time, below which no confidence interval extends.
     """
-    return Outcome(
-        as_floats(values),
-        is_share=False,
-        gaps={"unfinished": as_floats(unfinished) == 1},
-        bounds=(least, None),
-    )
+    gaps = {"unfinished": as_floats(unfinished) == 1}
+    return Outcome(as_floats(values), gaps=gaps, bounds=(least, None))
 
 
 def negate_share(outcome: Outcome) -> Outcome:
