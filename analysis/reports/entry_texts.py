@@ -8,7 +8,7 @@ It has a title, the docstring, and then the sections that apply, such as the par
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from inspect import cleandoc
 from textwrap import wrap
 from typing import TYPE_CHECKING, Any
@@ -173,24 +173,25 @@ def _list_measure_inputs(measure: Any) -> Iterator[str]:
     """Yield the lines that name the frames and columns that a measure reads."""
     columns = {"runs": measure.needs, "steps": measure.needs_steps, "parties": measure.needs_parties}
     frames = ["runs", measure.beside] if measure.beside else ["runs"]  # `beside` names a second frame
-    inputs = []
-    for frame in frames:
-        if columns.get(frame):
-            inputs.append(f"{', '.join(columns[frame])} of the frame {frame}")
-        else:
-            inputs.append(f"the frame {frame}")
-    yield ""
-    yield f"Input columns: {'; '.join(inputs)}"
+    inputs = [
+        f"{', '.join(columns[frame])} of the frame {frame}" if columns.get(frame) else f"the frame {frame}"
+        for frame in frames
+    ]
+    yield from ("", f"Input columns: {'; '.join(inputs)}")
 
 
 def _list_properties(entry: Any) -> Iterator[str]:
     """Yield the lines that list what a model checks in each run, such as agreement."""
     properties = getattr(entry, "properties", ())
-    if properties:
-        yield ""
-        yield "Properties that the verdict judges"
-    for judged in properties:
-        yield f"  {judged.name} ({judged.kind.value}): {judged.meaning}"
+    lines = [f"{judged.name} ({judged.kind.value}): {judged.meaning}" for judged in properties]
+    return _format_section("Properties that the verdict judges", lines)
+
+
+def _format_section(title: str, lines: Collection[str]) -> Iterator[str]:
+    """Yield a title with its indented lines; nothing if there are no lines."""
+    if lines:
+        yield from ("", title)
+        yield from (f"  {line}" for line in lines)
 
 
 def _list_reporters(model: "type[MesaModel]") -> Iterator[str]:
@@ -210,10 +211,7 @@ def _list_reporters(model: "type[MesaModel]") -> Iterator[str]:
         sections.append((f"Reporters of {agent_class.__name__} (columns of the frame parties)", reporters))
 
     for title, names in sections:
-        if names:
-            yield ""
-            yield title
-            yield from (f"  {name}" for name in names)
+        yield from _format_section(title, names)
 
 
 def _list_parameters(entry: Any) -> Iterator[str]:
@@ -249,10 +247,8 @@ def define_headlines(model: type["AgreementModel"]) -> dict[str, str]:
 
 def _list_headlines(model: type["AgreementModel"]) -> Iterator[str]:
     """Yield the lines that define the results that summaries and plots show by default."""
-    if meanings := define_headlines(model):
-        yield ""
-        yield "Headline results (some sweeps add other columns, or lead with one)"
-        yield from (f"  {name}: {meaning}" for name, meaning in meanings.items())
+    lines = [f"{name}: {meaning}" for name, meaning in define_headlines(model).items()]
+    return _format_section("Headline results (some sweeps add other columns, or lead with one)", lines)
 
 
 def _list_columns(model: type["AgreementModel"]) -> Iterator[str]:

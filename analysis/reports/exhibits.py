@@ -10,7 +10,7 @@ from pandas import DataFrame
 from ..statistics.excerpts import describe_excerpt
 from ..styles.style import save
 from .escaping import escape_markdown, format_image, format_link
-from .tables import format_markdown_table, write_csv, write_latex
+from .tables import format_markdown_table, typeset_table, write_csv, write_latex
 
 __all__ = ["SavedFigure", "SavedTable", "save_figure", "save_table"]
 
@@ -28,13 +28,10 @@ class SavedFigure(NamedTuple):
         """Return the lines with the picture and its caption."""
         title = escape_markdown(self.title)
         begins_with_title = self.caption.startswith((f"{title}, by ", f"{title}. "))
-        parts = (
-            f"**{title}**{self.caption.removeprefix(title)}"
-            if begins_with_title
-            else f"**{title}.** {self.caption}".rstrip(),
-            escape_markdown(self.note),
-            f"({format_link('PDF', self.pdf)})",
-        )
+        caption = f"**{title}.** {self.caption}".rstrip()
+        if begins_with_title:
+            caption = f"**{title}**{self.caption.removeprefix(title)}"
+        parts = (caption, escape_markdown(self.note), f"({format_link('PDF', self.pdf)})")
         return [format_image(self.title, self.png), "", " ".join(filter(None, parts)), ""]
 
 
@@ -83,6 +80,6 @@ def save_table(
     The LaTeX file is read without the report, so it repeats the `assumptions` and `cautions`.
     """
     write_csv(table if complete is None else complete, folder / "tables" / f"{name}.csv")
-    path = folder / "tables" / f"{name}.tex"
-    write_latex(table, caption, path, complete=complete, assumptions=assumptions, cautions=cautions)
+    latex = typeset_table(table, caption, name, complete=complete, assumptions=assumptions, cautions=cautions)
+    write_latex(latex, folder / "tables" / f"{name}.tex")
     return SavedTable(table, caption, name, is_condensed=complete is not None)

@@ -55,11 +55,10 @@ class EffectsSection(NamedTuple):
 
 def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path) -> EffectsSection | None:
     """Compute the effects of the factors, and save their table. Return None if it would be empty."""
-    values = {}
-    for outcome in outcomes:
-        # an inconclusive run has a range of possible values; taking the lower end counts it as a failure
-        values[outcome] = read_outcome(result.runs, outcome).compute_range().lower
-    effects = compute_effects(result.runs, list_varied_factors(result), values)
+    # an inconclusive run has a range of possible values; taking the lower end counts it as a failure
+    values = {outcome: read_outcome(result.runs, outcome).compute_range().lower for outcome in outcomes}
+    factors = list_varied_factors(result)
+    effects = compute_effects(result.runs, factors, values)
     if effects.empty:
         return None
 
@@ -68,9 +67,7 @@ def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path)
     for column in ("least_at", "most_at"):
         pairs = zip(effects["factor"], effects[column], strict=True)
         effects[column] = [level_names.get(factor, {}).get(level) or level for factor, level in pairs]
-    names, levels = _name_factors_and_levels(
-        result, {factor: factor for factor in list_varied_factors(result)}
-    )
+    names, levels = _name_factors_and_levels(result, {factor: factor for factor in factors})
     titles = {outcome: str(name_result(result.runs, outcome)) for outcome in outcomes}
     effects.attrs["levels"] = {"outcome": titles, "factor": names, "least_at": levels, "most_at": levels}
     return EffectsSection(save_table(effects, _EFFECTS_CAPTION, folder, "effects"))

@@ -67,7 +67,7 @@ def compute_findings(
             answer=[authors_answer] if authors_answer else [],  # `_complete_findings` adds the conclusions
             scope="",
             main_means="",
-            answer_stands_alone=not _must_print_table(sections.measures),
+            answer_stands_alone=not any(map(_must_print_table, sections.measures[:1])),
         )
     return _complete_findings(result, sections, overview, first_screen, answer_error)
 
@@ -116,12 +116,9 @@ def _fill_in_authors_answer(
         return "", str(error)
 
 
-def _must_print_table(measure_sections: list[MeasureSection]) -> bool:
-    """Return whether a terminal prints the first measure's table even if there is an answer in words."""
-    if not measure_sections:
-        return False
-    first = measure_sections[0]
-    return first.digest is not None and measures[first.name].is_printed
+def _must_print_table(section: MeasureSection) -> bool:
+    """Return whether a terminal prints the table of a measure even if there is an answer in words."""
+    return section.digest is not None and measures[section.name].is_printed
 
 
 def _complete_findings(

@@ -140,9 +140,7 @@ def describe_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> li
     """
     if len(table) == 0:
         return []
-    symbols = (
-        table.attrs["symbols"]
-        if "symbols" in table.attrs
-        else find_symbols(table, equal_decimals=equal_decimals)
-    )
+    symbols = table.attrs.get("symbols")
+    if symbols is None:
+        symbols = find_symbols(table, equal_decimals=equal_decimals)
     return [note for symbol, note in _NOTE_BY_SYMBOL.items() if symbol in symbols]

@@ -28,10 +28,7 @@ class FullLabels(NamedTuple):
         >>> labels.apply_to(pd.DataFrame({"best": ["harary(n=12)", "karate"]}))["best"].tolist()
         ['harary(k=3, n=12)', 'karate']
         """
-        all_labels: dict[Any, Any] = {}
-        for labels in self.by_parameter.values():
-            all_labels.update(labels)
-
+        all_labels = {short: full for labels in self.by_parameter.values() for short, full in labels.items()}
         table = table.copy()
         for column in table.columns:
             if not pd.api.types.is_numeric_dtype(table[column]):

@@ -67,15 +67,10 @@ def choose_further_figures(
     current_names |= {figure.png.stem for figure in main_and_defaults}
     earlier = [name for name in _list_figures_in(folder) if name not in current_names]
 
-    after_tables = []
-    under_heading = list(defaults[1:])
-    if defaults and defaults[0] is not main:
-        displaced = defaults[0]
-        if len(defaults) == 1:
-            after_tables.append(displaced)
-        else:
-            under_heading.append(displaced)
-    return FurtherFigures(after_tables, defaults=under_heading, of_study=of_study, earlier=earlier)
+    displaced = [figure for figure in defaults[:1] if figure is not main]
+    if len(defaults) == 1:
+        return FurtherFigures(after_tables=displaced, defaults=[], of_study=of_study, earlier=earlier)
+    return FurtherFigures([], defaults=[*defaults[1:], *displaced], of_study=of_study, earlier=earlier)
 
 
 def _is_among(figure: SavedFigure | None, others: Sequence[SavedFigure]) -> bool:

@@ -39,26 +39,16 @@ _BRACKETS = (
 
 
 class InteractionSection(NamedTuple):
-    """How the effect of `factor` differs between the levels of `moderator`."""
+    """How the effect of one factor differs between the levels of another."""
 
-    factor: str
-    moderator: str
+    caption: str
     table: pd.DataFrame
-    notes: Sequence[str]  # sentences that explain the table
 
     def to_markdown(self) -> list[str]:
         """Return the lines of the section."""
-        question = f"Does the effect of {format_code(self.factor)} depend on {format_code(self.moderator)}?"
-        caption = escape_markdown(" ".join([question, *self.notes]))
-        caption += f" [{_FILE}]({_FILE}) has all rows."
-        return [
-            Heading("Differences of differences"),
-            "",
-            caption,
-            "",
-            *format_markdown_table(self.table),
-            "",
-        ]
+        caption = f"{escape_markdown(self.caption)} [{_FILE}]({_FILE}) has all rows."
+        lines = [Heading("Differences of differences"), "", caption, ""]
+        return [*lines, *format_markdown_table(self.table), ""]
 
 
 def build_interaction_section(
@@ -83,18 +73,15 @@ def build_interaction_section(
     table.attrs["against"] = _label_baseline(result, effect_pairs)
     table.attrs["versus"] = _label_baseline(result, moderator_pairs)
     labelled_table = word_summary(result, table, names)
-    notes = [
+    factor, moderator = effect_pairs.factors[0], moderator_pairs.factors[0]
+    sentences = [
+        f"Does the effect of {format_code(factor)} depend on {format_code(moderator)}?",
         describe_versus(table),
         _BRACKETS if result.replicates > 1 else "",
         padding.note,  # empty unless intervals were widened to allow for rare outcomes
         describe_excerpt(labelled_table),
     ]
-    return InteractionSection(
-        factor=effect_pairs.factors[0],
-        moderator=moderator_pairs.factors[0],
-        table=labelled_table,
-        notes=[note for note in notes if note],
-    )
+    return InteractionSection(" ".join(filter(None, sentences)), labelled_table)
 
 
 def _label_baseline(result: Result, pairs: Pairs) -> dict[Any, Any]:
@@ -110,11 +97,8 @@ def _choose_pairs(result: Result, main_pairs: Pairs) -> tuple[Pairs, Pairs]:
     or if the user has named a control to compare against, the effect is that of the report's main comparison. The
     moderator is then one of the remaining factors, preferably the network.
     """
-    factors = [
-        factor
-        for factor in list_varied_factors(result)
-        if factor in (*main_pairs.factors, *main_pairs.shared)
-    ]
+    paired = {*main_pairs.factors, *main_pairs.shared}
+    factors = [factor for factor in list_varied_factors(result) if factor in paired]
     traitor_factors = [factor for factor in factors if factor in ("traitors", TRAITOR_SHARE)]
     network_factors = [factor for factor in factors if factor.partition(".")[0] == "network"]
     if traitor_factors and network_factors and not result.design.control:

@@ -34,7 +34,7 @@ from .latex.arrangement import (
     arrange_means,
     choose_arrangement,
     label_means,
-    rank_results,
+    select_main_results,
 )
 from .latex.content import Table
 from .latex.floats import make_label, typeset_floats
@@ -172,9 +172,8 @@ def _set_aside_constants(means: Means, wanted: Arrangement) -> tuple[Arrangement
         has_gaps = rows.filter([f"{column}_{gap}" for gap in GAPS]).to_numpy().any()
         is_zero_or_one = (numbers == 0).all() or (numbers == 1).all()
         if len(rows) > _FEW_ROWS and is_zero_or_one and "against" not in rows.attrs and not has_gaps:
-            titles_by_value.setdefault(numbers.max(), []).append(
-                f"“{name_result(means.result.runs, name).words}”"
-            )
+            title = name_result(means.result.runs, name)
+            titles_by_value.setdefault(numbers.max(), []).append(f"“{title.words}”")
         else:
             kept.append(name)
     sentences = [
@@ -186,10 +185,9 @@ def _set_aside_constants(means: Means, wanted: Arrangement) -> tuple[Arrangement
 
 def _generate_reductions(means: Means, chosen: Arrangement) -> Iterator[Arrangement]:
     """Yield versions with ever fewer results, whose notes are shorter. If none is short enough, all results return."""
-    ranked = rank_results(means, chosen.names)
-    if len(ranked) > 2:  # two results stay in any case
-        for count in range(len(ranked), 1, -1):
-            yield chosen._replace(names=[name for name in chosen.names if name in ranked[:count]])
+    if len(chosen.names) > 2:  # two results stay in any case
+        for count in range(len(chosen.names), 1, -1):
+            yield chosen._replace(names=select_main_results(means, chosen.names, count))
     yield chosen
 
 
@@ -217,11 +215,8 @@ def _write_caption(means: Means, arrangement: Arrangement) -> str:
     is_clear_list = len(others) < _MAX_RESULTS_IN_CAPTION and not re.search(
         " and |of runs", " ".join([*others, lead] if others else [])
     )
-    caption = (
-        join_names([lead, *others])
-        if is_clear_list
-        else f"results of the {lower_first_word(name_model(means.result))} model"
-    )
+    model = lower_first_word(name_model(means.result))
+    caption = join_names([lead, *others]) if is_clear_list else f"results of the {model} model"
     unit = name_result(runs, arrangement.names[0]).unit
     if arrangement.across and not others and unit not in ("", SHARE_OF_RUNS):  # no heading has it
         caption += f" ({unit})"
@@ -235,9 +230,8 @@ def _write_caption(means: Means, arrangement: Arrangement) -> str:
         name_factor(runs, name).phrase for name in means.levels.columns if name not in arrangement.attacks
     ]
     if factors:
-        caption += (
-            f"{separator} by {join_names(factors) if len(factors) <= _MAX_FACTORS_IN_CAPTION else 'setting'}"
-        )
+        listed = join_names(factors) if len(factors) <= _MAX_FACTORS_IN_CAPTION else "setting"
+        caption += f"{separator} by {listed}"
     if arrangement.attacks:
         caption += ", under the worst attack"
     return re.sub("^[a-z](?=[a-z])", lambda letter: letter[0].upper(), f"{caption}.")

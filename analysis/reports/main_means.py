@@ -97,9 +97,8 @@ def _write_mean(row: Mapping[Any, Any], *, is_share: bool, unit: str) -> str:
     def write_number(value: float) -> str:
         if is_share:
             rounded = round(value, 2)
-            return share(
-                rounded if margin > 0.005 and rounded not in (0, 1) else value, short=not margin < 0.005
-            )
+            is_coarse = margin > 0.005 and rounded not in (0, 1)
+            return share(rounded if is_coarse else value, short=not margin < 0.005)
         digits = re.sub("^-", "−", format(value, row["format"]))
         return f"{digits} {unit.removesuffix('s') if digits == '1' else unit}".rstrip()
 

@@ -54,9 +54,8 @@ def select_main_settings(result: Result, name: str, levels: pd.DataFrame, number
 
     others = [factor for factor in ranked if factor not in (listed, counted)]
     room = _MAX_SENTENCES - 1 if is_partial else _MAX_SENTENCES
-    if (
-        number_groups(levels, others).nunique() > room
-    ):  # keep the ends of one factor, at the first level of the others
+    if number_groups(levels, others).nunique() > room:
+        # keep the ends of one factor, at the first level of the others
         compared = others[0]
         levels = levels[number_groups(levels, [factor for factor in others if factor != compared]) == 0]
         return Selection(_select_ends(levels, compared, most=2), listed, scope, is_partial=True)

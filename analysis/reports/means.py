@@ -4,13 +4,11 @@ It also counts the runs in which a property of the model, such as agreement, did
 a property is "inconclusive" if the run ended too early to tell.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import NamedTuple
 
 import pandas as pd
 
-from ...core.files_in_use import write_text_file
 from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..runs.frames import select_finished_runs
@@ -25,50 +23,16 @@ from .latex.content import Table
 from .latex_summary import build_paper_table
 from .line_kinds import Heading
 from .summary_labels import apply_level_names, find_factor_columns
-from .tables import format_paper_table, write_csv
+from .tables import format_paper_table, write_csv, write_latex
 
-__all__ = ["MeansSection", "build_means_section", "write_means_csv"]
+__all__ = ["build_means_section", "write_means_csv"]
 
 _MAX_ROWS = 60
 _MAX_GRID_COLUMNS = 8
-
-
-class MeansSection(NamedTuple):
-    """The table of means, as a paper would have it, and the facts that are listed below it."""
-
-    tables: Sequence[Table]  # the results without room in the first have further ones
-    definitions: Sequence[str]
-    verdict_counts: "Mapping[str, pd.Series[int]]"  # for each property, the number of runs with each verdict
-    run_count: int
-
-    def to_markdown(self) -> list[str]:
-        """Return the lines of the section. The cautions stand before it."""
-        lines: list[str] = [Heading("Means"), ""]
-        explained: list[str] = []
-        for table in self.tables:
-            lines += [escape_markdown(table.caption), "", *format_paper_table(table, _MAX_ROWS), ""]
-            row_count = len(table.values[0].cells)
-            excerpt = (
-                [f"These are the first {_MAX_ROWS} of {row_count:,} rows."] if row_count > _MAX_ROWS else []
-            )
-            notes = [note for note in table.notes if note not in explained]
-            explained += notes
-            lines += [escape_markdown(" ".join([*excerpt, *notes])), ""]
-        bullets = [*(f"- {escape_markdown(text)}" for text in self.definitions), *self._format_verdicts()]
-        if bullets:
-            lines += [*bullets, ""]
-        links = (
-            "For papers, this table is also in [tables/means.tex](tables/means.tex). "
-            "[tables/means.csv](tables/means.csv) has all settings and results, and also the verdicts."
-        )
-        return [*lines, links, ""]
-
-    def _format_verdicts(self) -> Iterator[str]:
-        for name, counts in self.verdict_counts.items():
-            if violated := counts.get("violated"):
-                yield f"- {violated:,} of {self.run_count:,} runs violated {format_code(name)}."
-            if inconclusive := counts.get("inconclusive"):
-                yield f"- {inconclusive:,} of {self.run_count:,} runs were inconclusive about {format_code(name)}."
+_LINKS = (
+    "For papers, this table is also in [tables/means.tex](tables/means.tex). "
+    "[tables/means.csv](tables/means.csv) has all settings and results, and also the verdicts."
+)
 
 
 def write_means_csv(
@@ -80,25 +44,46 @@ def write_means_csv(
     write_csv(means, folder / "tables" / "means.csv")
 
 
-def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -> MeansSection:
-    """Compute the means of the outcomes, and save them as ``tables/means.tex``."""
+def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -> list[str]:
+    """Save the means of the outcomes as ``tables/means.tex``, and return the lines of their section."""
     means = summarise_result(result, outcomes)
     across = _choose_grid_factor(result, means, outcomes)
     tables = [build_paper_table(result, means, Arrangement(outcomes, across), are_named=False)]
     while omitted := tables[-1].omitted:
         rest = summarise_result(result, omitted)
         tables.append(build_paper_table(result, rest, Arrangement(omitted, across), are_named=False))
-    (folder / "tables").mkdir(parents=True, exist_ok=True)
-    write_text_file(folder / "tables" / "means.tex", "\n".join(f"{table.typeset()}\n" for table in tables))
+    write_latex("\n\n".join(table.typeset() for table in tables), folder / "tables" / "means.tex")
 
-    runs = select_finished_runs(result.runs)
+    lines = [Heading("Means"), "", *_format_tables([table.content for table in tables])]
     definitions = [define_result(result, name, name_result(result.runs, name).words) for name in outcomes]
-    return MeansSection(
-        tables=[table.content for table in tables],
-        definitions=list(filter(None, definitions)),
-        verdict_counts={name: runs[name].value_counts() for name in list_properties(result)},
-        run_count=len(runs),
-    )
+    bullets = [f"- {escape_markdown(text)}" for text in definitions if text]
+    bullets += _count_verdicts(result)
+    if bullets:
+        lines += [*bullets, ""]
+    return [*lines, _LINKS, ""]
+
+
+def _format_tables(tables: Sequence[Table]) -> Iterator[str]:
+    """Yield the lines of some tables. Each sentence of their notes appears only once."""
+    explained: list[str] = []
+    for table in tables:
+        yield from (escape_markdown(table.caption), "", *format_paper_table(table, _MAX_ROWS), "")
+        notes = [note for note in table.notes if note not in explained]
+        explained += notes
+        row_count = len(table.values[0].cells)
+        if row_count > _MAX_ROWS:
+            notes.insert(0, f"These are the first {_MAX_ROWS} of {row_count:,} rows.")
+        yield from (escape_markdown(" ".join(notes)), "")
+
+
+def _count_verdicts(result: Result) -> Iterator[str]:
+    runs = select_finished_runs(result.runs)
+    for name in list_properties(result):
+        counts = runs[name].value_counts()
+        if violated := counts.get("violated"):
+            yield f"- {violated:,} of {len(runs):,} runs violated {format_code(name)}."
+        if inconclusive := counts.get("inconclusive"):
+            yield f"- {inconclusive:,} of {len(runs):,} runs were inconclusive about {format_code(name)}."
 
 
 def _choose_grid_factor(result: Result, means: pd.DataFrame, outcomes: Sequence[str]) -> str | None:

@@ -78,14 +78,18 @@ def build_overview(
     result = add_reporter_means(result, headlines.names)
     outcomes = list(headlines.names[:_MAX_OUTCOMES])
 
-    baseline = _choose_pairs(result, outcomes, against) if _needs_baseline(result, against) else None
+    is_sample = by_factor.has_sampled_design(result)
+    # a grid has a default baseline; a random sample has one only if the user names it, or has asked for control runs
+    needs_baseline = not is_sample or against or result.design.control
+    baseline = _choose_pairs(result, outcomes, against) if needs_baseline else None
 
     # the main outcome is the first one that differs from the baseline
     comparisons = [Comparison(result, outcome, baseline) for outcome in outcomes]
     main = next((comparison for comparison in comparisons if comparison.differs), comparisons[0])
     others = [comparison for comparison in comparisons if comparison is not main]
+    main_first = [comparison.name for comparison in (main, *others)]
 
-    figures = list(draw_outcomes(result, [comparison.name for comparison in (main, *others)], folder))
+    figures = list(draw_outcomes(result, main_first, folder))
     table, title = tabulate_comparison(main)
     first_screen = FirstScreen(
         question="",
@@ -98,7 +102,7 @@ def build_overview(
     )
 
     sections: list[_Section | None] = []  # None stands for a section that has nothing to show
-    if by_factor.has_sampled_design(result):
+    if is_sample:
         effects = build_effects_section(result, outcomes, folder)
         if effects is not None and baseline is None:
             # there are no changes to report, so the answer names the strongest factors instead
@@ -110,12 +114,12 @@ def build_overview(
     # programs read this file, so it keeps the model's own headlines in their places
     first = columns or [*find_model_headlines(result).names, *find_reporters(result)]
     write_means_csv(result, first, folder, appended=headlines.names)
-    means = build_means_section(result, [main.name, *(other.name for other in others)], folder)
-    if not by_factor.has_sampled_design(result):
+    means = build_means_section(result, main_first, folder)
+    if not is_sample:
         first_screen = replace(first_screen, main_means=state_main_means(result, main.name))
     further_tables = [] if baseline is None else [tabulate_comparison(comparison) for comparison in others]
     changes = _format_changes(first_screen, further_tables, has_baseline=baseline is not None)
-    first_screen = replace(first_screen, sections=[*means.to_markdown(), *changes])
+    first_screen = replace(first_screen, sections=[*means, *changes])
     return Overview(first_screen, [section for section in sections if section is not None], figures)
 
 
@@ -134,17 +138,6 @@ def _format_changes(
     for table, title in further_tables:
         lines += [escape_markdown(title), "", *format_markdown_table(table), ""]
     return lines
-
-
-def _needs_baseline(result: Result, against: Mapping[str, Any] | None) -> bool:
-    """Return whether to compare the settings with a baseline.
-
-    A grid has a default baseline, the first level of a factor. Randomly sampled settings have a baseline only if the
-    user names one, as in ``against={"traitors": 0}``, or has asked for control runs.
-    """
-    if by_factor.has_sampled_design(result):
-        return bool(against or result.design.control)
-    return True
 
 
 def _choose_pairs(result: Result, outcomes: Sequence[str], against: Mapping[str, Any] | None) -> Pairs | None:

@@ -42,7 +42,7 @@ from .prompts import describe_prompts
 from .sections import MeasureSection
 from .sources import collect_references
 from .suggestions import find_suitable_entries
-from .tables import write_latex
+from .tables import typeset_table, write_latex
 
 __all__ = ["write_report"]
 
@@ -108,7 +108,10 @@ def write_report(
     measure_sections = findings.sections.measures
     figure_sections = findings.sections.figures
     overview = findings.overview
-    result_sections, passed_checks = _split_off_passed_checks(measure_sections)
+    # measures that only confirm theory end the report, unless they have the main table
+    passed_checks = [section for section in measure_sections[1:] if section.contradictions == 0]
+    result_sections = measure_sections[:1]
+    result_sections += [section for section in measure_sections[1:] if section.contradictions != 0]
     further_figures = choose_further_figures(figure_sections, overview.figures, first_screen.figure, folder)
     figure_notes = explain_figures(selected, figure_sections)
 
@@ -138,7 +141,8 @@ def write_report(
     lines += _describe_failed_runs(result)
 
     # show the results
-    lines += _format_tables(further_sections)
+    have_all_failed = all(section.failure for section in further_sections)
+    lines += _format_sections("Missing tables" if have_all_failed else "Tables", further_sections)
     for overview_section in overview.sections:
         lines += overview_section.to_markdown()
     lines += further_figures.to_markdown(figure_notes)
@@ -153,7 +157,7 @@ def write_report(
         "",
     ]
     lines += _write_citations(result, folder)
-    lines += _format_checks(passed_checks)
+    lines += ["", *_format_sections("Checks against theory", passed_checks)]
 
     report = write_document(first_screen, lines, folder / "report.md")
 
@@ -169,25 +173,11 @@ def _format_question(study: Study, result: Result) -> str:
     return f"{question} (Preview with {describe_replicates(result)})" if study.preview else question
 
 
-def _split_off_passed_checks(
-    sections: list[MeasureSection],
-) -> tuple[list[MeasureSection], list[MeasureSection]]:
-    """Return the measures with the main results, and those that only confirm theory, which end the report."""
-    result_sections = sections[:1]  # the main table stays, even if it confirms theory
-    passed_checks = []
-    for section in sections[1:]:
-        if section.contradictions == 0:  # it is None if the measure tests no theory
-            passed_checks.append(section)
-        else:
-            result_sections.append(section)
-    return result_sections, passed_checks
-
-
-def _format_checks(checks: list[MeasureSection]) -> Iterator[str]:
-    if checks:
-        yield from ("", Heading("Checks against theory"), "")
-    for check in checks:
-        yield from check.to_markdown()
+def _format_sections(heading: str, sections: list[MeasureSection]) -> Iterator[str]:
+    if sections:
+        yield from (Heading(heading), "")
+    for section in sections:
+        yield from section.to_markdown()
 
 
 def _describe_study(study: Study, result: Result, answer_error: str) -> Iterator[str]:
@@ -212,7 +202,8 @@ def _write_factor_table(result: Result, folder: Path) -> list[str]:
     """Write the levels of the factors as LaTeX, and return the lines with the link."""
     if not result.factors:
         return []
-    write_latex(tabulate_factors(result), "Factors and their levels.", folder / "tables" / "factors.tex")
+    latex = typeset_table(tabulate_factors(result), "Factors and their levels.", "factors")
+    write_latex(latex, folder / "tables" / "factors.tex")
     return ["For papers, the table of levels is also in [tables/factors.tex](tables/factors.tex).", ""]
 
 
@@ -230,13 +221,11 @@ def _suggest_measures_and_figures(result: Result) -> Iterator[str]:
 
 def _is_shown_in_full(section: MeasureSection, first_screen: FirstScreen) -> bool:
     """Return whether the first screen has all the rows that the section of a measure would show."""
-    if section.digest is None:  # the measure has failed
+    if section.digest is None or section.digest.rows is not first_screen.table:
         return False
-    rows = section.digest.rows
-    is_main_table = rows is first_screen.table
-    if not is_main_table:
-        return False
-    section_rows = select_excerpt(rows)  # a section also shortens a long table, but allows more rows
+    section_rows = select_excerpt(
+        first_screen.table
+    )  # a section also shortens a long table, but allows more rows
     return len(section_rows) == len(first_screen.rows)
 
 
@@ -250,15 +239,6 @@ def _complete_main_table(section: MeasureSection, first_screen: FirstScreen) -> 
         yield from (caption, "")
     if section.figure:
         yield from section.figure.to_markdown()
-
-
-def _format_tables(sections: list[MeasureSection]) -> Iterator[str]:
-    """Yield the section of the report with the tables, or with the reasons why they are missing."""
-    if sections:
-        have_all_failed = all(section.failure for section in sections)
-        yield from (Heading("Missing tables" if have_all_failed else "Tables"), "")
-    for section in sections:
-        yield from section.to_markdown()
 
 
 def _describe_selection(only: Mapping[str, Any]) -> list[str]:

@@ -192,15 +192,7 @@ def _write_measure(
     saved = save_table(
         digest, caption, folder, name, complete=csv_table, assumptions=assumptions, cautions=cautions
     )
-    return MeasureSection(
-        name,
-        table=table,
-        digest=saved,
-        figure=figure,
-        answer=answer,
-        contradictions=contradictions,
-        padding_note=padding.note,
-    )
+    return MeasureSection(name, table, saved, figure, answer, contradictions, padding.note)
 
 
 def _condense_sample(

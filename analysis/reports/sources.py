@@ -20,13 +20,14 @@ from typing import Any
 import pandas as pd
 
 from ...core.fields import list_entry_names
-from ...core.parameters import Parameters, get_public_name, spelled
+from ...core.parameters import Parameters
 from ...models.agreement import AgreementModel
 from ...models.bargaining.tactics import OwnTactics
 from ...models.parties.tables import Table
 from ..labels import number as format_value
 from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.spelling import spell_out_defaults
 from ..runs.stored_fields import read_field_values
 from .citation import format_bibtex, format_citation
 from .class_descriptions import describe_class
@@ -108,9 +109,7 @@ def _format_exact_value(cell: Any, value: Any) -> str:
     if isinstance(value, OwnTactics):
         return str(value)  # it has a form of its own, such as "{ann: micro}"
     if isinstance(value, Parameters):  # the base class of rules, networks and other objects
-        parts = value.joined  # users can join objects: "a + b" has the parts a and b
-        all_fields = {get_public_name(type(part)): type(part).model_fields for part in parts}
-        return spelled(value, also=all_fields)  # "complete(n=10)", although 10 is the default
+        return spell_out_defaults(value)
     if format_value(cell) == "":  # None, NaN and other missing values
         return "none"
     return format_value(str(cell))  # it would round a float, but in a string it only drops ".0"

@@ -130,23 +130,13 @@ class SummaryLayout:
 
         titles = {title for block in blocks for title in block}
         shown = [name for name in self.results if name in titles]
-        hidden = [name for name in self.results if name not in shown]
         symbols = describe_symbols(_select_results(rows, shown), equal_decimals=True)
-        limits = [
-            f"The column {name} counts runs that hit a limit."
-            for name in ("cut", "cut_runs")
-            if name in counts
-        ]
+        cut_columns = [name for name in ("cut", "cut_runs") if name in counts]
+        limits = [f"The column {name} counts runs that hit a limit." for name in cut_columns]
         means = _describe_means(rows, shown)
         remarks = self.list_remarks(shown)
-        return blocks, [
-            means,
-            self.definition,
-            *remarks,
-            *limits,
-            *symbols,
-            _name_hidden_results(rows, hidden),
-        ]
+        hidden = _name_hidden_results(rows, [name for name in self.results if name not in shown])
+        return blocks, [means, self.definition, *remarks, *limits, *symbols, hidden]
 
     def list_remarks(self, columns: Iterable[str]) -> list[str]:
         """Return the remarks on some columns, each once."""

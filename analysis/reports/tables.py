@@ -7,9 +7,9 @@ and `share_high` become "0.5 (0.2 to 0.8)". They also shorten a long table to an
 import re
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import Any
 
 import pandas as pd
+from pandas.api.types import is_numeric_dtype
 
 from ...core.files_in_use import write_text_file
 from ...experiments.frames.interval_choice import PADDED
@@ -62,7 +62,7 @@ def shorten_paths(*tables: pd.DataFrame) -> list[pd.DataFrame]:
 
 
 def _list_text_columns(table: pd.DataFrame) -> list[str]:
-    return [column for column in table.columns if not _is_numeric(table[column])]
+    return [column for column in table.columns if not is_numeric_dtype(table[column])]
 
 
 def write_csv(table: pd.DataFrame, path: Path) -> None:
@@ -71,19 +71,8 @@ def write_csv(table: pd.DataFrame, path: Path) -> None:
     write_text_file(path, format_csv(table))
 
 
-def write_latex(
-    table: pd.DataFrame,
-    caption: str,
-    path: Path,
-    *,
-    complete: pd.DataFrame | None = None,
-    assumptions: Sequence[str] = (),
-    cautions: Sequence[str] = (),
-) -> None:
-    """Write the result of `typeset_table` to a file. The name of the file is also the label of the table."""
-    latex = typeset_table(
-        table, caption, path.stem, complete=complete, assumptions=assumptions, cautions=cautions
-    )
+def write_latex(latex: str, path: Path) -> None:
+    """Write typeset tables to a file."""
     path.parent.mkdir(parents=True, exist_ok=True)
     write_text_file(path, latex + "\n")
 
@@ -103,7 +92,7 @@ def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) 
     table = drop_empty_columns(table if equal_decimals else round_to_intervals(table))
     columns = format_cells_in_words(table, equal_decimals=equal_decimals)
     rows = zip(*columns.values(), strict=True)
-    alignments = ["---:" if _is_numeric(table[column]) else ":---" for column in columns]
+    alignments = ["---:" if is_numeric_dtype(table[column]) else ":---" for column in columns]
     lines = [
         format_markdown_row(write_headings(table, columns).values()),
         f"|{'|'.join(alignments)}|",
@@ -200,7 +189,3 @@ def typeset_table(
     notes += [*content.notes, *(sentence for sentence in assumptions if "`" not in sentence)]
     content = content._replace(notes=notes, cautions=list(cautions), comments=comments)
     return typeset_floats(content, label or f"tab:{name}")
-
-
-def _is_numeric(column: "pd.Series[Any]") -> bool:
-    return pd.api.types.is_numeric_dtype(column)

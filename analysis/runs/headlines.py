@@ -11,7 +11,7 @@ see it first, but it keeps its place among the columns of a DataFrame.
 In a sweep with traitors, `traitor_effects` has further results that readers see in place of a headline or before it.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 import pandas as pd
@@ -67,8 +67,7 @@ def find_headlines(result: Result, against: Mapping[str, Any] | None = None) -> 
     >>> find_headlines(sweep("market", {"periods": 1})).names
     ('efficiency', 'honest_gain', 'price')
     """
-    names, note = find_model_headlines(result)
-    return Headlines(_show_traitor_effects(result, names, against), note)
+    return _show_traitor_effects(result, find_model_headlines(result), against)
 
 
 def find_model_headlines(result: Result) -> Headlines:
@@ -79,10 +78,10 @@ def find_model_headlines(result: Result) -> Headlines:
 
 
 def _show_traitor_effects(
-    result: Result, names: Sequence[str], against: Mapping[str, Any] | None
-) -> tuple[str, ...]:
-    names = replace_gains_by_changes(names, result.runs, against=against)
-    return tuple(add_honest_means(names, result.runs))
+    result: Result, headlines: Headlines, against: Mapping[str, Any] | None
+) -> Headlines:
+    names = replace_gains_by_changes(headlines.names, result.runs, against=against)
+    return headlines._replace(names=tuple(add_honest_means(names, result.runs)))
 
 
 def _find_lead(result: Result, names: tuple[str, ...]) -> str | None:
@@ -116,8 +115,7 @@ def _has_replaced_headlines(model_class: type[AgreementModel]) -> bool:
 
 def find_frame_headlines(result: Result, against: Mapping[str, Any] | None = None) -> Headlines:
     """Return the outcomes of `find_headlines` in the order of a frame's columns."""
-    names, note = _find_unsorted_headlines(result)
-    return Headlines(_show_traitor_effects(result, names, against), note)
+    return _show_traitor_effects(result, _find_unsorted_headlines(result), against)
 
 
 def find_stable_headlines(result: Result) -> Headlines:
@@ -166,14 +164,9 @@ def _find_unsorted_headlines(result: Result, *, appends_class_gains: bool = Fals
     names_with_values = [name for name in names if not _is_empty_column(result, name)]
     if names_with_values:  # if all columns are empty, they all stay
         names = names_with_values
-    return Headlines(tuple(names), note=_describe_lacking_results(lacking))
-
-
-def _describe_lacking_results(lacking: list[str]) -> str:
-    if not lacking:
-        return ""
     listed = ", ".join(f"`{name}`" for name in lacking)
-    return f"These runs lack the result {listed}, so the next one is shown."
+    note = f"These runs lack the result {listed}, so the next one is shown." if lacking else ""
+    return Headlines(tuple(names), note)
 
 
 def _list_declared_names(result: Result) -> list[str]:

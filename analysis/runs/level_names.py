@@ -33,10 +33,7 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
         name_by_cell[label] = name
         name_by_cell[str(label)] = name
 
-    texts = []
-    for cell in column:
-        key = None if pd.isna(cell) else cell
-        texts.append(name_by_cell.get(key, str(cell)))
+    texts = [name_by_cell.get(None if pd.isna(cell) else cell, str(cell)) for cell in column]
     return pd.Series(texts, index=column.index)
 
 

@@ -87,13 +87,8 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     by_step = average_reporters(result).set_index(["run", "step"])
     # the number of `steps` of a run is also the number of its last step
     at_last_step = runs[["run", "steps"]].join(by_step, on=["run", "steps"])
-    means = {}
-    for name in find_reporters(result):
-        if name in runs:  # keep the means that are stored
-            means[name] = runs[name].fillna(at_last_step[name])
-        else:
-            means[name] = at_last_step[name]
-
+    means = {name: at_last_step[name] for name in find_reporters(result)}
+    means |= {name: runs[name].fillna(means[name]) for name in means if name in runs}  # stored means stay
     extended = copy(result)
     vars(extended)["runs"] = runs.assign(**means)  # replace the cached frame in the copy only
     return extended

@@ -14,7 +14,7 @@ from ...models.agreement import AgreementModel
 from .setting_columns import find_model_class
 from .stored_fields import holds_objects, read_field
 
-__all__ = ["find_changed_parameters", "spell_out_objects", "spell_out_texts"]
+__all__ = ["find_changed_parameters", "spell_out_defaults", "spell_out_objects", "spell_out_texts"]
 
 
 def spell_out_texts(kind: type[AgreementModel] | None, field: str, texts: Iterable[Any]) -> dict[Any, Any]:
@@ -54,6 +54,13 @@ def spell_out_objects(frame: pd.DataFrame) -> pd.DataFrame:
         if not (keeps_texts and keeps_dtype):
             changed_columns[name] = frame[name].map(full_texts)
     return frame.assign(**changed_columns)
+
+
+def spell_out_defaults(value: object) -> str:
+    """Return a value as text. An object gets all its parameters, as in "complete(n=10)", although 10 is the default."""
+    if not isinstance(value, Parameters):
+        return str(value)
+    return spelled(value, {get_public_name(type(part)): type(part).model_fields for part in value.joined})
 
 
 def find_changed_parameters(values: Iterable[Any]) -> dict[str, set[str]]:

@@ -33,9 +33,8 @@ def name_factor(runs: pd.DataFrame, factor: str) -> Title:
     declarations = _find_declarations(runs, factor)
     titles = {_find_title(kind, name) for kind, name in declarations}
     if len(titles) == 1 and (declared := titles.pop()):
-        return (
-            _add_owner(read_title(declared), name_factor(runs, owner)) if parameter else read_title(declared)
-        )
+        title = read_title(declared)
+        return _add_owner(title, name_factor(runs, owner)) if parameter else title
 
     is_clear_alone = len(parameter) > _MAX_SYMBOL_LENGTH and len(declarations) == 1
     if is_clear_alone:

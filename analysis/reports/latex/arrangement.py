@@ -26,7 +26,14 @@ from .entries import count_endings, format_entries
 from .layout import divide_table, fits_one_float
 from .proper_names import spell_classes
 
-__all__ = ["Arrangement", "Means", "arrange_means", "choose_arrangement", "label_means", "rank_results"]
+__all__ = [
+    "Arrangement",
+    "Means",
+    "arrange_means",
+    "choose_arrangement",
+    "label_means",
+    "select_main_results",
+]
 
 # stands for a caption and a note of the greatest length, until the content is known
 _BLANK_TABLE = Table([], [], caption="letters " * 18, notes=["letter " * 85])
@@ -41,6 +48,7 @@ class Means(NamedTuple):
     texts: pd.DataFrame  # the same in words
     columns: Mapping[str, str]  # of the results in `rows`
     headings: Mapping[str, str]
+    totals: "pd.Series[int]"  # the number of runs of each row, including the failed ones
     missing_events: Mapping[str, str]  # what the runs without a value lack; empty if this needs no count
 
     def count_uniform_gap(self, name: str) -> int:
@@ -78,11 +86,12 @@ def label_means(result: Result, rows: pd.DataFrame, names: Sequence[str], across
 
     gains = list_gains(result.runs)  # a group without members has no gain, which needs no count
     events = {name: "" if name in gains else find_missing_event(result.runs, name) for name in names}
+    totals = rows.filter(["runs", "failed"]).sum(axis=1)
     # pandas copies the attributes in each operation, so only those stay that the note reads
     rows.attrs = {
         key: rows.attrs[key] for key in rows.attrs.keys() & {"against", "versus", "padding", "padded"}
     }
-    return Means(result, rows, levels, texts, columns, headings, events)
+    return Means(result, rows, levels, texts, columns, headings, totals, events)
 
 
 def _name_difference(heading: str) -> str:
@@ -134,18 +143,18 @@ def _generate_arrangements(means: Means, wanted: Arrangement, are_named: bool) -
         choices.append((judged, mergeable))
 
     for names, attacks in choices:
-        ranked = rank_results(means, names)
         layouts = [wanted.across] if wanted.across else [None, *_list_grid_factors(means, attacks)]
         for count in [len(names)] if are_named else range(len(names), 0, -1):
-            kept = [name for name in names if name in ranked[:count]]
+            kept = select_main_results(means, names, count)
             yield from (Arrangement(kept, across, attacks) for across in layouts)
 
 
-def rank_results(means: Means, names: Sequence[str]) -> list[str]:
-    """Return the results in the order of their claims to room: the first, the changes of gains, and the others."""
+def select_main_results(means: Means, names: Sequence[str], count: int) -> list[str]:
+    """Return `count` results in their given order. The first stays, then the changes of gains, and then the others."""
     lead, *others = names
     changes = list_main_changes(means.result.runs)
-    return [lead, *sorted(others, key=lambda name: name not in changes)]
+    ranked = [lead, *sorted(others, key=lambda name: name not in changes)]
+    return [name for name in names if name in ranked[:count]]
 
 
 def _list_grid_factors(means: Means, attacks: Sequence[str]) -> list[str]:
@@ -185,7 +194,6 @@ def arrange_means(means: Means, arrangement: Arrangement, table: Table) -> Table
 def _format_result(means: Means, arrangement: Arrangement, name: str, groups: "pd.Series[int]") -> list[str]:
     """Return the entries of a result. Those of the first one also count the runs that did not end normally."""
     rows, column = means.rows, means.columns[name]
-    totals = rows.filter(["runs", "failed"]).sum(axis=1)
     if "covered" in rows and (rows["covered"] < 1).all() and "covered" not in means.columns:
         rows = rows.drop(columns="covered")  # the note says this
     if arrangement.attacks and (end := find_worst_end(means.result.runs, name)):
@@ -193,12 +201,9 @@ def _format_result(means: Means, arrangement: Arrangement, name: str, groups: "p
 
     endings: list[list[str]] = []
     if name == arrangement.names[0]:
-        uniform = [
-            cut
-            for cut in rows.loc[:, "runs":].filter(["cut", "cut_runs"])
-            if means.rows[cut].eq(totals).all()
-        ]
+        cut_columns = rows.loc[:, "runs":].filter(["cut", "cut_runs"])
+        uniform = [cut for cut in cut_columns if means.rows[cut].eq(means.totals).all()]
         shown = [means.columns[other] for other in arrangement.names]
-        endings = count_endings(rows.drop(columns=uniform), shown, counts_runs=totals.nunique() > 1)
+        endings = count_endings(rows.drop(columns=uniform), shown, counts_runs=means.totals.nunique() > 1)
     event = "" if means.count_uniform_gap(name) else means.missing_events[name]
     return format_entries(rows, column, missing_event=event, endings=endings)

@@ -111,12 +111,9 @@ def divide_table(table: Table, *, wide: bool = False) -> list[Part]:
     columns = [*table.keys, *table.values]
     is_grid = any(column.spanner for column in table.values)
     if is_grid or _measure_width(columns, _GENEROUS_LIMIT, inline) > page_width:
-        styles = [
-            stacked,
-            stacked._replace(gap=_NARROW_GAP),
-            _Style(True, _NARROW_GAP, breaks_intervals=True),
-        ]
-        styles.insert(2, inline)  # for a grid that is narrow, but too tall
+        narrow = stacked._replace(gap=_NARROW_GAP)
+        # the inline style suits a grid that is narrow, but too tall
+        styles = [stacked, narrow, inline, narrow._replace(breaks_intervals=True)]
     else:
         styles = [stacked, inline] if any(map(_is_ragged, table.values)) else [inline]
 

@@ -59,8 +59,6 @@ def spell_classes(levels: Sequence[str]) -> list[str]:
 def _find_proper_name(name: str, title: str) -> str:
     if name in _HEADINGS_OF_ACRONYMS and title not in _HEADINGS_OF_ACRONYMS[name]:
         return name
-    if name in _CAPITALISED:
-        return heading(name)
     proper = heading(name)
     has_inner_capital = proper[1:] != proper[1:].lower()
-    return proper if has_inner_capital else name
+    return proper if has_inner_capital or name in _CAPITALISED else name

@@ -1,12 +1,13 @@
 """The exact settings in the comments above a table: the factors, the networks, the traitors and the assumptions."""
 
-from ....core.parameters import Parameters, get_public_name, spelled
+from ....core.parameters import Parameters
 from ....experiments.result import Result
 from ....experiments.user_code.file_paths import without_folders
 from ...labels import number, shortened
 from ...runs.points import rebuild_points
 from ...runs.replicates import describe_replicates
 from ...runs.setting_columns import find_model_class
+from ...runs.spelling import spell_out_defaults
 from ...vocabulary.factor_labels import define_named_levels, factor_labels
 from ...vocabulary.levels import name_levels_in_words
 from ..choices import find_paper_choices
@@ -37,9 +38,8 @@ def list_factors(result: Result) -> list[str]:
         texts = [
             f"{label} = {definitions[label]}" if label in definitions else label for label in labels.values()
         ]
-        if any(
-            "#" in text for text in texts
-        ):  # the checksum of an object from Python means nothing to a reader
+        # the checksum of an object from Python means nothing to a reader
+        if any("#" in text for text in texts):
             texts = list(name_levels_in_words(result, factor).values())
         count = f" ({len(texts):,} levels)" if len(texts) > _MAX_LISTED_LEVELS else ""
         lines.append(f"{factor}{count}: {'; '.join(texts[:_MAX_LISTED_LEVELS])}")
@@ -56,19 +56,15 @@ def _list_defaults(result: Result) -> str:
     for field in model.Scenario.model_fields:
         values = [getattr(scenario, field) for scenario in points.scenarios.values()]
         is_known = not any(field in unknown for unknown in points.unknown.values())
-        texts = [text for text in dict.fromkeys(map(_spell_fully, values)) if text not in ("None", "{}", "")]
+        texts = [
+            text for text in dict.fromkeys(map(spell_out_defaults, values)) if text not in ("None", "{}", "")
+        ]
         texts = [text for text in texts if "#" not in text]
         has_parts = any(isinstance(value, Parameters) for value in values)
         if is_known and 0 < len(texts) <= _MAX_LISTED_PARTS and (has_parts or field not in result.factors):
             shown = [shortened(without_folders(text), _MAX_VALUE_LENGTH) for text in texts]
             settings.append(f"{field}={' or '.join(shown)}")
     return f"With defaults: {', '.join(settings)}." if settings else ""
-
-
-def _spell_fully(value: object) -> str:
-    if not isinstance(value, Parameters):
-        return str(value)
-    return spelled(value, {get_public_name(type(part)): type(part).model_fields for part in value.joined})
 
 
 def state_choices(result: Result) -> list[str]:

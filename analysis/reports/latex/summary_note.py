@@ -40,6 +40,7 @@ from .short_note import MAX_WORDS, Rank, fit_note, name_attacks, rank_settings
 
 __all__ = ["add_note", "can_explain", "rank_sentences"]
 
+_RANGE_OF_CHANGES = "A range allows for either outcome of the inconclusive runs."
 _MEANINGS_OF_COUNTS = {
     "error": "failed, and gave no result",
     "no value": "lacked this result",
@@ -102,8 +103,7 @@ def rank_sentences(
 def _describe_numbers(means: Means, treated: Mapping[str, Any], has_intervals: bool) -> str:
     """Say whether these are means or differences, and of how many runs. No row shows the levels `treated`."""
     result, attrs = means.result, means.rows.attrs
-    totals = means.rows.filter(["runs", "failed"]).sum(axis=1)
-    count = " to ".join(dict.fromkeys(f"{total:,}" for total in (totals.min(), totals.max())))
+    count = " to ".join(dict.fromkeys(f"{total:,}" for total in (means.totals.min(), means.totals.max())))
     intervals = ", with 95 % confidence intervals in brackets" if has_intervals else ""
     if "against" not in attrs:
         return "Each setting has one run." if count == "1" else f"Means of {count} runs{intervals}."
@@ -130,14 +130,12 @@ def _name_baseline(result: Result, levels: Mapping[str, Any]) -> str:
 def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[str]:
     if not arrangement.attacks:
         return
-    choices = [plural(means.levels[factor].nunique(), factor) for factor in arrangement.attacks]
-    if "conduct" in arrangement.attacks:
-        choices[list(arrangement.attacks).index("conduct")] = name_attacks(
-            means.texts["conduct"].unique().tolist()
-        )
+    choices = {factor: plural(means.levels[factor].nunique(), factor) for factor in arrangement.attacks}
+    if "conduct" in choices:
+        choices["conduct"] = name_attacks(means.texts["conduct"].unique().tolist())
     ends = {find_worst_end(means.result.runs, name) for name in arrangement.names}
     extreme = f"the {ends.pop()} mean" if len(ends) == 1 else "the least favourable mean"
-    yield f"Each entry is the worst case: {extreme} over {join_names(choices)}."
+    yield f"Each entry is the worst case: {extreme} over {join_names([*choices.values()])}."
     groups = number_groups(means.levels, means.levels.columns.difference(list(arrangement.attacks)))
     yield describe_valueless_attacks(means.rows, [means.columns[name] for name in arrangement.names], groups)
 
@@ -145,7 +143,6 @@ def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[
 def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, str]]:
     """Yield the meaning of each mark that occurs, and say if all entries would have one."""
     rows, text = means.rows, " ".join(cells)
-    totals = rows.filter(["runs", "failed"]).sum(axis=1)
     counts = rows.loc[:, "runs":].drop(columns=list(means.columns.values()))
     if UNPROVEN in text:
         yield Rank.NEEDED, "A dagger marks settings outside the protocol's proven bounds."
@@ -156,17 +153,13 @@ def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, s
     elif "unfinished" in text and "against" in rows.attrs:
         yield Rank.NEEDED, "Differences of unfinished durations are uncertain in both directions."
     if any(NO_VALUE in split_cell(cell)[0][1:] for cell in cells):
-        is_change = "against" in rows.attrs
-        yield (
-            Rank.NEEDED,
-            "A range allows for either outcome of the inconclusive runs." if is_change else RANGE_NOTE,
-        )
+        yield Rank.NEEDED, _RANGE_OF_CHANGES if "against" in rows.attrs else RANGE_NOTE
     limit = _name_limit(means.result.runs)
     for words, meaning in (_MEANINGS_OF_COUNTS | {"stopped": f"reached {limit}"}).items():
         if count := re.search(rf"{words} in ([\d,]*\d)", text):
             runs = plural(int(count[1].replace(",", "")), "run")
             yield Rank.SETTING, f"“{count[0].capitalize()}” means that {runs} {meaning}."
-    if any(counts[cut].eq(totals).all() for cut in counts.filter(["cut", "cut_runs"])):
+    if any(counts[cut].eq(means.totals).all() for cut in counts.filter(["cut", "cut_runs"])):
         yield Rank.SETTING, f"All runs ended at {limit}."
     if any(cell.removesuffix(UNPROVEN) == NO_VALUE for cell in cells):
         yield Rank.DEFINITION, "A dash means no value."
@@ -191,13 +184,12 @@ def _list_warnings(means: Means, names: Sequence[str]) -> list[str]:
         warnings.append(CHANGING_PARTIES)
     uniform = list(filter(means.count_uniform_gap, names))
     warnings += describe_missing_values(runs, [name for name in names if name not in uniform], for_paper=True)
-    warnings += [_describe_uniform_gap(means, name, means.count_uniform_gap(name)) for name in uniform]
+    for name in uniform:
+        lacking = (
+            f"{plural(means.count_uniform_gap(name), 'run')} per setting without {means.missing_events[name]}"
+        )
+        warnings.append(f"The {name_result(runs, name).phrase} excludes {lacking}.")
     return [*warnings, *describe_populations(result, names), describe_missing_runs(result)]
-
-
-def _describe_uniform_gap(means: Means, name: str, count: int) -> str:
-    phrase = name_result(means.result.runs, name).phrase
-    return f"The {phrase} excludes {plural(count, 'run')} per setting without {means.missing_events[name]}."
 
 
 def _explain_intervals(means: Means, names: Sequence[str]) -> Iterator[tuple[Rank, str]]:
