@@ -154,7 +154,8 @@ def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.Da
     if model_class is None:
         return frame
     fields = model_class.Scenario.model_fields
-    missing = {name: fields[name] for name in columns if name in fields and name not in frame.columns}
+    settings = [name for name in columns if name in fields]
+    missing = {name: fields[name] for name in settings if name not in frame.columns}
     return _add_fields(frame, model_class, missing) if missing else frame
 
 
