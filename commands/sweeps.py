@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.commands import options
-from accord.commands.libraries import import_libraries
+from accord.commands.libraries import REPORT_MODULES, import_libraries
 from accord.commands.outcome_lines import show_result, show_summary, study_of, write_report
 from accord.core.calls import count_as_one_call
 from accord.core.errors import InputError
@@ -74,7 +74,7 @@ def run(
     accord run traitors --cluster tcp://10.0.0.1:8786
     accord run my-study.toml
     """
-    import_libraries()
+    import_libraries(*REPORT_MODULES)
     from accord.experiments import read_study
 
     if study in load_catalogue("model") and study not in load_catalogue("study"):
