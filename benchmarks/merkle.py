@@ -5,6 +5,8 @@ A growing `Ledger` gets one entry at a time. After each entry, both programs com
 """
 
 from collections.abc import Iterator
+from functools import cache
+from typing import Any
 
 import numpy as np
 from accord import Ledger
@@ -17,39 +19,50 @@ from ._turns import Work, compare_times
 
 SIZE = 100_000
 PROOFS = 200
+LEAVES = [b"%d" % index for index in range(SIZE)]
+INDICES = np.random.default_rng(1).integers(SIZE, size=PROOFS).tolist()
 
 
 def measure() -> Iterator[str]:
-    leaves = [b"%d" % index for index in range(SIZE)]
-    indices = np.random.default_rng(1).integers(SIZE, size=PROOFS).tolist()
-    yield from _prove(leaves, indices)
+    yield from _compare_proofs()
     yield _compare_growing_ledgers(2_000)
     yield _compare_growing_ledgers(20_000)
 
 
-def _prove(leaves: list[bytes], indices: list[int]) -> Iterator[str]:
-    ours, theirs = MerkleTree(leaves), InmemoryTree("sha256")
-    theirs.append_entries(leaves)
-    root = ours.root()
-    assert root == theirs.get_root()
-    proofs = [ours.inclusion_proof(index) for index in indices]
-    their_proofs = [theirs.prove_inclusion(index + 1) for index in indices]
-    claims = list(zip(indices, proofs, strict=True))
-    their_claims = list(zip(indices, their_proofs, strict=True))
+@cache
+def _build_their_tree() -> InmemoryTree:
+    """Return pymerkle's tree. It cannot be pickled, so each process builds its own."""
+    tree = InmemoryTree("sha256")
+    tree.append_entries(LEAVES)
+    return tree
+
+
+def _make_their_proofs(tree: InmemoryTree) -> list[Any]:
+    return [tree.prove_inclusion(index + 1) for index in INDICES]
+
+
+def _compare_proofs() -> Iterator[str]:
+    tree = MerkleTree(LEAVES)
+    root = tree.root()
+    assert root == _build_their_tree().get_root()
     hash_leaf = MerkleHasher("sha256").hash_buff
 
-    def verify() -> None:
-        for index, proof in claims:
-            assert verify_inclusion(root, index, SIZE, leaves[index], proof)
+    def make_proofs() -> list[Any]:
+        return [tree.inclusion_proof(index) for index in INDICES]
 
-    def verify_theirs() -> None:  # pymerkle raises an error if a proof is false
-        for index, proof in their_claims:
-            their_verify(hash_leaf(leaves[index]), root, proof, index=index + 1, size=SIZE)
+    def verify_proofs(proofs: list[Any]) -> None:
+        for index, proof in zip(INDICES, proofs, strict=True):
+            assert verify_inclusion(root, index, SIZE, LEAVES[index], proof)
 
-    proving = Work(lambda: [ours.inclusion_proof(index) for index in indices], units=PROOFS)
-    their_proving = Work(lambda: [theirs.prove_inclusion(index + 1) for index in indices], units=PROOFS)
-    yield compare_times("making a proof", proving, their_proving)
-    yield compare_times("verifying a proof", Work(verify, units=PROOFS), Work(verify_theirs, units=PROOFS))
+    def verify_their_proofs(proofs: list[Any]) -> None:  # pymerkle raises an error if a proof is false
+        for index, proof in zip(INDICES, proofs, strict=True):
+            their_verify(hash_leaf(LEAVES[index]), root, proof, index=index + 1, size=SIZE)
+
+    theirs = Work(_make_their_proofs, _build_their_tree, units=PROOFS)
+    yield compare_times("making a proof", Work(make_proofs, units=PROOFS), theirs)
+
+    theirs = Work(verify_their_proofs, lambda: _make_their_proofs(_build_their_tree()), units=PROOFS)
+    yield compare_times("verifying a proof", Work(verify_proofs, make_proofs, units=PROOFS), theirs)
 
 
 def _compare_growing_ledgers(size: int) -> str:
