@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from shlex import quote
-from typing import Any
+from typing import Any, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -80,6 +80,7 @@ class Column:
 
     `can_be_bit` marks a final opinion, which is a yes or no in runs that have only the opinions 0 and 1. `title` names
     the column in figures and tables, with its unit, as in "Median latency (rounds)". Results folders store neither.
+    The methods `of_text`, `of_money` and so on return columns with the usual dtypes and units.
     """
 
     dtype: str
@@ -88,9 +89,59 @@ class Column:
     can_be_bit: bool = field(default=False, compare=False, repr=False)
     title: str = field(default="", compare=False, repr=False)
 
+    @classmethod
+    def of_text(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of texts."""
+        return cls("str", "1", meaning, title=title)
 
-PARTY_POSITION = Column(
-    "int64", "1", "position of the party among the nodes, from 0; to merge with your own ids, use label"
+    @classmethod
+    def of_integer(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of integers without a unit, such as ids."""
+        return cls("int64", "1", meaning, title=title)
+
+    @classmethod
+    def of_number(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of real numbers without a unit, such as shares."""
+        return cls("float64", "1", meaning, title=title)
+
+    @classmethod
+    def of_parties(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of numbers of parties."""
+        return cls("int64", "parties", meaning, title=title)
+
+    @classmethod
+    def of_messages(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of numbers of messages."""
+        return cls("int64", "messages", meaning, title=title)
+
+    @classmethod
+    def of_rounds(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of times in rounds."""
+        return cls("float64", "rounds", meaning, title=title)
+
+    @classmethod
+    def of_opinion(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of opinions, or of distances between them."""
+        return cls("float64", "opinion", meaning, title=title)
+
+    @classmethod
+    def of_money(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of prices or payments."""
+        return cls("float64", "money", meaning, title=title)
+
+    @classmethod
+    def of_value(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of values or gains, which are money in some models and utility in others."""
+        return cls("float64", "value", meaning, title=title)
+
+    @classmethod
+    def of_utility(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of the utilities of negotiators."""
+        return cls("float64", "utility", meaning, title=title)
+
+
+PARTY_POSITION = Column.of_integer(
+    "position of the party among the nodes, from 0; to merge with your own ids, use label"
 )
 TRAITOR_NODES = Column(
     "string",

@@ -54,8 +54,8 @@ _MODELS_WITH_DETAIL: dict[str, str] = {
     Detail.TABLES: "a Mesa model whose DataCollector has tables",
 }
 _LISTED_SEED_COLUMNS = {
-    "seed": Column("int64", "1", "seed of the replicate, which determines all random numbers of the run"),
-    "origin_of_seed": Column("str", "1", "'list', because the sweep has listed its seeds"),
+    "seed": Column.of_integer("seed of the replicate, which determines all random numbers of the run"),
+    "origin_of_seed": Column.of_text("'list', because the sweep has listed its seeds"),
 }
 
 

@@ -19,57 +19,39 @@ from ..designs.level_forms import level_to_label
 __all__ = ["MODEL", "RESULTS_FOLDER", "factor_dtype", "listed", "schema", "without_own_names"]
 
 # The arguments of `Column` are the dtype, the unit ("1" for none) and the meaning.
-_RUN = Column(
-    "int64",
-    "1",
+_RUN = Column.of_integer(
     "run number, from 0: first all replicates of the first combination of factor levels, then those of the second, and "
-    "so on",
+    "so on"
 )
-MODEL = Column("str", "1", "name of the model; for your own model, its file or module and its class")
+MODEL = Column.of_text("name of the model; for your own model, its file or module and its class")
 """The column `model`. If a factor or an outcome has this name, its column replaces this one."""
 
-_CONTROL = Column(
-    "int64",
-    "1",
-    "number of the control run: the same run without the treatment; a control run has its own number here",
+_CONTROL = Column.of_integer(
+    "number of the control run: the same run without the treatment; a control run has its own number here"
 )
-RESULTS_FOLDER = Column(
-    "str", "1", "folder of the results, with copies of the files of yours that the runs read"
-)
+RESULTS_FOLDER = Column.of_text("folder of the results, with copies of the files of yours that the runs read")
 """The column `results_folder`, which a frame has only if its runs cannot be rebuilt from their cells alone."""
-_FOLDER_WITH_ANSWERS = Column(
-    "str", "1", "folder of the results, with the recorded answers that repeat the run"
-)
+_FOLDER_WITH_ANSWERS = Column.of_text("folder of the results, with the recorded answers that repeat the run")
 
 _LEADING_COLUMNS = {
-    "replicate": Column(
-        "int64",
-        "1",
-        "replicate number, from 0; replicate k uses the same random numbers at every setting, except in a sample",
+    "replicate": Column.of_integer(
+        "replicate number, from 0; replicate k uses the same random numbers at every setting, except in a sample"
     ),
-    "seed": Column(
-        "int64",
-        "1",
-        "seed of the sweep, or of the point in a sample; seed and replicate determine all random numbers of a run",
+    "seed": Column.of_integer(
+        "seed of the sweep, or of the point in a sample; seed and replicate determine all random numbers of a run"
     ),
-    "status": Column(
-        "str",
-        "1",
+    "status": Column.of_text(
         "how the run ended: ok, failed, timeout, crashed, invalid (a language model gave no valid answer), refused "
-        "(it refused to answer) or filtered (a content filter stopped its answer)",
+        "(it refused to answer) or filtered (a content filter stopped its answer)"
     ),
 }
-_WITNESSES = Column(
-    "str",
-    "1",
+_WITNESSES = Column.of_text(
     "for each violated property, the parties that show the violation, by their names, or by their node ids if they "
-    "have no names; empty if no party does",
+    "have no names; empty if no party does"
 )
 _COMMON_OUTCOMES = {
-    "vacuous": Column(
-        "str",
-        "1",
-        "properties that hold only because the run did not test them; empty if there are none",
+    "vacuous": Column.of_text(
+        "properties that hold only because the run did not test them; empty if there are none"
     ),
     "steps": Column("Int64", "steps", "number of steps in the run"),
 }
@@ -77,13 +59,13 @@ _FINAL_COLUMNS = {
     "seconds": Column(
         "float64", "s", "wall-clock time of the run, or mean time of the runs in its batch; not reproducible"
     ),
-    "error": Column("str", "1", "error message in one line; missing if the run succeeded"),
-    "traceback": Column("str", "1", "Python traceback of the error; missing if the run raised no exception"),
+    "error": Column.of_text("error message in one line; missing if the run succeeded"),
+    "traceback": Column.of_text("Python traceback of the error; missing if the run raised no exception"),
 }
 _PROPERTY_STEP = Column(
     "Int64", "steps", "step at which the property began to hold or was violated; missing if neither happened"
 )
-_TRAITORS = Column("int64", "parties", "number of traitors that `traitor_share` stands for")
+_TRAITORS = Column.of_parties("number of traitors that `traitor_share` stands for")
 _STEP = Column("int64", "steps", "number of the step; 0 is the state before the first step")
 # for each dtype that a model can declare, the one that the frame of runs uses, because it must hold missing values
 _NULLABLE_DTYPES = {"int64": "Int64", "bool": "boolean", "string": "str", "object": "str"}
@@ -208,7 +190,7 @@ def _build_factor_column(model: type[AgreementModel], factor: str, levels: Itera
 def _build_property_columns(model: type[AgreementModel]) -> dict[str, Column]:
     """Return the verdict of each property, such as agreement, and then the step that decided each verdict."""
     verdicts = {
-        model_property.name: Column("str", "1", f"held, violated or inconclusive: {model_property.meaning}")
+        model_property.name: Column.of_text(f"held, violated or inconclusive: {model_property.meaning}")
         for model_property in model.properties
     }
     steps = {

@@ -118,7 +118,7 @@ def describe_changes(runs: "pd.DataFrame") -> dict[str, Column]:
     for name in list_changes(runs):
         side, _, group = name.partition("_change_")
         meaning = f"`{side}_change` of the class or role {group}; missing also if it has no such parties"
-        columns[name] = CHANGES.get(name) or Column("float64", "value", meaning)
+        columns[name] = CHANGES.get(name) or Column.of_value(meaning)
     return columns
 
 

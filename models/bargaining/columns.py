@@ -41,15 +41,11 @@ _NASH_GAIN = "the gain in the Nash solutions if no party lies, whatever the proc
 
 OUTCOMES: dict[str, Column] = {
     **DealingModel.shared_outcomes,
-    "honest_due": Column(
-        "float64",
-        "value",
+    "honest_due": Column.of_value(
         f"benchmark of `honest_gain`: {_NASH_GAIN}; missing if a capacity binds",
         title="Nash benchmark per honest party",
     ),
-    "traitor_due": Column(
-        "float64",
-        "value",
+    "traitor_due": Column.of_value(
         f"benchmark of `traitor_gain`: {_NASH_GAIN}; missing without traitors, or if a capacity binds",
         title="Nash benchmark per traitor",
     ),
@@ -66,34 +62,23 @@ OUTCOMES: dict[str, Column] = {
         "leave them out",
         title="Number of outbid sessions",
     ),
-    "total_gain": Column(
-        "float64",
-        "value",
-        "sum of the gains of all parties, computed from their true values",
-        title="Total gain",
+    "total_gain": Column.of_value(
+        "sum of the gains of all parties, computed from their true values", title="Total gain"
     ),
-    "first_role_gain": Column(
-        "float64",
-        "value",
+    "first_role_gain": Column.of_value(
         "mean gain of the nodes whose role comes first in the domain, such as the buyers; missing without roles",
         title="Mean gain in the first role",
     ),
-    "other_roles_gain": Column(
-        "float64",
-        "value",
+    "other_roles_gain": Column.of_value(
         "mean gain of the nodes with all other roles, such as the sellers, including those without a deal; missing "
         "without roles",
         title="Mean gain in the other roles",
     ),
-    "first_party_gain": Column(
-        "float64",
-        "value",
+    "first_party_gain": Column.of_value(
         "gain of the first party of a session, such as the buyer; mean over sessions",
         title="Gain of the first party",
     ),
-    "other_parties_gain": Column(
-        "float64",
-        "value",
+    "other_parties_gain": Column.of_value(
         "gain of all parties except the first, such as the seller; mean over parties and sessions",
         title="Mean gain of the other parties",
     ),
@@ -106,39 +91,29 @@ OUTCOMES: dict[str, Column] = {
         "sessions that ended with a deal that no party broke",
         title="Number of deals kept",
     ),
-    "ended": Column(
-        "str",
-        "1",
+    "ended": Column.of_text(
         "endings of the sessions: agreed, breached (a party broke the deal), deadline, left (a party left), broken "
         "off (at random), stuck (the procedure ended without a deal), invalid (a party gave no valid answer), "
         "refused (a language model refused), filtered (a filter stopped its answer), "
-        "outbid (a party signed with others) or open (the run reached the step limit)",
+        "outbid (a party signed with others) or open (the run reached the step limit)"
     ),
-    "deal": Column(
-        "str",
-        "1",
+    "deal": Column.of_text(
         "agreed value of each issue; each numeric issue also has a column `issue_NAME`, with its mean over the "
-        "unbroken deals of all sessions; empty without a deal, or if `tables` is more than 1",
+        "unbroken deals of all sessions; empty without a deal, or if `tables` is more than 1"
     ),
-    "round": Column(
-        "float64",
-        "rounds",
+    "round": Column.of_rounds(
         "mean round in which deals were made; the first round is 0; missing without deals, and a lower bound if "
         "some sessions had no deal (see `deals` and `tables`)",
         title="Number of rounds before the deal",
     ),
     "offers": Column("int64", "offers", "number of offers", title="Number of offers"),
-    "opposition": Column(
-        "float64",
-        "1",
+    "opposition": Column.of_number(
         "mean opposition of the sessions; opposition is the smallest distance between an outcome and the ideal "
         "point, at which every party has its greatest utility, after each party's utilities are divided by this "
         "maximum; missing if the greatest utility of some party is not positive",
         title="Opposition of preferences",
     ),
-    "zone": Column(
-        "float64",
-        "1",
+    "zone": Column.of_number(
         "share of the sessions with a zone of agreement; such a zone exists if at least one outcome gives every "
         "party at least the utility that it has without a deal",
         title="Share of sessions with possible agreement",
@@ -149,9 +124,7 @@ OUTCOMES: dict[str, Column] = {
 }
 
 STEP_OUTCOMES: dict[str, Column] = {
-    "disagreement": Column(
-        "float64",
-        "utility",
+    "disagreement": Column.of_utility(
         "utility that a party asks for minus the utility that it is offered; 0 if the offer is higher; mean over "
         "sessions and parties",
         title="Gap between demanded and offered utility",
@@ -161,23 +134,19 @@ STEP_OUTCOMES: dict[str, Column] = {
 
 PARTY_OUTCOMES: dict[str, Column] = {
     **{name: DealingModel.shared_party_outcomes[name] for name in ("party", "label", "traitor", "caught")},
-    "table": Column("int64", "1", "index of the session, from 0; a party can be in several sessions"),
-    "side": Column(
-        "str",
-        "1",
-        "party of the domain that the node plays in this session, such as buyer; empty if this party has no name",
+    "table": Column.of_integer("index of the session, from 0; a party can be in several sessions"),
+    "side": Column.of_text(
+        "party of the domain that the node plays in this session, such as buyer; empty if this party has no name"
     ),
-    "tactic": Column("str", "1", "tactic of the party"),
+    "tactic": Column.of_text("tactic of the party"),
     **HISTORY,
     **PARTY_RANGE,
 }
 
 FRAME_OUTCOMES: dict[str, dict[str, Column]] = {
     "deals": deal_outcomes(
-        Column(
-            "str",
-            "1",
-            "value of each issue, which also has its own column `issue_NAME`; empty without an agreement",
+        Column.of_text(
+            "value of each issue, which also has its own column `issue_NAME`; empty without an agreement"
         )
     ),
     "offers": OFFERS,

@@ -18,67 +18,46 @@ POINTS = ("nash", "kalai_smorodinsky", "egalitarian", "utilitarian")
 _DISTANCES = tuple(f"{name}_distance" for name in POINTS)
 
 GAINED = {
-    "utility": Column(
-        "float64",
-        "utility",
+    "utility": Column.of_utility(
         "discounted utility of the first party of a session; mean over sessions",
         title="Utility of the first party",
     ),
-    "rival_utility": Column(
-        "float64",
-        "utility",
+    "rival_utility": Column.of_utility(
         "discounted utility of all parties except the first; mean over parties and sessions",
         title="Mean utility of the other parties",
     ),
-    "advantage": Column(
-        "float64",
-        "1",
+    "advantage": Column.of_number(
         "gain of the first party of a session, divided by its greatest utility minus its reservation value; 0 without "
         "a deal, or if the party can gain nothing; mean over sessions",
         title="Normalised gain of the first party",
     ),
-    "rival_advantage": Column(
-        "float64",
-        "1",
+    "rival_advantage": Column.of_number(
         "`advantage` of all parties except the first; mean over parties and sessions",
         title="Normalised gain of the other parties",
     ),
-    "welfare": Column(
-        "float64",
-        "utility",
-        "sum of the parties' discounted utilities in a session; mean over sessions",
-        title="Social welfare",
+    "welfare": Column.of_utility(
+        "sum of the parties' discounted utilities in a session; mean over sessions", title="Social welfare"
     ),
-    "efficiency": Column(
-        "float64",
-        "1",
+    "efficiency": Column.of_number(
         "sum of the parties' undiscounted utilities, as a share of the greatest possible sum; mean over deals; "
         "missing without deals, or if no outcome has a positive sum",
         title="Efficiency of deals",
     ),
-    "nash_product": Column(
-        "float64",
-        "1",
+    "nash_product": Column.of_number(
         "product of the parties' gains (discounted utility minus the utility of no deal at that time); mean over "
         "sessions",
         title="Nash product",
     ),
-    "share": Column(
-        "float64",
-        "1",
+    "share": Column.of_number(
         "gain of the first party, divided by the sum of all parties' gains; mean over sessions; missing without gains",
         title="First party's share of the gains",
     ),
-    "frontier_distance": Column(
-        "float64",
-        "utility",
+    "frontier_distance": Column.of_utility(
         "mean distance of the deals from the Pareto frontier; missing without deals",
         title="Distance from the Pareto frontier",
     ),
     **{
-        f"{name}_distance": Column(
-            "float64",
-            "utility",
+        f"{name}_distance": Column.of_utility(
             f"mean distance of the deals from the {solution} solution; missing if there is no deal or no solution",
             title=f"Distance from the {solution} solution",
         )

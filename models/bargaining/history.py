@@ -18,37 +18,26 @@ __all__ = ["HISTORY", "Discounting", "RecordedSession"]
 Discounting = Literal["all", "deals"]
 
 HISTORY = {
-    "utility": Column(
-        "float64",
-        "utility",
+    "utility": Column.of_utility(
         "discounted utility of the party's deal; without a deal, the utility of no deal at that time",
         title="Utility",
     ),
-    "gain": Column(
-        "float64",
-        "utility",
-        "`utility` minus the utility of no deal at that time; 0 without a deal",
-        title="Gain",
+    "gain": Column.of_utility(
+        "`utility` minus the utility of no deal at that time; 0 without a deal", title="Gain"
     ),
-    "offer": Column(
-        "int64", "1", "number of the outcome in the party's latest offer; -1 before its first offer"
+    "offer": Column.of_integer(
+        "number of the outcome in the party's latest offer; -1 before its first offer"
     ),
-    "asked": Column(
-        "float64",
-        "utility",
+    "asked": Column.of_utility(
         "utility that the party's latest offer gives to the party itself; missing before its first offer",
         title="Own utility of the latest offer",
     ),
-    "conceded": Column(
-        "float64",
-        "utility",
+    "conceded": Column.of_utility(
         "utility that the party's latest offer gives to the next party in the session; missing before its first "
         "offer",
         title="Utility offered to the opponent",
     ),
-    "outside": Column(
-        "float64",
-        "utility",
+    "outside": Column.of_utility(
         "gain of the party's outside option in the latest round: the offer in another session that it would give up "
         "for a deal in this one; undiscounted, and computed from the values that the party claims; 0 if it has none",
         title="Gain from the outside option",

@@ -12,30 +12,24 @@ from .session import Table
 __all__ = ["OFFERS", "build_offer_columns", "describe_outcome"]
 
 OFFERS = {
-    "session": Column("int64", "1", "index of the session, from 0; the frame `parties` calls it `table`"),
+    "session": Column.of_integer("index of the session, from 0; the frame `parties` calls it `table`"),
     "round": Column(
         "int64", "rounds", "round of the offer, from 0; an answer has the round of the offer that it answers"
     ),
-    "party": Column("int64", "1", "position of the moving party among the nodes, from 0; -1 for a mediator"),
-    "label": Column(
-        "str", "1", "name of the party, or its node id if it has no name; mediator for a mediator"
-    ),
-    "move": Column(
-        "str",
-        "1",
+    "party": Column.of_integer("position of the moving party among the nodes, from 0; -1 for a mediator"),
+    "label": Column.of_text("name of the party, or its node id if it has no name; mediator for a mediator"),
+    "move": Column.of_text(
         "offer, accept, reject (no further round followed, so there was no counteroffer), leave, invalid (the party "
-        "gave no valid answer), refused or filtered; votes on the texts of a mediator have no rows",
+        "gave no valid answer), refused or filtered; votes on the texts of a mediator have no rows"
     ),
-    "outcome": Column(
-        "str", "1", "value of each issue in the offered, accepted or rejected outcome; empty for other moves"
+    "outcome": Column.of_text(
+        "value of each issue in the offered, accepted or rejected outcome; empty for other moves"
     ),
-    "utility": Column(
-        "float64",
-        "utility",
+    "utility": Column.of_utility(
         "true, undiscounted utility of the outcome for the party that moved; missing without an outcome, and for a "
-        "mediator",
+        "mediator"
     ),
-    "text": Column("str", "1", "words of the party; empty if it said nothing"),
+    "text": Column.of_text("words of the party; empty if it said nothing"),
 }
 
 

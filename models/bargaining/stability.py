@@ -48,9 +48,7 @@ _PRICE_WAR = Finding(
 )
 _ENDS = {"stable_low": "lower", "stable_high": "higher"}
 
-REALISED = Column(
-    "float64",
-    "1",
+REALISED = Column.of_number(
     "undiscounted gains of all sessions as a share of their greatest possible gains; a session without a deal, or with "
     "a broken one, gains nothing; with a capacity, the greatest gains are those of the best choice of partners; "
     "gains that the price grid prevents do not count as possible; "
@@ -59,17 +57,12 @@ REALISED = Column(
     f"{_MOST_SESSIONS:,} sessions that do not form two sides",
     title="Share of possible gains realised",
 )
-PARTY_RANGE = {name: Column("float64", "value", f"the party's {end} {_RANGE}") for name, end in _ENDS.items()}
+PARTY_RANGE = {name: Column.of_value(f"the party's {end} {_RANGE}") for name, end in _ENDS.items()}
 STABILITY = {
-    "best_gain": Column(
-        "float64",
-        "value",
-        f"greatest total gain that the capacities permit; {_NO_BEST}",
-        title="Greatest possible total gain",
+    "best_gain": Column.of_value(
+        f"greatest total gain that the capacities permit; {_NO_BEST}", title="Greatest possible total gain"
     ),
-    "possible_deal_share": Column(
-        "float64",
-        "1",
+    "possible_deal_share": Column.of_number(
         "unbroken deals, as a share of the greatest number that the capacities permit; only sessions with a zone of "
         f"agreement count; {_NO_BEST}, or if no deal is possible",
         title="Share of possible deals made",
@@ -82,16 +75,11 @@ STABILITY = {
         f"if the deals are stable; {_MISSING}",
         title="Number of blocking pairs",
     ),
-    "blocking_gain": Column(
-        "float64",
-        "value",
-        f"the most that such parties could each add; {_MISSING}",
-        title="Largest gain from blocking",
+    "blocking_gain": Column.of_value(
+        f"the most that such parties could each add; {_MISSING}", title="Largest gain from blocking"
     ),
     **{
-        name: Column(
-            "float64", "value", f"first role's mean {end} {_RANGE}", title=f"First role's {end} stable gain"
-        )
+        name: Column.of_value(f"first role's mean {end} {_RANGE}", title=f"First role's {end} stable gain")
         for name, end in _ENDS.items()
     },
 }

@@ -187,25 +187,23 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         ),
     )
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "parties in the network"),
-        "largest_eigenvalue": Column(
-            "float64", "1", "largest eigenvalue lambda_n of the network's Laplacian matrix"
+        "nodes": Column.of_parties("parties in the network"),
+        "largest_eigenvalue": Column.of_number(
+            "largest eigenvalue lambda_n of the network's Laplacian matrix"
         ),
-        "proportional_gain": Column("float64", "1", "gain a of the controller"),
-        "integral_gain": Column("float64", "1", "gain b of the controller; missing if it has none"),
-        "initial_disagreement": Column(
-            "float64", "opinion", "Euclidean norm of the initial opinions' deviations from their mean"
+        "proportional_gain": Column.of_number("gain a of the controller"),
+        "integral_gain": Column.of_number("gain b of the controller; missing if it has none"),
+        "initial_disagreement": Column.of_opinion(
+            "Euclidean norm of the initial opinions' deviations from their mean"
         ),
-        "final_disagreement": Column(
-            "float64", "opinion", "Euclidean norm of the final opinions' deviations from their mean"
+        "final_disagreement": Column.of_opinion(
+            "Euclidean norm of the final opinions' deviations from their mean"
         ),
         "initial_sd": sd_column("initial opinions"),
         "final_sd": sd_column("final opinions"),
-        "range": Column("float64", "opinion", "range of the final opinions"),
-        "mean_error": Column(
-            "float64", "opinion", "final mean opinion minus the mean of the initial opinions"
-        ),
-        "drift": Column("float64", "opinion", "change of the mean opinion in the last step"),
+        "range": Column.of_opinion("range of the final opinions"),
+        "mean_error": Column.of_opinion("final mean opinion minus the mean of the initial opinions"),
+        "drift": Column.of_opinion("change of the mean opinion in the last step"),
         "biased_nodes": Column(
             "string",
             "1",
@@ -213,17 +211,15 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column(
-            "float64", "opinion", "Euclidean norm of the opinions' deviations from their mean"
-        ),
-        "mean": Column("float64", "opinion", "mean opinion"),
+        "disagreement": Column.of_opinion("Euclidean norm of the opinions' deviations from their mean"),
+        "mean": Column.of_opinion("mean opinion"),
         "sd": sd_column("opinions"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,
-        "label": Column("str", "1", "the node's name"),
-        "opinion": Column("float64", "opinion", "the party's opinion"),
-        "bias": Column("float64", "opinion", "the party's bias"),
+        "label": Column.of_text("the node's name"),
+        "opinion": Column.of_opinion("the party's opinion"),
+        "bias": Column.of_opinion("the party's bias"),
     }
 
     def setup(self) -> None:

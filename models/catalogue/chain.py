@@ -221,22 +221,18 @@ class Chain(AgreementModel[ChainScenario]):
         ),
     )
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "number of miners"),
-        "share": Column("float64", "1", "share of the computing power that miner 0 has"),
-        "lag": Column(
-            "float64", "rounds", "mean time that a block takes to a random miner, including its finder"
-        ),
-        "duration": Column("float64", "rounds", "time of the last block"),
+        "nodes": Column.of_parties("number of miners"),
+        "share": Column.of_number("share of the computing power that miner 0 has"),
+        "lag": Column.of_rounds("mean time that a block takes to a random miner, including its finder"),
+        "duration": Column.of_rounds("time of the last block"),
         "height": Column("int64", "blocks", "length of the longest published chain"),
-        "stale": Column("float64", "1", "share of all blocks that are not in the longest published chain"),
+        "stale": Column.of_number("share of all blocks that are not in the longest published chain"),
         "longest_branch": Column(
             "int64", "blocks", "length of the longest published branch that became stale"
         ),
         "double_spent": Column("bool", "1", "whether the attacker spent money twice"),
-        "revenue": Column(
-            "float64",
-            "1",
-            "share of the blocks in the longest chain that miner 0 found; missing if there are none",
+        "revenue": Column.of_number(
+            "share of the blocks in the longest chain that miner 0 found; missing if there are none"
         ),
         "income": Column(
             "float64",
@@ -246,19 +242,17 @@ class Chain(AgreementModel[ChainScenario]):
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column("float64", "blocks", "blocks that are not in the longest chain, so far"),
-        "time": Column("float64", "rounds", "time at which the block was found"),
+        "time": Column.of_rounds("time at which the block was found"),
         "height": Column("int64", "blocks", "length of the longest chain, so far"),
-        "difficulty": Column(
-            "float64",
-            "1",
-            "mean time between two blocks after this block, as a multiple of the intended interval",
+        "difficulty": Column.of_number(
+            "mean time between two blocks after this block, as a multiple of the intended interval"
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the miner"),
-        "label": Column("str", "1", "name of the miner"),
-        "role": Column("str", "1", "negotiator or traitor"),
-        "power": Column("float64", "1", "share of the computing power that the miner has"),
+        "party": Column.of_integer("number of the miner"),
+        "label": Column.of_text("name of the miner"),
+        "role": Column.of_text("negotiator or traitor"),
+        "power": Column.of_number("share of the computing power that the miner has"),
         "found": Column("int64", "blocks", "blocks that the miner found"),
         "kept": Column("int64", "blocks", "blocks of the miner in the longest published chain"),
     }

@@ -234,17 +234,17 @@ class Coalition(AgreementModel[CoalitionScenario]):
     quantity = ("members of the treaty", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "countries": Column("int64", "parties", "number of countries"),
-        "members": Column("int64", "parties", "number of members of the treaty"),
+        "countries": Column.of_parties("number of countries"),
+        "members": Column.of_parties("number of members of the treaty"),
         "member_nodes": Column("string", "1", "numbers of the members; empty without members"),
         "abatement": Column("float64", "units", "total abatement of all countries"),
         "abatement_alone": Column("float64", "units", "total abatement without cooperation"),
         "abatement_full": Column("float64", "units", "total abatement if all countries are members"),
-        "welfare": Column("float64", "value", "sum of all payoffs"),
-        "welfare_alone": Column("float64", "value", "sum of all payoffs without cooperation"),
-        "welfare_full": Column("float64", "value", "sum of all payoffs if all countries are members"),
-        "gap_closed": Column(
-            "float64", "1", "gain of welfare from the treaty, as a share of the gain from full cooperation"
+        "welfare": Column.of_value("sum of all payoffs"),
+        "welfare_alone": Column.of_value("sum of all payoffs without cooperation"),
+        "welfare_full": Column.of_value("sum of all payoffs if all countries are members"),
+        "gap_closed": Column.of_number(
+            "gain of welfare from the treaty, as a share of the gain from full cooperation"
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
@@ -254,21 +254,19 @@ class Coalition(AgreementModel[CoalitionScenario]):
         "welfare": outcomes["welfare"],
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the country"),
-        "label": Column("str", "1", "name of the country"),
+        "party": Column.of_integer("number of the country"),
+        "label": Column.of_text("name of the country"),
         "member": Column("bool", "1", "whether the country is a member of the treaty"),
         "benefit": Column("float64", "value/unit", "benefit b of the country from each unit of abatement"),
         "cost": Column("float64", "value/unit^2", "factor c in the country's cost of abatement"),
         "abatement": Column("float64", "units", "abatement of the country"),
-        "payoff": Column(
-            "float64", "value", "benefit from the total abatement minus the cost of the party's own abatement"
+        "payoff": Column.of_value(
+            "benefit from the total abatement minus the cost of the party's own abatement"
         ),
-        "payoff_alone": Column("float64", "value", "payoff without cooperation"),
-        "payoff_full": Column("float64", "value", "payoff if all countries are members"),
-        "incentive": Column(
-            "float64",
-            "value",
-            "payoff as a member minus the payoff outside, if the other countries keep their choice",
+        "payoff_alone": Column.of_value("payoff without cooperation"),
+        "payoff_full": Column.of_value("payoff if all countries are members"),
+        "incentive": Column.of_value(
+            "payoff as a member minus the payoff outside, if the other countries keep their choice"
         ),
     }
 

@@ -102,27 +102,23 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         ),
     )
     outcomes: ClassVar[dict[str, Column]] = {
-        "ended": Column(
-            "str",
-            "1",
+        "ended": Column.of_text(
             "ending of the run: finished, repeats (the recovery repeats the same states forever), inconsistent (one "
-            "process carried out a common plan alone) or open (the run reached the step limit)",
+            "process carried out a common plan alone) or open (the run reached the step limit)"
         ),
-        "recovery_time": Column(
-            "float64", "rounds", "rounds until the deadlock ended; missing if it did not end"
-        ),
-        "restarts": Column("int64", "1", "number of times that a process backed off"),
+        "recovery_time": Column.of_rounds("rounds until the deadlock ended; missing if it did not end"),
+        "restarts": Column.of_integer("number of times that a process backed off"),
         "finished": Column("int64", "processes", "processes that finished"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column("float64", "processes", "processes that have not finished"),
-        "restarts": Column("int64", "1", "number of times that a process has backed off"),
+        "restarts": Column.of_integer("number of times that a process has backed off"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the process"),
-        "label": Column("str", "1", "name of the process"),
-        "age": Column("int64", "1", "order in which the processes started; 0 for the oldest"),
-        "restarts": Column("int64", "1", "number of times that the process backed off"),
+        "party": Column.of_integer("number of the process"),
+        "label": Column.of_text("name of the process"),
+        "age": Column.of_integer("order in which the processes started; 0 for the oldest"),
+        "restarts": Column.of_integer("number of times that the process backed off"),
         "finished": Column("bool", "1", "whether the process finished"),
     }
 

@@ -128,18 +128,14 @@ class Dispatch(DealingModel[DispatchScenario]):
         "mismatch": Column("float64", "MW", "delivered power minus demand"),
         "cost": Column("float64", "money/h", "true cost of the delivered power"),
         "optimal_cost": Column("float64", "money/h", "least cost of meeting the demand"),
-        "excess_cost": Column(
-            "float64",
-            "1",
+        "excess_cost": Column.of_number(
             "cost above the least cost, divided by the least cost; can be negative if demand is not met; missing "
-            "if the least cost is 0",
+            "if the least cost is 0"
         ),
-        "misallocation": Column(
-            "float64",
-            "1",
+        "misallocation": Column.of_number(
             "cost above the least cost of the same delivered power, divided by this least cost; it does not contain "
             "the cost of power that exceeds the demand; missing if the units cannot deliver this power within their "
-            "limits, or if its least cost is 0",
+            "limits, or if its least cost is 0"
         ),
         "paid": Column("float64", "money/h", "total payments to all units"),
     }

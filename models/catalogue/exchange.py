@@ -97,58 +97,44 @@ class Exchange(DealingModel[ExchangeScenario]):
         **DealingModel.shared_outcomes,
         "encounters": Column("int64", "encounters", "number of encounters"),
         "exchanges": Column("int64", "deals", "signed deals that both parties honoured"),
-        "mean_wealth": Column(
-            "float64", "value", "mean wealth; wealth is the amount of money, or the utility of the holdings"
+        "mean_wealth": Column.of_value(
+            "mean wealth; wealth is the amount of money, or the utility of the holdings"
         ),
-        "gini": Column("float64", "1", "Gini coefficient of wealth; with debt, it can exceed 1"),
-        "top_share": Column(
-            "float64", "1", "share of total wealth that the richest tenth of the parties holds"
+        "gini": Column.of_number("Gini coefficient of wealth; with debt, it can exceed 1"),
+        "top_share": Column.of_number("share of total wealth that the richest tenth of the parties holds"),
+        "broke": Column.of_number("share of the parties that have no wealth, including those with debts"),
+        "traitor_wealth": Column.of_value("mean wealth of the traitors; missing without traitors"),
+        "price": Column.of_number(
+            "geometric mean of the honest parties' marginal rates of substitution; missing if parties exchange money"
         ),
-        "broke": Column(
-            "float64", "1", "share of the parties that have no wealth, including those with debts"
-        ),
-        "traitor_wealth": Column("float64", "value", "mean wealth of the traitors; missing without traitors"),
-        "price": Column(
-            "float64",
-            "1",
-            "geometric mean of the honest parties' marginal rates of substitution; missing if parties exchange money",
-        ),
-        "spread": Column(
-            "float64",
-            "1",
+        "spread": Column.of_number(
             "logarithm of the ratio between the honest parties' highest and lowest marginal rates of substitution; "
-            "missing if parties exchange money",
+            "missing if parties exchange money"
         ),
-        "walras_price": Column(
-            "float64",
-            "1",
-            "competitive equilibrium price for the initial holdings; missing if parties exchange money",
+        "walras_price": Column.of_number(
+            "competitive equilibrium price for the initial holdings; missing if parties exchange money"
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column(
-            "float64",
-            "1",
+        "disagreement": Column.of_number(
             "logarithm of the ratio between the highest and the lowest marginal rate of substitution; only "
-            "connected honest parties are compared; missing if parties exchange money",
+            "connected honest parties are compared; missing if parties exchange money"
         ),
         "exchanges": Column("int64", "deals", "signed deals that both parties honoured in the step"),
-        "gini": Column("float64", "1", "Gini coefficient of wealth; with debt, it can exceed 1"),
+        "gini": Column.of_number("Gini coefficient of wealth; with debt, it can exceed 1"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
-        "wealth": Column(
-            "float64", "value", "amount of money, which is negative for a debt, or utility of the holdings"
+        "wealth": Column.of_value(
+            "amount of money, which is negative for a debt, or utility of the holdings"
         ),
-        "rate": Column("float64", "1", "marginal rate of substitution; missing if parties exchange money"),
+        "rate": Column.of_number("marginal rate of substitution; missing if parties exchange money"),
     }
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {
         "deals": deal_outcomes(
-            Column(
-                "float64",
-                "value",
+            Column.of_value(
                 "price of the first good; if parties exchange money, the amount that the first party agreed to give "
-                "to the second, which is negative if the second party pays",
+                "to the second, which is negative if the second party pays"
             )
         ),
     }

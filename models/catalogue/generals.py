@@ -174,16 +174,14 @@ class Generals(MessageModel[GeneralsScenario]):
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "parties in the network", title="Number of parties"),
+        "nodes": Column.of_parties("parties in the network", title="Number of parties"),
         "edges": Column("int64", "edges", "links in the network", title="Number of links"),
         "connectivity": CONNECTIVITY,
         "covered": COVERED,
         "uncovered": UNCOVERED,
-        "ended": Column(
-            "str",
-            "1",
+        "ended": Column.of_text(
             "ending of the run: decided, blocked (some honest parties can no longer decide), step-limit, "
-            "event-limit, or schedule-limit (the run was repeated from a schedule, and the schedule ended)",
+            "event-limit, or schedule-limit (the run was repeated from a schedule, and the schedule ended)"
         ),
         "value": Column(
             "float64",
@@ -193,24 +191,17 @@ class Generals(MessageModel[GeneralsScenario]):
             can_be_bit=True,
             title="Decided value",
         ),
-        "decided": Column(
-            "int64", "parties", "honest parties that decided", title="Number of honest parties that decided"
+        "decided": Column.of_parties(
+            "honest parties that decided", title="Number of honest parties that decided"
         ),
-        "undecided": Column(
-            "int64",
-            "parties",
-            "honest parties that did not decide",
-            title="Number of undecided honest parties",
+        "undecided": Column.of_parties(
+            "honest parties that did not decide", title="Number of undecided honest parties"
         ),
-        "first_decision": Column(
-            "float64",
-            "rounds",
+        "first_decision": Column.of_rounds(
             "time of the first decision by an honest party; missing if no honest party decided",
             title="Time to the first decision (rounds)",
         ),
-        "last_decision": Column(
-            "float64",
-            "rounds",
+        "last_decision": Column.of_rounds(
             "time of the last decision by an honest party; missing if no honest party decided",
             title="Time to the last decision (rounds)",
         ),
@@ -221,20 +212,15 @@ class Generals(MessageModel[GeneralsScenario]):
             "protocol has no rounds",
             title="Number of protocol rounds to decide",
         ),
-        "messages": Column(
-            "int64", "messages", "messages that parties sent to other parties", title="Number of messages"
+        "messages": Column.of_messages(
+            "messages that parties sent to other parties", title="Number of messages"
         ),
-        "honest_messages": Column(
-            "int64",
-            "messages",
+        "honest_messages": Column.of_messages(
             "messages that honest parties sent to other parties",
             title="Number of messages from honest parties",
         ),
-        "own_messages": Column(
-            "int64",
-            "messages",
-            "messages that parties sent to themselves",
-            title="Number of self-addressed messages",
+        "own_messages": Column.of_messages(
+            "messages that parties sent to themselves", title="Number of self-addressed messages"
         ),
         "bytes": Column(
             "int64",
@@ -244,48 +230,32 @@ class Generals(MessageModel[GeneralsScenario]):
         ),
         "events": EVENTS,
         "accusations": ACCUSATIONS,
-        "traitor_nodes": Column(
-            "str",
-            "1",
-            "names of the traitors, or their node ids if the parties have no names; empty without traitors",
+        "traitor_nodes": Column.of_text(
+            "names of the traitors, or their node ids if the parties have no names; empty without traitors"
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column(
-            "float64", "opinion", "range of the honest decisions so far", title="Range of honest decisions"
+        "disagreement": Column.of_opinion(
+            "range of the honest decisions so far", title="Range of honest decisions"
         ),
-        "decided": Column(
-            "int64",
-            "parties",
-            "honest parties that have decided",
-            title="Number of honest parties that decided",
+        "decided": Column.of_parties(
+            "honest parties that have decided", title="Number of honest parties that decided"
         ),
-        "messages": Column(
-            "int64",
-            "messages",
-            "messages that parties sent to other parties so far",
-            title="Cumulative number of messages",
+        "messages": Column.of_messages(
+            "messages that parties sent to other parties so far", title="Cumulative number of messages"
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,
-        "label": Column("str", "1", "the node's name"),
-        "role": Column("str", "1", "general or traitor"),
-        "input": Column("float64", "opinion", "the party's input", title="Input"),
-        "opinion": Column(
-            "float64", "opinion", "the party's decision; missing if it did not decide", title="Decision"
+        "label": Column.of_text("the node's name"),
+        "role": Column.of_text("general or traitor"),
+        "input": Column.of_opinion("the party's input", title="Input"),
+        "opinion": Column.of_opinion("the party's decision; missing if it did not decide", title="Decision"),
+        "time": Column.of_rounds(
+            "time of the decision; missing if the party did not decide", title="Time to the decision (rounds)"
         ),
-        "time": Column(
-            "float64",
-            "rounds",
-            "time of the decision; missing if the party did not decide",
-            title="Time to the decision (rounds)",
-        ),
-        "messages": Column(
-            "int64",
-            "messages",
-            "messages that the party sent to other parties",
-            title="Number of messages sent",
+        "messages": Column.of_messages(
+            "messages that the party sent to other parties", title="Number of messages sent"
         ),
     }
 

@@ -193,28 +193,24 @@ class Ledgers(AgreementModel[LedgersScenario]):
         ),
     )
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "number of nodes"),
-        "traitors": Column("int64", "parties", "number of liars"),
+        "nodes": Column.of_parties("number of nodes"),
+        "traitors": Column.of_parties("number of liars"),
         "throughput": Column("float64", "transactions / round", "transactions that became final per round"),
-        "latency": Column(
-            "float64", "rounds", "mean time from the request until a transaction is final; missing if none is"
+        "latency": Column.of_rounds(
+            "mean time from the request until a transaction is final; missing if none is"
         ),
-        "stale": Column(
-            "float64", "1", "share of blocks that became stale; 0 for all ledgers except proof of work"
+        "stale": Column.of_number(
+            "share of blocks that became stale; 0 for all ledgers except proof of work"
         ),
         "messages": Column("float64", "messages", "mean number of messages for each transaction"),
-        "tied_latency": Column(
-            "float64",
-            "rounds",
+        "tied_latency": Column.of_rounds(
             "time until a transaction is final if half of the nodes first prefer a conflicting one; `latency` if the "
-            "ledger orders blocks before the nodes vote on them; missing if there is no decision",
+            "ledger orders blocks before the nodes vote on them; missing if there is no decision"
         ),
         "safe": Column("bool", "1", "whether liars did not replace final transactions in this run"),
-        "attack_success": Column(
-            "float64",
-            "1",
+        "attack_success": Column.of_number(
             "probability that liars replace a final transaction; for proof of work, it is computed without the delays, "
-            "and is 1 if the liars divide the network; for other ledgers, it is 0 or 1, as in `safe`",
+            "and is 1 if the liars divide the network; for other ledgers, it is 0 or 1, as in `safe`"
         ),
         "live": Column(
             "bool",
@@ -228,13 +224,13 @@ class Ledgers(AgreementModel[LedgersScenario]):
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column("float64", "blocks", "blocks that are not in the longest chain, so far"),
-        "time": Column("float64", "rounds", "time of the block"),
+        "time": Column.of_rounds("time of the block"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the node"),
-        "label": Column("str", "1", "name of the node"),
-        "role": Column("str", "1", "negotiator or traitor"),
-        "shard": Column("int64", "1", "number of the node's shard; 0 without shards"),
+        "party": Column.of_integer("number of the node"),
+        "label": Column.of_text("name of the node"),
+        "role": Column.of_text("negotiator or traitor"),
+        "shard": Column.of_integer("number of the node's shard; 0 without shards"),
     }
 
     def setup(self) -> None:

@@ -127,12 +127,12 @@ class Locks(AgreementModel[LocksScenario]):
             "longest time that a thread waited, including threads that still wait at the end",
         ),
         "starved": Column("int64", "threads", "threads that never entered the critical section"),
-        "lost": Column("int64", "1", "increases of the shared counter that were lost"),
+        "lost": Column.of_integer("increases of the shared counter that were lost"),
         "transfers": Column("int64", "words", "words that were copied to a cache"),
         "invalidations": Column(
             "int64", "words", "copies that became invalid because another thread needed the only copy"
         ),
-        "messages": Column("int64", "messages", "messages that threads sent to each other"),
+        "messages": Column.of_messages("messages that threads sent to each other"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column(
@@ -142,8 +142,8 @@ class Locks(AgreementModel[LocksScenario]):
         "transfers": Column("int64", "words", "words that were copied to a cache so far"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the thread"),
-        "label": Column("str", "1", "name of the thread"),
+        "party": Column.of_integer("number of the thread"),
+        "label": Column.of_text("name of the thread"),
         "turns": Column("int64", "turns", "entries of the thread into the critical section"),
         "longest_wait": Column(
             "int64", "turns", "longest time that the thread waited, even if it still waits"

@@ -125,10 +125,10 @@ class Market(DealingModel[MarketScenario]):
         "units": Column(
             "int64", "units", "units bought or sold so far", title="Cumulative number of units traded"
         ),
-        "money": Column(
-            "float64", "money", "money received minus money paid", title="Net money received (monetary units)"
+        "money": Column.of_money(
+            "money received minus money paid", title="Net money received (monetary units)"
         ),
-        "type": Column("str", "1", "strategy of the trader"),
+        "type": Column.of_text("strategy of the trader"),
         "banned": Column("bool", "1", "whether the trader is banned now, under its current name"),
     }
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {

@@ -179,27 +179,23 @@ class Matching(DealingModel[MatchingScenario]):
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column(
-            "float64",
-            "value",
+        "disagreement": Column.of_value(
             "if parties are replaced after a deal, the greatest change of a node's mean gain in the round; otherwise, "
-            "the greatest change of a message about a party's alternatives; missing at step 0",
+            "the greatest change of a message about a party's alternatives; missing at step 0"
         ),
         "deals": Column("int64", "deals", "signed deals that both parties honoured so far"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
-        "asked": Column(
-            "float64",
-            "value",
+        "asked": Column.of_value(
             "share that the party asks for: if parties are replaced after a deal, the gain that it expects from "
-            "waiting; otherwise, the best offer that it received",
+            "waiting; otherwise, the best offer that it received"
         ),
     }
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {
         "deals": {
-            **deal_outcomes(Column("float64", "value", "amount that the first party gets")),
-            "rest": Column("float64", "value", "amount that the second party gets"),
+            **deal_outcomes(Column.of_value("amount that the first party gets")),
+            "rest": Column.of_value("amount that the second party gets"),
         }
     }
 

@@ -262,23 +262,17 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     quantity = ("estimates", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "parties in the network"),
-        "messages": Column(
-            "int64",
-            "messages",
-            "vectors that parties sent to their neighbours; those that silent traitors withheld count too",
+        "nodes": Column.of_parties("parties in the network"),
+        "messages": Column.of_messages(
+            "vectors that parties sent to their neighbours; those that silent traitors withheld count too"
         ),
-        "step_size": Column("float64", "1", "step size of the algorithm"),
-        "distance": Column(
-            "float64",
-            "opinion",
-            "largest distance of a final honest estimate from the optimum, over all coefficients",
+        "step_size": Column.of_number("step size of the algorithm"),
+        "distance": Column.of_opinion(
+            "largest distance of a final honest estimate from the optimum, over all coefficients"
         ),
-        "range": Column(
-            "float64", "opinion", "largest range of the final honest estimates, over all coefficients"
-        ),
-        "excess_loss": Column(
-            "float64", "1", "mean honest loss at the mean of the final honest estimates, minus its minimum"
+        "range": Column.of_opinion("largest range of the final honest estimates, over all coefficients"),
+        "excess_loss": Column.of_number(
+            "mean honest loss at the mean of the final honest estimates, minus its minimum"
         ),
         "optimal_steps": Column(
             "Int64",
@@ -289,24 +283,22 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         "traitor_nodes": TRAITOR_NODES,
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column(
-            "float64", "opinion", "Euclidean norm of the honest estimates' deviations from their mean"
+        "disagreement": Column.of_opinion(
+            "Euclidean norm of the honest estimates' deviations from their mean"
         ),
-        "distance": Column(
-            "float64",
-            "opinion",
-            "largest distance of an honest estimate from the optimum, over all coefficients",
+        "distance": Column.of_opinion(
+            "largest distance of an honest estimate from the optimum, over all coefficients"
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,
-        "label": Column("str", "1", "the node's name"),
-        "role": Column("str", "1", "negotiator or traitor"),
-        "estimate": Column("float64", "opinion", "the party's estimate of the constant term"),
-        "distance": Column(
-            "float64", "opinion", "distance of the party's estimate from the optimum, over all coefficients"
+        "label": Column.of_text("the node's name"),
+        "role": Column.of_text("negotiator or traitor"),
+        "estimate": Column.of_opinion("the party's estimate of the constant term"),
+        "distance": Column.of_opinion(
+            "distance of the party's estimate from the optimum, over all coefficients"
         ),
-        "loss": Column("float64", "1", "the party's own loss at its estimate"),
+        "loss": Column.of_number("the party's own loss at its estimate"),
     }
 
     def setup(self) -> None:

@@ -98,12 +98,10 @@ class Registers(StoreModel[RegistersScenario]):
         "blank_reads": Column(
             "int64", "reads", "reads that returned no value, because the client could not trust any value"
         ),
-        "consistency_seen": Column(
-            "str",
-            "1",
+        "consistency_seen": Column.of_text(
             "strongest guarantee that all reads satisfy: atomic (as if reads and writes took place one after another), "
             "regular (a read returns the last written value, or the value of a write that overlaps the read), safe (a "
-            "read returns the last written value, or any value if a write overlaps the read) or none",
+            "read returns the last written value, or any value if a write overlaps the read) or none"
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {

@@ -162,27 +162,23 @@ class Sampling(AgreementModel[SamplingScenario]):
         ),
     )
     outcomes: ClassVar[dict[str, Column]] = {
-        "decision_time": Column(
-            "float64",
-            "rounds",
-            "time at which the last honest voter decided; missing if some honest voters never decided",
+        "decision_time": Column.of_rounds(
+            "time at which the last honest voter decided; missing if some honest voters never decided"
         ),
-        "decided": Column("float64", "1", "share of the honest voters that decided"),
-        "majority": Column(
-            "float64", "1", "share of the honest voters with the more frequent opinion at the end"
-        ),
-        "messages": Column("int64", "messages", "questions and answers, including those that liars withhold"),
+        "decided": Column.of_number("share of the honest voters that decided"),
+        "majority": Column.of_number("share of the honest voters with the more frequent opinion at the end"),
+        "messages": Column.of_messages("questions and answers, including those that liars withhold"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column("float64", "1", "share of the honest voters with the less frequent opinion"),
-        "decided": Column("float64", "1", "share of the honest voters that have decided"),
+        "disagreement": Column.of_number("share of the honest voters with the less frequent opinion"),
+        "decided": Column.of_number("share of the honest voters that have decided"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the voter"),
-        "label": Column("str", "1", "name of the voter"),
-        "role": Column("str", "1", "negotiator or traitor"),
-        "opinion": Column("float64", "1", "opinion of the voter: 0 or 1"),
-        "successes": Column("int64", "1", "successes in a row for the same opinion, up to the decision"),
+        "party": Column.of_integer("number of the voter"),
+        "label": Column.of_text("name of the voter"),
+        "role": Column.of_text("negotiator or traitor"),
+        "opinion": Column.of_number("opinion of the voter: 0 or 1"),
+        "successes": Column.of_integer("successes in a row for the same opinion, up to the decision"),
         "decided": Column("bool", "1", "whether the voter has decided"),
     }
 

@@ -85,9 +85,7 @@ class Servers(StoreModel[ServersScenario]):
             "greatest number of entries that an honest server has ever committed, even if it has since lost them",
             title="Number of committed entries",
         ),
-        "reigns": Column(
-            "int64",
-            "1",
+        "reigns": Column.of_integer(
             "highest term (Raft), view (PBFT) or leader's turn (HotStuff) that an honest server has reached",
             title="Highest term or view",
         ),
@@ -111,11 +109,11 @@ class Servers(StoreModel[ServersScenario]):
             ),
         },
         "leaders": {
-            "time": Column("float64", "rounds", "time at which the server became leader"),
-            "server": Column("int64", "1", "position of the server among the nodes, from 0"),
-            "label": Column("str", "1", "the server's name"),
-            "reign": Column(
-                "int64", "1", "number of its term (Raft), view (PBFT) or turn as leader (HotStuff), from 1"
+            "time": Column.of_rounds("time at which the server became leader"),
+            "server": Column.of_integer("position of the server among the nodes, from 0"),
+            "label": Column.of_text("the server's name"),
+            "reign": Column.of_integer(
+                "number of its term (Raft), view (PBFT) or turn as leader (HotStuff), from 1"
             ),
         },
     }

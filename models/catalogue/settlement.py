@@ -105,15 +105,13 @@ class Settlement(DealingModel[SettlementScenario]):
             "names of the lying traders, such as 'buyer 1', or their node ids on a network without names; empty "
             "without traitors",
         ),
-        "price": Column("float64", "money", "median of the traders' final prices"),
-        "equilibrium_price": Column("float64", "money", "price at which supply meets demand"),
-        "price_bias": Column(
-            "float64",
-            "money",
+        "price": Column.of_money("median of the traders' final prices"),
+        "equilibrium_price": Column.of_money("price at which supply meets demand"),
+        "price_bias": Column.of_money(
             "distance of the final price from the nearest price at which supply meets demand; negative if the price is "
-            "too low",
+            "too low"
         ),
-        "price_range": Column("float64", "money", "highest minus lowest final price of the honest traders"),
+        "price_range": Column.of_money("highest minus lowest final price of the honest traders"),
         "imbalance": Column(
             "int64",
             "units",
@@ -127,9 +125,9 @@ class Settlement(DealingModel[SettlementScenario]):
             "covers the run",
         ),
         "trades": Column("int64", "units", "settled deals, each about one unit"),
-        "surplus": Column("float64", "value", "gains of all traders together"),
-        "efficiency": Column(
-            "float64", "1", "surplus as a share of the greatest possible surplus; missing if none is possible"
+        "surplus": Column.of_value("gains of all traders together"),
+        "efficiency": Column.of_number(
+            "surplus as a share of the greatest possible surplus; missing if none is possible"
         ),
         "stolen": Column(
             "int64",
@@ -153,64 +151,54 @@ class Settlement(DealingModel[SettlementScenario]):
                 Check.RECEIPT: "a check of a server's receipt",
             }.items()
         },
-        "convicted": Column(
-            "int64",
-            "parties",
-            "number of traders and servers that signed two statements that contradict each other",
+        "convicted": Column.of_parties(
+            "number of traders and servers that signed two statements that contradict each other"
         ),
         "missed_blocks": Column("int64", "blocks", "blocks that the servers did not commit in time"),
         "faulty": Column("int64", "servers", "number of servers that lie or fail"),
         "covered": Column("bool", "1", "whether a proof guarantees that the servers' ledger is correct"),
-        "quotes": Column("int64", "messages", "bids, prices and hashes that traders sent to each other"),
-        "messages": Column(
-            "int64", "messages", "messages of servers, and questions of traders to servers with their answers"
+        "quotes": Column.of_messages("bids, prices and hashes that traders sent to each other"),
+        "messages": Column.of_messages(
+            "messages of servers, and questions of traders to servers with their answers"
         ),
         "hashes": Column("int64", "hashes", "hashes computed for blocks and proofs"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column("float64", "money", "highest minus lowest price of the honest traders"),
-        "price": Column("float64", "money", "median price of all traders"),
-        "efficiency": Column(
-            "float64",
-            "1",
+        "disagreement": Column.of_money("highest minus lowest price of the honest traders"),
+        "price": Column.of_money("median price of all traders"),
+        "efficiency": Column.of_number(
             "surplus of the period as a share of the greatest possible surplus; missing at step 0, or if no surplus is "
-            "possible",
+            "possible"
         ),
         "stolen": Column("int64", "units", "units stolen from honest traders in the period"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
         "buys": Column("bool", "1", "true for a buyer, false for a seller"),
-        "price": Column("float64", "money", "price that the trader holds"),
+        "price": Column.of_money("price that the trader holds"),
         "goods": Column("int64", "units", "goods on the trader's account at the end of the period"),
-        "money": Column("float64", "money", "money on the trader's account at the end of the period"),
+        "money": Column.of_money("money on the trader's account at the end of the period"),
     }
 
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {
-        "deals": deal_outcomes(Column("float64", "money", "price of the unit")),
+        "deals": deal_outcomes(Column.of_money("price of the unit")),
         "evidence": {
-            "party": Column(
-                "int64",
-                "1",
-                "position of the convicted trader or server, from 0; the servers follow the traders",
+            "party": Column.of_integer(
+                "position of the convicted trader or server, from 0; the servers follow the traders"
             ),
-            "label": Column("str", "1", "name of the trader, or number of the server"),
-            "kind": Column(
-                "str", "1", "what the party signed twice: a bid, a block, or a transfer in some period"
+            "label": Column.of_text("name of the trader, or number of the server"),
+            "kind": Column.of_text(
+                "what the party signed twice: a bid, a block, or a transfer in some period"
             ),
-            "number": Column(
-                "int64",
-                "1",
-                "number that both statements have: unit of the bid, place of the block, or number of the transfer",
+            "number": Column.of_integer(
+                "number that both statements have: unit of the bid, place of the block, or number of the transfer"
             ),
-            "first": Column(
-                "str",
-                "1",
-                "content of one statement: the price, the hash of the block, or all transfers of the deal",
+            "first": Column.of_text(
+                "content of one statement: the price, the hash of the block, or all transfers of the deal"
             ),
-            "second": Column("str", "1", "content of the other statement"),
-            "first_signature": Column("str", "1", "signature of the one statement, in hexadecimal"),
-            "second_signature": Column("str", "1", "signature of the other statement, in hexadecimal"),
+            "second": Column.of_text("content of the other statement"),
+            "first_signature": Column.of_text("signature of the one statement, in hexadecimal"),
+            "second_signature": Column.of_text("signature of the other statement, in hexadecimal"),
         },
     }
 

@@ -132,8 +132,8 @@ class Shards(AgreementModel[ShardsScenario]):
         "throughput": Column(
             "float64", "transactions / epoch", "transactions that shards without too many liars processed"
         ),
-        "unsafe": Column("float64", "1", "share of the shards with too many liars, over all epochs"),
-        "any_unsafe": Column("float64", "1", "share of the epochs in which a shard had too many liars"),
+        "unsafe": Column.of_number("share of the shards with too many liars, over all epochs"),
+        "any_unsafe": Column.of_number("share of the epochs in which a shard had too many liars"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column("float64", "shards", "number of shards with too many liars"),
@@ -142,10 +142,10 @@ class Shards(AgreementModel[ShardsScenario]):
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the node"),
-        "label": Column("str", "1", "name of the node"),
-        "role": Column("str", "1", "negotiator or traitor"),
-        "shard": Column("int64", "1", "number of the shard to which the node belongs"),
+        "party": Column.of_integer("number of the node"),
+        "label": Column.of_text("name of the node"),
+        "role": Column.of_text("negotiator or traitor"),
+        "shard": Column.of_integer("number of the shard to which the node belongs"),
     }
 
     def setup(self) -> None:

@@ -141,11 +141,9 @@ class Swarm(AgreementModel[SwarmScenario]):
     theory: ClassVar[Collection[str]] = (Theory.FLOCKS,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "order": Column(
-            "float64",
-            "1",
+        "order": Column.of_number(
             "length of the mean direction of the honest robots, as a mean over the second half of the steps: 1 if all "
-            "move in the same direction, and almost 0 if directions are random; missing if no robot moves",
+            "move in the same direction, and almost 0 if directions are random; missing if no robot moves"
         ),
         "final_disagreement": Column(
             "float64", "distance", "final disagreement of the honest robots, as in the frame of steps"
@@ -167,16 +165,14 @@ class Swarm(AgreementModel[SwarmScenario]):
             "their positions (rendezvous), of the differences between positions and places (formation), of their "
             "velocities (flocks), or of their ways to the centroids of their cells (coverage)",
         ),
-        "order": Column(
-            "float64",
-            "1",
-            "length of the mean direction of the honest robots; missing if no robot moves",
+        "order": Column.of_number(
+            "length of the mean direction of the honest robots; missing if no robot moves"
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the robot"),
-        "label": Column("str", "1", "name of the robot"),
-        "role": Column("str", "1", "negotiator or traitor"),
+        "party": Column.of_integer("number of the robot"),
+        "label": Column.of_text("name of the robot"),
+        "role": Column.of_text("negotiator or traitor"),
         "x": Column("float64", "distance", "first coordinate of the robot"),
         "y": Column("float64", "distance", "second coordinate of the robot"),
         "velocity_x": Column("float64", "distance", "first part of the velocity, per step"),

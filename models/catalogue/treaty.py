@@ -160,26 +160,20 @@ class Treaty(MessageModel[TreatyScenario]):
     outcomes: ClassVar[dict[str, Column]] = {
         **{name: DealingModel.shared_outcomes[name] for name in _SHARED_COLUMNS},
         "connectivity": CONNECTIVITY,
-        "proposer": Column("str", "1", "honest, or traitor if the country that drafts the deal is a traitor"),
+        "proposer": Column.of_text("honest, or traitor if the country that drafts the deal is a traitor"),
         "needed": Column("int64", "votes", "votes that a deal needs"),
-        "approvals": Column(
-            "int64", "parties", "parties for which the proposer's draft is worth at least as much as no deal"
+        "approvals": Column.of_parties(
+            "parties for which the proposer's draft is worth at least as much as no deal"
         ),
-        "honest_approvals": Column(
-            "int64",
-            "parties",
-            "honest parties for which the proposer's draft is worth at least as much as no deal",
+        "honest_approvals": Column.of_parties(
+            "honest parties for which the proposer's draft is worth at least as much as no deal"
         ),
         "covered": Column("bool", "1", "whether the run is within the proven bounds for safety"),
-        "uncovered": Column(
-            "str", "1", "reason why the run is outside the proven bounds; empty if it is within"
-        ),
-        "ended": Column(
-            "str",
-            "1",
+        "uncovered": Column.of_text("reason why the run is outside the proven bounds; empty if it is within"),
+        "ended": Column.of_text(
             "ending of the run: ratified (by all honest parties), partly (by some honest parties), rejected, "
             "conflict (several deals), step-limit, event-limit, or schedule-limit (the run was repeated from a "
-            "schedule, and the schedule ended)",
+            "schedule, and the schedule ended)"
         ),
         "deal": Column(
             "Int64",
@@ -188,22 +182,18 @@ class Treaty(MessageModel[TreatyScenario]):
             "was ratified, or if traitors invented the deal",
         ),
         "deals": Column("int64", "deals", "different deals that honest parties ratified"),
-        "ratified": Column("int64", "parties", "honest parties that ratified a deal"),
-        "votes": Column("int64", "parties", "honest parties that voted for a deal"),
-        "proposer_gain": Column("float64", "value", "gain of the proposer, by its true preferences"),
-        "first_ratification": Column(
-            "float64",
-            "rounds",
-            "time of the first ratification by an honest party; missing if no honest party ratified a deal",
+        "ratified": Column.of_parties("honest parties that ratified a deal"),
+        "votes": Column.of_parties("honest parties that voted for a deal"),
+        "proposer_gain": Column.of_value("gain of the proposer, by its true preferences"),
+        "first_ratification": Column.of_rounds(
+            "time of the first ratification by an honest party; missing if no honest party ratified a deal"
         ),
-        "last_ratification": Column(
-            "float64",
-            "rounds",
-            "time of the last ratification by an honest party; missing if no honest party ratified a deal",
+        "last_ratification": Column.of_rounds(
+            "time of the last ratification by an honest party; missing if no honest party ratified a deal"
         ),
         "caught": DealingModel.shared_outcomes["caught"],
-        "messages": Column("int64", "messages", "messages that parties sent to other parties"),
-        "own_messages": Column("int64", "messages", "messages that parties sent to themselves"),
+        "messages": Column.of_messages("messages that parties sent to other parties"),
+        "own_messages": Column.of_messages("messages that parties sent to themselves"),
         "bytes": Column("int64", "bytes", "total size of the messages that parties sent to other parties"),
         "events": Column("int64", "events", "events of the run: starts, arrivals of messages and timers"),
     }
@@ -213,25 +203,23 @@ class Treaty(MessageModel[TreatyScenario]):
             "deals",
             "number of different deals ratified so far, minus one; 0 before the first ratification",
         ),
-        "ratified": Column("int64", "parties", "honest parties that have ratified a deal"),
-        "messages": Column("int64", "messages", "messages that parties sent to other parties so far"),
+        "ratified": Column.of_parties("honest parties that have ratified a deal"),
+        "messages": Column.of_messages("messages that parties sent to other parties so far"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
         "approves": Column(
             "bool", "1", "whether the proposer's draft is worth at least as much to the party as no deal"
         ),
-        "deal": Column(
-            "float64", "1", "number of the outcome that the party ratified; missing if it ratified no draft"
+        "deal": Column.of_number(
+            "number of the outcome that the party ratified; missing if it ratified no draft"
         ),
-        "time": Column(
-            "float64", "rounds", "time of the ratification; missing if the party ratified no deal"
-        ),
-        "messages": Column("int64", "messages", "messages that the party sent to other parties"),
+        "time": Column.of_rounds("time of the ratification; missing if the party ratified no deal"),
+        "messages": Column.of_messages("messages that the party sent to other parties"),
     }
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {
         "deals": deal_outcomes(
-            Column("float64", "1", "number of the ratified draft; missing if traitors invented the deal")
+            Column.of_number("number of the ratified draft; missing if traitors invented the deal")
         ),
     }
 

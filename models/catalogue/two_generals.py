@@ -132,26 +132,24 @@ class TwoGenerals(AgreementModel[TwoGeneralsScenario]):
         "attackers": Column(
             "int64", "generals", "generals that attack; 0 if the run ended before the attack"
         ),
-        "depth": Column(
-            "int64",
-            "1",
+        "depth": Column.of_integer(
             "depth of the shared knowledge of the plan: 1 if both generals know it, 2 if both also know this, and so "
-            "on",
+            "on"
         ),
-        "key": Column("int64", "1", "level of knowledge that a general needs to attack"),
-        "messages": Column("int64", "messages", "copies of messages that the generals sent"),
+        "key": Column.of_integer("level of knowledge that a general needs to attack"),
+        "messages": Column.of_messages("copies of messages that the generals sent"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column(
-            "float64", "1", "1 if exactly one general would attack without further messages, and otherwise 0"
+        "disagreement": Column.of_number(
+            "1 if exactly one general would attack without further messages, and otherwise 0"
         ),
-        "depth": Column("int64", "1", "depth of the shared knowledge of the plan"),
-        "messages": Column("int64", "messages", "copies of messages that the generals have sent"),
+        "depth": Column.of_integer("depth of the shared knowledge of the plan"),
+        "messages": Column.of_messages("copies of messages that the generals have sent"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
-        "party": Column("int64", "1", "number of the general: 0 for A, 1 for B"),
-        "label": Column("str", "1", "name of the general"),
-        "level": Column("int64", "1", "level of the general's knowledge"),
+        "party": Column.of_integer("number of the general: 0 for A, 1 for B"),
+        "label": Column.of_text("name of the general"),
+        "level": Column.of_integer("level of the general's knowledge"),
         "attacks": Column("bool", "1", "whether the general attacks with this knowledge"),
     }
 

@@ -113,47 +113,37 @@ class Vectors(AgreementModel[VectorsScenario]):
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "parties in the network"),
+        "nodes": Column.of_parties("parties in the network"),
         "edges": Column("int64", "edges", "links in the network"),
-        "messages": Column("int64", "messages", "opinions that honest parties sent or received"),
+        "messages": Column.of_messages("opinions that honest parties sent or received"),
         "bytes": Column("int64", "bytes", "size of all messages, with 8 bytes for each coordinate"),
-        "initial_disagreement": Column(
-            "float64",
-            "opinion",
-            "root of the summed squared distances of the initial honest opinions to their mean",
+        "initial_disagreement": Column.of_opinion(
+            "root of the summed squared distances of the initial honest opinions to their mean"
         ),
-        "final_disagreement": Column(
-            "float64",
-            "opinion",
-            "root of the summed squared distances of the final honest opinions to their mean",
+        "final_disagreement": Column.of_opinion(
+            "root of the summed squared distances of the final honest opinions to their mean"
         ),
-        "final_range": Column(
-            "float64",
-            "opinion",
-            "range of the final honest opinions in the coordinate with the largest range",
+        "final_range": Column.of_opinion(
+            "range of the final honest opinions in the coordinate with the largest range"
         ),
-        "shift": Column(
-            "float64", "opinion", "distance between the mean of the final and of the initial honest opinions"
+        "shift": Column.of_opinion(
+            "distance between the mean of the final and of the initial honest opinions"
         ),
         "traitor_nodes": TRAITOR_NODES,
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column(
-            "float64", "opinion", "root of the summed squared distances of the honest opinions to their mean"
+        "disagreement": Column.of_opinion(
+            "root of the summed squared distances of the honest opinions to their mean"
         ),
-        "range": Column(
-            "float64", "opinion", "range of the honest opinions in the coordinate with the largest range"
-        ),
+        "range": Column.of_opinion("range of the honest opinions in the coordinate with the largest range"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,
-        "label": Column("str", "1", "the node's name"),
-        "role": Column("str", "1", "negotiator or traitor"),
-        "coordinate": Column("int64", "1", "number of the coordinate, from 0"),
-        "opinion": Column(
-            "float64",
-            "opinion",
-            "this coordinate of the party's own opinion; a traitor can quote other opinions",
+        "label": Column.of_text("the node's name"),
+        "role": Column.of_text("negotiator or traitor"),
+        "coordinate": Column.of_integer("number of the coordinate, from 0"),
+        "opinion": Column.of_opinion(
+            "this coordinate of the party's own opinion; a traitor can quote other opinions"
         ),
     }
 

@@ -251,30 +251,21 @@ class DealingModel(AgreementModel[_Scenario_co]):
     _choice: Choice | None = None  # of the traitors' nodes, if the model compares gains
 
     shared_outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column("int64", "parties", "number of parties", title="Number of parties"),
+        "nodes": Column.of_parties("number of parties", title="Number of parties"),
         "edges": Column("int64", "edges", "number of links in the network", title="Number of links"),
         "traitor_nodes": TRAITOR_NODES,
-        "honest_gain": Column(
-            "float64",
-            "value",
-            "mean gain of the honest parties, computed from their true values",
-            title="Gain per honest party",
+        "honest_gain": Column.of_value(
+            "mean gain of the honest parties, computed from their true values", title="Gain per honest party"
         ),
-        "honest_due": Column(
-            "float64",
-            "value",
+        "honest_due": Column.of_value(
             "benchmark of `honest_gain`: the value that theory predicts if no party lies; missing without a prediction",
             title="Predicted gain per honest party",
         ),
-        "traitor_gain": Column(
-            "float64",
-            "value",
+        "traitor_gain": Column.of_value(
             "mean gain of the traitors, computed from their true values; missing without traitors",
             title="Gain per traitor",
         ),
-        "traitor_due": Column(
-            "float64",
-            "value",
+        "traitor_due": Column.of_value(
             "benchmark of `traitor_gain`: the value that theory predicts if no party lies; "
             "missing without traitors or without a prediction",
             title="Predicted gain per traitor",
@@ -282,30 +273,24 @@ class DealingModel(AgreementModel[_Scenario_co]):
         "breached": Column(
             "int64", "deals", "number of signed deals that a party broke", title="Number of broken deals"
         ),
-        "caught": Column(
-            "int64", "parties", "number of traitors that were caught", title="Number of traitors caught"
-        ),
-        "caught_by": Column(
-            "str",
-            "1",
+        "caught": Column.of_parties("number of traitors that were caught", title="Number of traitors caught"),
+        "caught_by": Column.of_text(
             "ways in which traitors were caught: settlement (broken deals), silence (no offers or quotes), "
             "comparison (different quotes to parties that can compare them) or proof (a claim without a valid proof); "
-            "empty if no traitor was caught",
+            "empty if no traitor was caught"
         ),
     }
     shared_party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,
-        "label": Column("str", "1", "name of the node"),
+        "label": Column.of_text("name of the node"),
         "traitor": Column("bool", "1", "whether the party is a traitor"),
-        "gain": Column("float64", "value", "gain of the party, computed from its true values", title="Gain"),
-        "due": Column(
-            "float64",
-            "value",
+        "gain": Column.of_value("gain of the party, computed from its true values", title="Gain"),
+        "due": Column.of_value(
             "benchmark of `gain`: the value that theory predicts if no party lies; missing without a prediction",
             title="Predicted gain",
         ),
-        "caught": Column(
-            "str", "1", "way in which the party was caught as a traitor; empty if it was not caught"
+        "caught": Column.of_text(
+            "way in which the party was caught as a traitor; empty if it was not caught"
         ),
     }
 

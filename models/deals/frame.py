@@ -19,10 +19,10 @@ def deal_outcomes(outcome: Column) -> dict[str, Column]:
         "step": Column(
             "int64", "steps", "step in which the deal was made, or in which the negotiation ended"
         ),
-        "order": Column("int64", "1", "number of the deal in its run, from 0"),
-        "parties": Column("str", "1", "names of the parties, or their node ids if they have no names"),
+        "order": Column.of_integer("number of the deal in its run, from 0"),
+        "parties": Column.of_text("names of the parties, or their node ids if they have no names"),
         "outcome": outcome,
-        "ending": Column("str", "1", f"how the negotiation ended: {', '.join(Ending)}"),
+        "ending": Column.of_text(f"how the negotiation ended: {', '.join(Ending)}"),
     }
 
 

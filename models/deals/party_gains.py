@@ -48,15 +48,11 @@ GAINS_COLUMN = "_gains_of_accord"
 
 _MISSING = "missing without a comparable run with `traitors=0`"
 CHANGES = {
-    "honest_change": Column(
-        "float64",
-        "value",
+    "honest_change": Column.of_value(
         f"mean change of the honest parties' own gains, against the run without traitors; {_MISSING}",
         title="Change in gain per honest party",
     ),
-    "traitor_change": Column(
-        "float64",
-        "value",
+    "traitor_change": Column.of_value(
         f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, "
         "and without traitors",
         title="Change in gain per traitor",
@@ -65,10 +61,8 @@ CHANGES = {
 """The changes of all honest parties and of all traitors."""
 
 GROUP_CHANGES = {
-    f"{change}_<role>": Column(
-        "float64",
-        "value",
-        f"`{change}` of one role, such as `buyer`; missing also if it has no such parties",
+    f"{change}_<role>": Column.of_value(
+        f"`{change}` of one role, such as `buyer`; missing also if it has no such parties"
     )
     for change in CHANGES
 }

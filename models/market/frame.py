@@ -15,23 +15,19 @@ from .session import Session
 __all__ = ["DEAL_OUTCOMES", "OFFER_OUTCOMES", "build_offer_columns", "build_transaction_columns"]
 
 DEAL_OUTCOMES: dict[str, Column] = {
-    **deal_outcomes(Column("float64", "money", "price of the unit")),
-    "period": Column("int64", "1", "trading period, from 1"),
-    "buyer": Column("str", "1", "name of the buyer, as in the column `label` of `parties`"),
-    "seller": Column("str", "1", "name of the seller"),
-    "buyer_type": Column("str", "1", "strategy of the buyer"),
-    "seller_type": Column("str", "1", "strategy of the seller"),
-    "value": Column("float64", "value", "true value of the unit to the buyer"),
-    "cost": Column("float64", "value", "true cost of the unit to the seller, without the tax"),
-    "price": Column("float64", "money", "price that the buyer pays; it includes the tax"),
-    "buyer_surplus": Column("float64", "value", "value minus price; a broken deal counts only what moved"),
-    "seller_surplus": Column(
-        "float64", "value", "price minus tax and cost; a broken deal counts only what moved"
-    ),
-    "broken_by": Column(
-        "str",
-        "1",
-        "who broke the deal, on purpose or by accident: buyer, seller or both; empty if it was honoured",
+    **deal_outcomes(Column.of_money("price of the unit")),
+    "period": Column.of_integer("trading period, from 1"),
+    "buyer": Column.of_text("name of the buyer, as in the column `label` of `parties`"),
+    "seller": Column.of_text("name of the seller"),
+    "buyer_type": Column.of_text("strategy of the buyer"),
+    "seller_type": Column.of_text("strategy of the seller"),
+    "value": Column.of_value("true value of the unit to the buyer"),
+    "cost": Column.of_value("true cost of the unit to the seller, without the tax"),
+    "price": Column.of_money("price that the buyer pays; it includes the tax"),
+    "buyer_surplus": Column.of_value("value minus price; a broken deal counts only what moved"),
+    "seller_surplus": Column.of_value("price minus tax and cost; a broken deal counts only what moved"),
+    "broken_by": Column.of_text(
+        "who broke the deal, on purpose or by accident: buyer, seller or both; empty if it was honoured"
     ),
 }
 """All columns of the frame `deals` of a market."""
@@ -40,13 +36,11 @@ OFFER_OUTCOMES: dict[str, Column] = {
     "period": DEAL_OUTCOMES["period"],
     "deals_before": Column("int64", "deals", "number of the run's deals before this offer"),
     "party": PARTY_POSITION,
-    "label": Column("str", "1", "name of the trader"),
-    "move": Column("str", "1", "bid or ask"),
-    "price": Column("float64", "money", "price that the trader quoted or submitted; it includes the tax"),
-    "listener": Column(
-        "int64",
-        "1",
-        "position of the listener among the nodes, if a traitor quotes to each one; otherwise -1",
+    "label": Column.of_text("name of the trader"),
+    "move": Column.of_text("bid or ask"),
+    "price": Column.of_money("price that the trader quoted or submitted; it includes the tax"),
+    "listener": Column.of_integer(
+        "position of the listener among the nodes, if a traitor quotes to each one; otherwise -1"
     ),
 }
 

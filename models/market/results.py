@@ -21,34 +21,24 @@ STRETCH = 10_000
 
 OUTCOMES: dict[str, Column] = {
     "trades": Column("int64", "units", "units traded", title="Number of units traded"),
-    "efficiency": Column(
-        "float64",
-        "1",
+    "efficiency": Column.of_number(
         "surplus as a share of the greatest surplus that is possible if every buyer can deal with every seller; "
         "gains that the price grid prevents count as lost; missing if no surplus is possible",
         title="Allocative efficiency",
     ),
-    "surplus": Column(
-        "float64",
-        "value",
+    "surplus": Column.of_value(
         "value of the units bought minus cost of the units sold; it includes the tax revenue",
         title="Total surplus (monetary units)",
     ),
-    "price": Column(
-        "float64",
-        "money",
+    "price": Column.of_money(
         "mean price of the deals that both parties honoured; missing if there are no such deals",
         title="Mean transaction price (monetary units)",
     ),
-    "price_at_end": Column(
-        "float64",
-        "money",
+    "price_at_end": Column.of_money(
         "`price` in the last tenth of the periods, rounded up to whole periods; it shows what traders have learned",
         title="Mean price in final periods (monetary units)",
     ),
-    "equilibrium_price": Column(
-        "float64",
-        "money",
+    "equilibrium_price": Column.of_money(
         "price at which supply meets demand; it includes the tax, and a ceiling, floor or reserve price limits it; "
         "if values change, mean over periods, weighted by their equilibrium quantities",
         title="Equilibrium price (monetary units)",
@@ -60,9 +50,7 @@ OUTCOMES: dict[str, Column] = {
         "percent of the equilibrium price; missing without deals, or if the equilibrium price is not positive",
         title="Smith's α (%)",
     ),
-    "profit_dispersion": Column(
-        "float64",
-        "value",
+    "profit_dispersion": Column.of_value(
         "root mean squared difference between traders' gains and their equilibrium gains; mean over periods",
         title="Profit dispersion (monetary units)",
     ),
@@ -73,51 +61,34 @@ OUTCOMES: dict[str, Column] = {
         "whereas a call auction counts the submitted orders",
         title="Number of turns to quote",
     ),
-    "revenue": Column(
-        "float64",
-        "money",
+    "revenue": Column.of_money(
         "money that the sellers received in all periods, after tax",
         title="Sellers' revenue after tax (monetary units)",
     ),
-    "tax_revenue": Column(
-        "float64",
-        "money",
-        "tax on all units traded; stolen payments and units are untaxed",
-        title="Tax revenue (monetary units)",
+    "tax_revenue": Column.of_money(
+        "tax on all units traded; stolen payments and units are untaxed", title="Tax revenue (monetary units)"
     ),
-    "deadweight_loss": Column(
-        "float64",
-        "value",
+    "deadweight_loss": Column.of_value(
         "surplus that ceiling, floor, reserve price and tax destroy in theory, if the best units trade",
         title="Theoretical deadweight loss (monetary units)",
     ),
-    "realised_loss": Column(
-        "float64",
-        "value",
+    "realised_loss": Column.of_value(
         "greatest surplus without interventions minus `surplus`",
         title="Realised loss of surplus (monetary units)",
     ),
-    "network_surplus": Column(
-        "float64",
-        "value",
+    "network_surplus": Column.of_value(
         "greatest surplus that the links of the network permit, without interventions and bans; sum over the periods",
         title="Greatest surplus within the network (monetary units)",
     ),
-    "network_efficiency": Column(
-        "float64",
-        "1",
+    "network_efficiency": Column.of_number(
         "`surplus` as a share of `network_surplus`; missing if the network permits no surplus",
         title="Efficiency within the network",
     ),
-    "buyer_surplus": Column(
-        "float64",
-        "value",
+    "buyer_surplus": Column.of_value(
         "gain of all buyers together in all periods, including traitors",
         title="Buyers' surplus (monetary units)",
     ),
-    "seller_surplus": Column(
-        "float64",
-        "value",
+    "seller_surplus": Column.of_value(
         "gain of all sellers together in all periods, including traitors, after tax",
         title="Sellers' surplus (monetary units)",
     ),
@@ -125,15 +96,11 @@ OUTCOMES: dict[str, Column] = {
 """The columns that only markets have, for the frame `runs`."""
 
 STEP_OUTCOMES: dict[str, Column] = {
-    "disagreement": Column(
-        "float64",
-        "money",
+    "disagreement": Column.of_money(
         "highest minus lowest price of the period's deals; 0 without deals",
         title="Range of transaction prices (monetary units)",
     ),
-    "price": Column(
-        "float64",
-        "money",
+    "price": Column.of_money(
         "mean price of the period's deals; missing without deals",
         title="Mean transaction price (monetary units)",
     ),
@@ -143,9 +110,7 @@ STEP_OUTCOMES: dict[str, Column] = {
         "Smith's alpha of the period; missing without deals, or if the equilibrium price is not positive",
         title="Smith's α (%)",
     ),
-    "efficiency": Column(
-        "float64",
-        "1",
+    "efficiency": Column.of_number(
         "surplus of the period as a share of the greatest possible surplus; missing at step 0, or if no surplus "
         "is possible",
         title="Allocative efficiency",
@@ -153,9 +118,7 @@ STEP_OUTCOMES: dict[str, Column] = {
     "trades": Column(
         "int64", "units", "units traded in the period", title="Number of units traded per period"
     ),
-    "equilibrium_price": Column(
-        "float64",
-        "money",
+    "equilibrium_price": Column.of_money(
         "equilibrium price of the period; it includes the tax, and a ceiling, floor or reserve price limits it; "
         "missing at step 0",
         title="Equilibrium price (monetary units)",
@@ -166,21 +129,15 @@ STEP_OUTCOMES: dict[str, Column] = {
         "greatest number of units that trade at this price",
         title="Equilibrium quantity (units)",
     ),
-    "equilibrium_surplus": Column(
-        "float64",
-        "value",
+    "equilibrium_surplus": Column.of_value(
         "surplus of the period's equilibrium; it includes the tax revenue",
         title="Equilibrium surplus per period (monetary units)",
     ),
-    "deadweight_loss": Column(
-        "float64",
-        "value",
+    "deadweight_loss": Column.of_value(
         "surplus that ceiling, floor, reserve price and tax destroy in theory in the period",
         title="Theoretical deadweight loss per period (monetary units)",
     ),
-    "realised_loss": Column(
-        "float64",
-        "value",
+    "realised_loss": Column.of_value(
         "greatest surplus without interventions minus the period's surplus",
         title="Realised loss of surplus per period (monetary units)",
     ),

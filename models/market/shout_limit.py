@@ -24,9 +24,7 @@ if TYPE_CHECKING:
 __all__ = ["SHOUT_OUTCOMES", "count_ample_shouts", "count_market_units", "list_shout_cautions"]
 
 SHOUT_OUTCOMES: dict[str, Column] = {
-    "late_surplus": Column(
-        "float64",
-        "value",
+    "late_surplus": Column.of_value(
         "surplus of the honoured deals that came after half of a period's `shouts`; sum over the periods; missing "
         "outside the continuous double auction",
         title="Surplus from late deals (monetary units)",

@@ -37,9 +37,7 @@ THEFT_PROPERTIES = (
 )
 
 THEFT_OUTCOMES: dict[str, Column] = {
-    "stolen": Column(
-        "float64",
-        "value",
+    "stolen": Column.of_value(
         "prices that honest buyers paid to traitors without a delivery, plus costs of the units that honest sellers "
         "delivered to traitors without a payment; 0 with escrow",
         title="Value stolen by traitors (monetary units)",
@@ -56,24 +54,16 @@ THEFT_OUTCOMES: dict[str, Column] = {
         "number of times that an honest trader failed by accident",
         title="Number of accidental breaches",
     ),
-    "traitor_names": Column(
-        "int64",
-        "1",
-        "number of names that the traitors have used",
-        title="Number of identities used by traitors",
+    "traitor_names": Column.of_integer(
+        "number of names that the traitors have used", title="Number of identities used by traitors"
     ),
-    "banned_honest": Column(
-        "int64",
-        "parties",
+    "banned_honest": Column.of_parties(
         "number of honest traders that were ever banned: by the record, or else by at least one other honest trader, "
         "even if that trader is no possible partner",
         title="Number of honest traders banned",
     ),
-    "banned_traitors": Column(
-        "int64",
-        "parties",
-        "number of traitors that were ever banned, under any name",
-        title="Number of traitors banned",
+    "banned_traitors": Column.of_parties(
+        "number of traitors that were ever banned, under any name", title="Number of traitors banned"
     ),
 }
 
@@ -82,9 +72,9 @@ NO_THEFT = {name: 0.0 if name == "stolen" else 0 for name in THEFT_OUTCOMES}
 
 ACCUSATION_OUTCOMES: dict[str, Column] = {
     "step": Column("int64", "steps", "period at whose end the accusation was made"),
-    "accuser": Column("str", "1", "name of the accuser, as in the column `label` of `parties`"),
-    "accused": Column("str", "1", "name of the accused"),
-    "listener": Column("str", "1", "name of the neighbour who was told; empty if everybody reads the record"),
+    "accuser": Column.of_text("name of the accuser, as in the column `label` of `parties`"),
+    "accused": Column.of_text("name of the accused"),
+    "listener": Column.of_text("name of the neighbour who was told; empty if everybody reads the record"),
     "true": Column("bool", "1", "whether the accused really failed the accuser, on purpose or by accident"),
     "counted": Column(
         "bool", "1", "false if the rule refused the accusation, for example because it was beyond the quota"

@@ -85,18 +85,15 @@ COVERED = Column(
     "whether the run is within the proven bounds for safety",
     title="Within the proven bounds (share of runs)",
 )
-UNCOVERED = Column("str", "1", "reason why the run is outside the proven bounds; empty if it is within")
+UNCOVERED = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
 EVENTS = Column(
     "int64",
     "events",
     "events of the run: starts, arrivals of messages and timers",
     title="Number of events",
 )
-ACCUSATIONS = Column(
-    "int64",
-    "1",
-    "number of times that an honest party accused another party of lying",
-    title="Number of accusations",
+ACCUSATIONS = Column.of_integer(
+    "number of times that an honest party accused another party of lying", title="Number of accusations"
 )
 
 

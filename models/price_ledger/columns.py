@@ -12,51 +12,36 @@ __all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "build_ag
 
 _ENTRIES = "of the entries of the honest servers that are not witnesses"
 MEASURES = {
-    "true_share": Column(
-        "float64",
-        "1",
-        f"share {_ENTRIES} that are within the tolerance of the true price",
-        title="Share of true prices",
+    "true_share": Column.of_number(
+        f"share {_ENTRIES} that are within the tolerance of the true price", title="Share of true prices"
     ),
-    "false_share": Column(
-        "float64", "1", f"share {_ENTRIES} that have a false price", title="Share of false prices"
+    "false_share": Column.of_number(
+        f"share {_ENTRIES} that have a false price", title="Share of false prices"
     ),
-    "missing_share": Column(
-        "float64", "1", f"share {_ENTRIES} that have no price", title="Share of missing prices"
+    "missing_share": Column.of_number(
+        f"share {_ENTRIES} that have no price", title="Share of missing prices"
     ),
-    "price_error": Column(
-        "float64",
-        "value",
+    "price_error": Column.of_value(
         f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price",
         title="Mean absolute price error (monetary units)",
     ),
 }
 RUN_COLUMNS = {
-    "nodes": Column(
-        "int64", "parties", "number of servers, including the traitors", title="Number of servers"
-    ),
+    "nodes": Column.of_parties("number of servers, including the traitors", title="Number of servers"),
     "edges": Column("int64", "edges", "number of links in the network", title="Number of links"),
-    "witnesses": Column("int64", "parties", "number of witnesses", title="Number of witnesses"),
-    "traitor_witnesses": Column(
-        "int64",
-        "parties",
-        "number of witnesses that are traitors",
-        title="Number of traitors among the witnesses",
+    "witnesses": Column.of_parties("number of witnesses", title="Number of witnesses"),
+    "traitor_witnesses": Column.of_parties(
+        "number of witnesses that are traitors", title="Number of traitors among the witnesses"
     ),
     "traitor_nodes": TRAITOR_NODES,
     "deals": Column(
         "int64", "deals", "number of negotiations that ended with a deal", title="Number of deals"
     ),
-    "price": Column(
-        "float64",
-        "value",
-        "mean price of the deals; missing without a deal",
-        title="Mean transaction price (monetary units)",
+    "price": Column.of_value(
+        "mean price of the deals; missing without a deal", title="Mean transaction price (monetary units)"
     ),
     **MEASURES,
-    "messages": Column(
-        "int64",
-        "messages",
+    "messages": Column.of_messages(
         "messages of all servers except liars, each with one price for one neighbour; lost messages count too",
         title="Number of messages, excluding liars",
     ),
@@ -69,17 +54,15 @@ RUN_COLUMNS = {
 }
 STEP_COLUMNS = {
     **MEASURES,
-    "disagreement": Column(
-        "float64",
-        "value",
+    "disagreement": Column.of_value(
         "greatest difference between two honest entries for one deal",
         title="Largest gap between honest entries (monetary units)",
     ),
 }
 PARTY_COLUMNS = {
     "party": PARTY_POSITION,
-    "label": Column("str", "1", "name of the agent"),
-    "role": Column("str", "1", "server, traitor, buyer or seller"),
+    "label": Column.of_text("name of the agent"),
+    "role": Column.of_text("server, traitor, buyer or seller"),
     "witness": Column("bool", "1", "whether the agent is a witness"),
     "true_entries": Column(
         "int64",
@@ -90,9 +73,7 @@ PARTY_COLUMNS = {
     "false_entries": Column(
         "int64", "deals", "false prices in the ledger of an honest server", title="Number of false prices"
     ),
-    "entry": Column(
-        "float64",
-        "value",
+    "entry": Column.of_value(
         "price of deal 0 in the server's ledger; missing if it has none; trajectories also have `entry_1` and so on",
         title="Recorded price (monetary units)",
     ),

@@ -6,7 +6,7 @@ from ..records import PARTY_POSITION, Column
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
 
 OUTCOMES = {
-    "nodes": Column("int64", "parties", "number of servers", title="Number of servers"),
+    "nodes": Column.of_parties("number of servers", title="Number of servers"),
     "edges": Column("int64", "edges", "links between servers", title="Number of links"),
     "connectivity": CONNECTIVITY,
     "f": Column(
@@ -17,51 +17,37 @@ OUTCOMES = {
     ),
     "covered": COVERED,
     "uncovered": UNCOVERED,
-    "ended": Column(
-        "str",
-        "1",
+    "ended": Column.of_text(
         "ending of the run: answered (all commands of honest clients), blocked (some of them can no longer be "
         "answered), step-limit, event-limit, or schedule-limit (the run was repeated from a schedule, and the "
-        "schedule ended)",
+        "schedule ended)"
     ),
     "asked": Column("int64", "commands", "commands of all honest clients", title="Number of commands"),
     "answered": Column(
         "int64", "commands", "answered commands of honest clients", title="Number of answered commands"
     ),
-    "unanswered": Column(
-        "float64",
-        "1",
+    "unanswered": Column.of_number(
         "share of the commands of honest clients that got no answer; latencies omit them",
         title="Share of unanswered commands",
     ),
-    "latency": Column(
-        "float64",
-        "rounds",
+    "latency": Column.of_rounds(
         "mean time from a command to its answer; missing if there are no answers, and a lower bound if some "
         "commands have none (see `unanswered`)",
         title="Mean latency (rounds)",
     ),
-    "latency_median": Column(
-        "float64",
-        "rounds",
+    "latency_median": Column.of_rounds(
         "median time from a command to its answer; missing if there are no answers",
         title="Median latency (rounds)",
     ),
-    "latency_p95": Column(
-        "float64",
-        "rounds",
+    "latency_p95": Column.of_rounds(
         "95th percentile of the time from a command to its answer; missing if there are no answers",
         title="95th percentile of latency (rounds)",
     ),
-    "latency_p99": Column(
-        "float64",
-        "rounds",
+    "latency_p99": Column.of_rounds(
         "99th percentile of the time from a command to its answer; missing if there are no answers",
         title="99th percentile of latency (rounds)",
     ),
-    "latency_max": Column(
-        "float64",
-        "rounds",
+    "latency_max": Column.of_rounds(
         "longest time from a command to its answer; missing if there are no answers",
         title="Maximum latency (rounds)",
     ),
@@ -71,19 +57,15 @@ OUTCOMES = {
         "answered commands per round after the warm-up; missing if no time passed",
         title="Throughput (commands per round)",
     ),
-    "messages": Column(
-        "int64", "messages", "messages that all parties sent to others", title="Number of messages"
-    ),
+    "messages": Column.of_messages("messages that all parties sent to others", title="Number of messages"),
     "bytes": Column(
         "int64", "bytes", "total size of the messages sent to others", title="Total size of messages (bytes)"
     ),
     "events": EVENTS,
     "accusations": ACCUSATIONS,
-    "traitor_nodes": Column(
-        "str",
-        "1",
+    "traitor_nodes": Column.of_text(
         "names of the faulty servers and clients, or their node ids if the servers have no names; empty if there "
-        "are none",
+        "are none"
     ),
     "quorum_lost": Column(
         "bool",
@@ -107,45 +89,37 @@ STEP_OUTCOMES = {
         "commands answered in this step, which lasts one round",
         title="Throughput (commands per round)",
     ),
-    "messages": Column(
-        "int64", "messages", "messages sent to others so far", title="Cumulative number of messages"
-    ),
+    "messages": Column.of_messages("messages sent to others so far", title="Cumulative number of messages"),
 }
 
 PARTY_OUTCOMES = {
     "party": PARTY_POSITION,
-    "label": Column("str", "1", "the node's name"),
-    "role": Column("str", "1", "server, client or traitor"),
+    "label": Column.of_text("the node's name"),
+    "role": Column.of_text("server, client or traitor"),
     "entries": Column(
         "int64",
         "entries",
         "number of entries that a server stores, or in `servers` has ever committed; for a client, number of answered "
         "commands",
     ),
-    "messages": Column(
-        "int64", "messages", "messages that the party sent to others", title="Number of messages sent"
-    ),
+    "messages": Column.of_messages("messages that the party sent to others", title="Number of messages sent"),
 }
 
 FRAME_OUTCOMES = {
     "operations": {
-        "client": Column("int64", "1", "the client's node id"),
-        "number": Column("int64", "1", "number of the command among the client's commands, from 0"),
-        "access": Column("str", "1", "read or write"),
-        "key": Column("int64", "1", "storage key that the command reads or writes"),
-        "value": Column("float64", "1", "value to write; missing for a read"),
-        "requested": Column(
-            "float64",
-            "rounds",
+        "client": Column.of_integer("the client's node id"),
+        "number": Column.of_integer("number of the command among the client's commands, from 0"),
+        "access": Column.of_text("read or write"),
+        "key": Column.of_integer("storage key that the command reads or writes"),
+        "value": Column.of_number("value to write; missing for a read"),
+        "requested": Column.of_rounds(
             "time of the request, or time at which it was due if `rate` is set; missing for a write of a faulty "
-            "client, which may have happened at any time or never",
+            "client, which may have happened at any time or never"
         ),
-        "answered": Column("float64", "rounds", "time of the answer; missing if there is none"),
-        "result": Column(
-            "float64",
-            "1",
+        "answered": Column.of_rounds("time of the answer; missing if there is none"),
+        "result": Column.of_number(
             "value that was read; missing for a write, without an answer, or if the client could not trust any "
-            "value",
+            "value"
         ),
         "request_event": Column(
             "Int64",

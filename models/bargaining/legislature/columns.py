@@ -8,22 +8,16 @@ __all__ = ["DEALS", "PARTIES", "RUNS", "STEPS"]
 RUNS = {
     "nodes": Column("int64", "members", "number of members"),
     "needed": Column("int64", "votes", "number of votes that pass a proposal"),
-    "ended": Column(
-        "str",
-        "1",
-        "ending of the run: agreed, deadline, broken off (at random) or open (the run reached the step limit)",
+    "ended": Column.of_text(
+        "ending of the run: agreed, deadline, broken off (at random) or open (the run reached the step limit)"
     ),
     "proposals": Column("int64", "proposals", "number of proposals, one for each round"),
-    "round": Column(
-        "float64",
-        "rounds",
+    "round": Column.of_rounds(
         "round of the proposal that passed; the first round is 0; missing if no proposal passed",
         title="Number of rounds before the deal",
     ),
-    "proposer": Column(
-        "float64", "1", "node of the member whose proposal passed; missing if no proposal passed"
-    ),
-    "proposer_label": Column("str", "1", "name of this member; empty if no proposal passed"),
+    "proposer": Column.of_number("node of the member whose proposal passed; missing if no proposal passed"),
+    "proposer_label": Column.of_text("name of this member; empty if no proposal passed"),
     "proposer_share": Column(
         "float64", "dollars", "share of the member whose proposal passed; missing if no proposal passed"
     ),
@@ -43,7 +37,7 @@ RUNS = {
         "votes",
         "votes for the proposal that passed, including the proposer's vote; missing if no proposal passed",
     ),
-    "gini": Column("float64", "1", "Gini coefficient of the shares; missing if no proposal passed"),
+    "gini": Column.of_number("Gini coefficient of the shares; missing if no proposal passed"),
     "welfare": Column(
         "float64",
         "dollars",
@@ -65,7 +59,7 @@ STEPS = {
 }
 PARTIES = {
     "party": PARTY_POSITION,
-    "label": Column("str", "1", "name of the node"),
+    "label": Column.of_text("name of the node"),
     "share": Column(
         "float64", "dollars", "share of the member in the latest proposal; 0 before the first proposal"
     ),
@@ -78,9 +72,7 @@ PARTIES = {
     ),
 }
 DEALS = {
-    **deal_outcomes(
-        Column("str", "1", "share of each member that gets something; empty if no proposal passed")
-    ),
-    "proposer_label": Column("str", "1", "name of the proposer; empty if no proposal passed"),
+    **deal_outcomes(Column.of_text("share of each member that gets something; empty if no proposal passed")),
+    "proposer_label": Column.of_text("name of the proposer; empty if no proposal passed"),
     "proposer_share": RUNS["proposer_share"],
 }
