@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, Union, get_args, get_origin
 
-from pydantic import AfterValidator, WithJsonSchema
+from pydantic import AfterValidator, Field, WithJsonSchema
 from pydantic.fields import FieldInfo
 
-__all__ = ["BOUNDS", "Number", "bounds", "explained", "form", "index_names", "list_entry_names"]
+__all__ = ["BOUNDS", "Number", "Proportion", "bounds", "explained", "form", "index_names", "list_entry_names"]
 
 BOUNDS = {"ge": "at least", "gt": "greater than", "le": "at most", "lt": "less than"}
 """Pydantic's bounds in words."""
@@ -21,6 +21,9 @@ def _check_magnitude(value: float) -> float:
 
 Number = Annotated[float, AfterValidator(_check_magnitude)]
 """Type of a field for a number from -1e100 to 1e100. Sums and squares of such numbers do not overflow."""
+
+Proportion = Annotated[float, Field(ge=0, le=1)]
+"""Type of a field for a share or a probability."""
 
 
 def index_names(given: Any) -> tuple[str, ...] | None:

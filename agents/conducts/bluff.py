@@ -20,6 +20,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...core.fields import Proportion
 from . import Claims, Conduct
 
 __all__ = ["Bluff"]
@@ -28,10 +29,8 @@ __all__ = ["Bluff"]
 class Bluff(Conduct):
     """Claim a more favourable reservation value."""
 
-    share: float = Field(
+    share: Proportion = Field(
         0.2,
-        ge=0,
-        le=1,
         title="Size of the lie (share of maximum)",
         description="position of the claim, from 0 (the truth) to 1 (the most favourable credible claim)",
     )

@@ -22,6 +22,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ..reputation.outlook import Outlook, Plan
 from . import SCHEMING, Conduct
 
@@ -37,12 +38,8 @@ __all__ = ["Breach"]
 class Breach(Conduct):
     """Break signed deals."""
 
-    p: float = Field(
-        1.0,
-        ge=0,
-        le=1,
-        title="Probability of breaking a deal",
-        description="probability that a signed deal is broken",
+    p: Proportion = Field(
+        1.0, title="Probability of breaking a deal", description="probability that a signed deal is broken"
     )
     start: int = Field(
         1,

@@ -22,6 +22,7 @@ from typing import Any
 
 from pydantic import Field
 
+from ...core.fields import Proportion
 from ..messages.faulty_machine import HonestCopy, Puppet, Role
 from ..messages.machine import Flip, Message, Send, Step
 from . import Conduct
@@ -32,10 +33,8 @@ __all__ = ["Corrupting"]
 class Corrupting(Conduct):
     """Change the values in messages."""
 
-    p: float = Field(
+    p: Proportion = Field(
         1.0,
-        ge=0,
-        le=1,
         title="Probability that a message is corrupted",
         description="probability that a message is changed, with a precision of 0.001",
     )

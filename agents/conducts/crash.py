@@ -36,6 +36,7 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ...core.parameters import list_changed_parameters
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Step
@@ -56,10 +57,8 @@ class Crash(Outage, Conduct):
         title="Time of the crash",
         description="rounds until the crash; 0: the party crashes at the start",
     )
-    reach: float = Field(
+    reach: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         title="Share of last messages sent",
         description="share of the next messages that is still sent; 0: the party stops at once",
     )

@@ -11,6 +11,7 @@ offers count, and the traitor is caught because it has no proof.
 
 from pydantic import Field
 
+from ...core.fields import Proportion
 from . import Conduct
 
 __all__ = ["Inventing"]
@@ -19,10 +20,8 @@ __all__ = ["Inventing"]
 class Inventing(Conduct):
     """Tell of a better rival offer than the true one."""
 
-    share: float = Field(
+    share: Proportion = Field(
         0.5,
-        ge=0,
-        le=1,
         title="Size of the lie (share of maximum)",
         description="position of the told offer, from 0 (the truth) to 1 (the best outcome)",
     )

@@ -19,6 +19,7 @@ from typing import Any, ClassVar, Self
 from pydantic import Field, model_validator
 
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ...core.nodes import WithNodes
 from ...core.parameters import list_changed_parameters
 from ..messages.base import Faults
@@ -34,10 +35,8 @@ class Selective(Conduct, WithNodes):
 
     node_field: ClassVar[str] = "nodes"
 
-    share: float = Field(
+    share: Proportion = Field(
         0.5,
-        ge=0,
-        le=1,
         title="Share of parties that receive nothing",
         description="share of the other parties that receive nothing",
     )

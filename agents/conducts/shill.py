@@ -19,6 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...core.fields import Proportion
 from . import Claims, Conduct
 
 __all__ = ["Shill"]
@@ -27,10 +28,8 @@ __all__ = ["Shill"]
 class Shill(Conduct):
     """Offer more than the true value, and do not pay."""
 
-    level: float = Field(
+    level: Proportion = Field(
         0.5,
-        ge=0,
-        le=1,
         title="Size of the lie (share of maximum)",
         description="position of the claim, from 0 (the truth) to 1 (highest credible value or lowest credible cost)",
     )

@@ -21,6 +21,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...core.fields import Proportion
 from . import Recovery, Response
 
 __all__ = ["Agreement"]
@@ -33,7 +34,7 @@ class Agreement(Recovery):
     needs_agreement: ClassVar[bool] = True
 
     messages: int = Field(2, ge=1, le=1000, description="number of messages by which the two processes agree")
-    loss: float = Field(0.1, ge=0, le=1, description="probability that a message is lost")
+    loss: Proportion = Field(0.1, description="probability that a message is lost")
 
     def respond(self, ages: NDArray[np.int64], rng: np.random.Generator) -> Response:
         """Send messages until one is lost. Only the last one decides whether the processes act together."""

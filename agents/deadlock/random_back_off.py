@@ -18,6 +18,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...core.fields import Proportion
 from . import Recovery, Response
 
 __all__ = ["RandomBackOff"]
@@ -28,7 +29,7 @@ class RandomBackOff(Recovery):
 
     is_random: ClassVar[bool] = True
 
-    p: float = Field(0.5, ge=0, le=1, description="probability that a process backs off in a round")
+    p: Proportion = Field(0.5, description="probability that a process backs off in a round")
 
     def respond(self, ages: NDArray[np.int64], rng: np.random.Generator) -> Response:
         """Draw one random number for each process."""

@@ -22,6 +22,7 @@ from ...agents.bargaining.view import Act, Answer, SessionResult, View
 from ...agents.conducts import Conduct
 from ...agents.conducts import View as Quoting
 from ...agents.conducts._crashes import changes_quotes, crashes_after, resolve_crash
+from ...core.fields import Proportion
 from .claims import claim_profiles
 from .domains import Domain
 
@@ -88,11 +89,8 @@ class Lying(Tactic):
 
     honest: Tactic = Field(description="tactic that the party would use if it were honest")
     conduct: Conduct = Field(description="conduct that changes the bids")
-    turn: float = Field(
-        0.0,
-        ge=0,
-        le=1,
-        description="position of this session among the party's sessions, from 0 (first) to 1 (last)",
+    turn: Proportion = Field(
+        0.0, description="position of this session among the party's sessions, from 0 (first) to 1 (last)"
     )
 
     @property

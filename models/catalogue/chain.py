@@ -29,6 +29,7 @@ from pydantic import BeforeValidator, Field, model_validator
 
 from ...core.compiled import is_worthwhile
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ...core.loop_cache import Loops
 from ..agreement import AgreementModel
 from ..chains import mining
@@ -99,10 +100,8 @@ class ChainScenario(Scenario):
     patience: int = Field(
         50, ge=1, description="number of blocks by which a double-spender falls behind before it gives up"
     )
-    gamma: float = Field(
+    gamma: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         description="probability that a miner extends the selfish miner's chain if it knows another one of the same "
         "length",
     )

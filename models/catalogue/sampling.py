@@ -30,6 +30,7 @@ from pydantic import Field, model_validator
 from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..limits import PARTIES, Sizes
@@ -64,7 +65,7 @@ class SamplingScenario(Scenario):
         ge=1,
         description="number of successes in a row after which a voter decides; for slush, the number of rounds",
     )
-    split: float = Field(0.5, ge=0, le=1, description="share of the honest voters whose first opinion is 1")
+    split: Proportion = Field(0.5, description="share of the honest voters whose first opinion is 1")
     traitors: int = Field(0, ge=0, description="number of voters that lie")
     lie: Literal["balance", "minority", "opposite", "random", "silent"] = Field(
         "balance",

@@ -25,6 +25,7 @@ from pydantic import Field, model_validator
 
 from ...agents.party.base import Party
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
@@ -49,7 +50,7 @@ class TwoGeneralsScenario(Scenario):
     rounds: int = Field(
         3, ge=1, le=1000, description="rounds before the attack; a handshake has one message in each round"
     )
-    loss: float = Field(0.1, ge=0, le=1, description="probability that a copy of a message is lost")
+    loss: Proportion = Field(0.1, description="probability that a copy of a message is lost")
     copies: int = Field(
         1, ge=1, le=10_000, description="copies of each message; the message is lost if all copies are lost"
     )

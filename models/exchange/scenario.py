@@ -12,6 +12,7 @@ from ...agents.conducts.silent import Silent
 from ...agents.exchange.exchanges import ExchangeRule, exchanges
 from ...core.cautions import Caution
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ..deals.base import DealingScenario
 from ..networks.built import build_undirected_network
 from ..networks.topologies import Topology, topologies
@@ -44,10 +45,8 @@ class ExchangeScenario(DealingScenario):
         "counts as agreement",
     )
     debt: float = Field(0.0, ge=0, description="greatest debt of a party; only for exchanges of money")
-    tax: float = Field(
+    tax: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         description="share of its wealth that each party pays after each step; the revenue is distributed equally; "
         "only for divisible money",
     )

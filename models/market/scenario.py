@@ -19,6 +19,7 @@ from ...agents.reputation.rules.none import NoMemory
 from ...agents.trader import Buyer, Seller
 from ...core.by_party import PerParty
 from ...core.errors import InputError, shorten_text
+from ...core.fields import Proportion
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ..deals.base import DealingScenario
@@ -160,10 +161,8 @@ class MarketScenario(DealingScenario, FittedScenario):
         title="Escrow",
         description="whether a broken deal moves nothing; false: the trader that breaks it keeps what it received",
     )
-    accidents: float = Field(
+    accidents: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         title="Probability of an accidental breach",
         description="probability that a trader fails in a deal by accident, which looks like a breach",
     )

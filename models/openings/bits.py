@@ -7,6 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...core.fields import Proportion
 from ..networks.network import Network
 from . import Opening
 
@@ -16,8 +17,8 @@ __all__ = ["Bits"]
 class Bits(Opening):
     """Independent random bits."""
 
-    p: float = Field(
-        0.5, ge=0, le=1, title="Probability of the initial value 1", description="probability that a bit is 1"
+    p: Proportion = Field(
+        0.5, title="Probability of the initial value 1", description="probability that a bit is 1"
     )
 
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:

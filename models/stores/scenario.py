@@ -7,6 +7,7 @@ from pydantic import Field, model_validator
 from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem
 from ...core.errors import InputError
+from ...core.fields import Proportion
 from ..limits import CONNECTIONS, Sizes
 from ..messages.channels.constant import Constant
 from ..messages.channels.partition import Partition
@@ -69,9 +70,7 @@ class StoreScenario(MessageScenario):
         title="Number of keys",
         description="number of storage keys; each command writes or reads one of them",
     )
-    reads: float = Field(
-        0.5, ge=0, le=1, title="Share of reads", description="probability that a command is a read"
-    )
+    reads: Proportion = Field(0.5, title="Share of reads", description="probability that a command is a read")
     pause: float = Field(
         0.0,
         ge=0,

@@ -18,6 +18,7 @@ from typing import Any
 import numpy as np
 from pydantic import Field
 
+from ....core.fields import Proportion
 from ..profile import Profile
 from . import Acceptance
 from ._base import Values
@@ -28,17 +29,13 @@ __all__ = ["Combined"]
 class Combined(Acceptance):
     """Accept an offer that is at least as good as your own next offer, or good enough near the deadline."""
 
-    after: float = Field(
+    after: Proportion = Field(
         0.99,
-        ge=0,
-        le=1,
         title="Acceptance time (share of deadline)",
         description="share of the time after which offers worth at least `level` are accepted",
     )
-    level: float = Field(
+    level: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         title="Acceptance threshold (share of utility range)",
         description="utility that is sufficient once the share `after` of the time has passed, from 0 (the reservation "
         "value) to 1 (the best outcome)",

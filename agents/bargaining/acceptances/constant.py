@@ -15,6 +15,7 @@ from typing import Any
 
 from pydantic import Field
 
+from ....core.fields import Proportion
 from ..profile import Profile
 from . import Acceptance
 from ._base import Values
@@ -25,10 +26,8 @@ __all__ = ["Constant"]
 class Constant(Acceptance):
     """Accept every offer that is worth at least a fixed level."""
 
-    level: float = Field(
+    level: Proportion = Field(
         0.8,
-        ge=0,
-        le=1,
         title="Acceptance threshold (share of utility range)",
         description="lowest accepted utility, from 0 (the reservation value) to 1 (the best outcome)",
     )

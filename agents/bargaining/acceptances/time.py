@@ -17,6 +17,7 @@ from typing import Any
 import numpy as np
 from pydantic import Field
 
+from ....core.fields import Proportion
 from ..profile import Profile
 from . import Acceptance
 from ._base import Values
@@ -27,10 +28,8 @@ __all__ = ["Time"]
 class Time(Acceptance):
     """Accept any offer near the deadline."""
 
-    after: float = Field(
+    after: Proportion = Field(
         0.99,
-        ge=0,
-        le=1,
         title="Acceptance time (share of deadline)",
         description="share of the time after which any offer is accepted",
     )

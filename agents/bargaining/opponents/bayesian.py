@@ -27,6 +27,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ....core.fields import Proportion
 from ..outcomes import Issue, Space
 from . import OpponentModel
 
@@ -41,10 +42,8 @@ _MAX_PEAKS = 11  # greatest number of triangles for an issue
 class Bayesian(OpponentModel):
     """Learn the rival's weights and values by Bayes' rule."""
 
-    concession: float = Field(
+    concession: Proportion = Field(
         0.003,
-        ge=0,
-        le=1,
         title="Assumed concession per offer (utility)",
         description="utility that the rival is assumed to concede with each new offer",
     )

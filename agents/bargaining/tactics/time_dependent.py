@@ -31,6 +31,7 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
+from ....core.fields import Proportion
 from ..profile import Profile
 from ..view import View
 from . import Aspiring
@@ -49,10 +50,8 @@ class TimeDependent(Aspiring):
         description="when the party concedes in the polynomial form: below 1 late (Boulware), 1 steadily, above 1 "
         "early (Conceder)",
     )
-    k: float = Field(
+    k: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         title="Initial concession (share of maximum)",
         description="share of the possible concession that is made at the start",
     )

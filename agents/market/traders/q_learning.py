@@ -35,6 +35,7 @@ from math import exp
 import numpy as np
 from pydantic import Field
 
+from ....core.fields import Proportion
 from . import Mind, Seats
 from ._reinforced import Choices, Reinforced
 
@@ -58,10 +59,8 @@ class QLearning(Reinforced):
         title="Discount factor",
         description="weight of the next period's gain; a lower one also lowers the initial Q-values",
     )
-    explore: float = Field(
+    explore: Proportion = Field(
         0.025,
-        ge=0,
-        le=1,
         title="Initial exploration probability",
         description="probability of a random choice in the first period",
     )

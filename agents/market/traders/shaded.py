@@ -27,6 +27,7 @@ from typing import Any
 from pydantic import Field
 
 from ....core.compiled import choose
+from ....core.fields import Proportion
 from . import Formula, in_ticks
 
 __all__ = ["Shaded"]
@@ -35,10 +36,8 @@ __all__ = ["Shaded"]
 class Shaded(Formula):
     """Claim a fixed share of the gain."""
 
-    share: float = Field(
+    share: Proportion = Field(
         0.1,
-        ge=0,
-        le=1,
         title="Shading (share of possible gain)",
         description="share of the greatest possible gain that a quote claims; 0: the true value or cost",
     )

@@ -24,7 +24,7 @@ Examples
 """
 
 from collections.abc import Mapping
-from typing import Annotated, Any, ClassVar, Self
+from typing import Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -32,6 +32,7 @@ from pydantic import Field, field_serializer, field_validator, model_validator
 
 from ....core.by_party import GivenNumbers, PerParty, numbers_in, serialised
 from ....core.errors import InputError
+from ....core.fields import Proportion
 from ....core.row_labels import USE_DICT
 from . import Rule
 from .linear import Linear
@@ -39,22 +40,19 @@ from .linear import Linear
 __all__ = ["FriedkinJohnsen"]
 
 
-Share = Annotated[float, Field(ge=0, le=1)]
-
-
 class FriedkinJohnsen(Rule):
     """Average, but stay attached to the first opinion."""
 
     handles_isolation: ClassVar[bool] = True
 
-    susceptibility: Share | tuple[Share, ...] | None = Field(
+    susceptibility: Proportion | tuple[Proportion, ...] | None = Field(
         None,
         title="Susceptibility",
         description="weight of the averaged opinions, for all parties or for each party, as attribute(name=...), by "
         "name or as a list; the first opinion has the rest; by default, one minus the weight that a party gives to its "
         "own opinion",
     )
-    stubbornness: Share | tuple[Share, ...] | None = Field(
+    stubbornness: Proportion | tuple[Proportion, ...] | None = Field(
         None,
         title="Stubbornness",
         description="weight of the first opinion, which is one minus the susceptibility; give only one of the two",

@@ -34,6 +34,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from pydantic import Field
 
+from ....core.fields import Proportion
 from . import Contact, Coordinates, Rule
 
 __all__ = ["Galam"]
@@ -47,10 +48,8 @@ class Galam(Rule):
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
 
     r: int = Field(3, ge=2, le=1000, title="Group size", description="number of parties in a group")
-    bias: float = Field(
+    bias: Proportion = Field(
         0.5,
-        ge=0,
-        le=1,
         title="Tie-breaking bias",
         description="probability that the greater opinion wins if two are equally frequent",
     )

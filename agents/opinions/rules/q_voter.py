@@ -26,6 +26,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from pydantic import Field
 
+from ....core.fields import Proportion
 from . import Contact, Coordinates, Rule, meetings_per_step
 
 __all__ = ["QVoter"]
@@ -45,10 +46,8 @@ class QVoter(Rule):
         title="Number of neighbours consulted q",
         description="number of neighbours that a party hears in a meeting",
     )
-    epsilon: float = Field(
+    epsilon: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         title="Change probability ε without unanimity",
         description="probability of a change if the neighbours are not unanimous",
     )

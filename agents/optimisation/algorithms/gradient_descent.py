@@ -19,6 +19,7 @@ References
 
 from pydantic import Field
 
+from ....core.fields import Proportion
 from . import Algorithm, Parties, State
 
 __all__ = ["GradientDescent"]
@@ -27,8 +28,8 @@ __all__ = ["GradientDescent"]
 class GradientDescent(Algorithm):
     """Weighted mean minus a multiple of the gradient."""
 
-    decay: float = Field(
-        0.0, ge=0, le=1, description="the step size at time k is step / k**decay; 0: it is constant"
+    decay: Proportion = Field(
+        0.0, description="the step size at time k is step / k**decay; 0: it is constant"
     )
 
     def largest_step(self, smallest: float, curvature: float) -> float:

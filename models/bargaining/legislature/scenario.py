@@ -10,6 +10,7 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError, quote_value
+from ....core.fields import Proportion
 from ....core.notes import Note
 from ...limits import CONTINUATIONS, Sizes
 from ...networks.built import Same, build_undirected_network, count_nodes_and_edges
@@ -80,10 +81,8 @@ class LegislatureScenario(PartyScenario):
         ge=0,
         description="share that a member demands for its vote, as a multiple of its continuation value",
     )
-    tremble: float = Field(
+    tremble: Proportion = Field(
         0.0,
-        ge=0,
-        le=1,
         description="probability that a vote is reversed by mistake; the proposer's own vote is never reversed",
     )
     parties: Parties = declare_parties_field()

@@ -26,6 +26,7 @@ from ....agents.bargaining.price_scale import PriceScale
 from ....agents.bargaining.transcript import ONE_ROUND
 from ....agents.bargaining.view import Answer
 from ....core.errors import InputError
+from ....core.fields import Proportion
 from ...deals.deal import Ending
 from ..session import Table
 from . import Stepwise
@@ -36,10 +37,8 @@ __all__ = ["SealedOffers"]
 class SealedOffers(Stepwise):
     """The sealed-bid k-double auction."""
 
-    k: float = Field(
+    k: Proportion = Field(
         0.5,
-        ge=0,
-        le=1,
         title="First party's price weight k",
         description="weight of the first party's price in the price of the deal",
     )

@@ -37,6 +37,7 @@ import numpy as np
 from pydantic import Field
 
 from ....agents.market.beliefs import Format
+from ....core.fields import Proportion
 from ..competitive import Order, Reach, Trade, competitive_trades
 from ..session import Session
 from . import Institution
@@ -50,10 +51,8 @@ class CallAuction(Institution):
     counts_shouts: ClassVar[bool] = False
     respects_refusals: ClassVar[bool] = True
 
-    k: float = Field(
+    k: Proportion = Field(
         0.5,
-        ge=0,
-        le=1,
         title="Pricing parameter k",
         description="position of the price in the range of possible prices, from the lowest (0) to the highest (1)",
     )

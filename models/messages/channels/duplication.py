@@ -15,6 +15,7 @@ import numpy as np
 from pydantic import Field
 
 from ....agents.messages.machine import Message
+from ....core.fields import Proportion
 from . import Arrivals, Channel
 
 __all__ = ["Duplication"]
@@ -23,10 +24,8 @@ __all__ = ["Duplication"]
 class Duplication(Channel):
     """Duplicate messages independently of each other."""
 
-    p: float = Field(
+    p: Proportion = Field(
         0.1,
-        ge=0,
-        le=1,
         title="Probability that a message is duplicated",
         description="probability that a message arrives twice",
     )

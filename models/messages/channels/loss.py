@@ -15,6 +15,7 @@ import numpy as np
 from pydantic import Field
 
 from ....agents.messages.machine import Message
+from ....core.fields import Proportion
 from . import Arrivals, Channel
 
 __all__ = ["Loss"]
@@ -23,12 +24,8 @@ __all__ = ["Loss"]
 class Loss(Channel):
     """Lose messages independently of each other."""
 
-    p: float = Field(
-        0.1,
-        ge=0,
-        le=1,
-        title="Probability that a message is lost",
-        description="probability that a message is lost",
+    p: Proportion = Field(
+        0.1, title="Probability that a message is lost", description="probability that a message is lost"
     )
 
     def route(

@@ -15,6 +15,7 @@ import numpy as np
 from pydantic import Field
 
 from ....agents.messages.machine import Message
+from ....core.fields import Proportion
 from . import Arrivals, Channel
 
 __all__ = ["Reordering"]
@@ -23,10 +24,8 @@ __all__ = ["Reordering"]
 class Reordering(Channel):
     """Add independent extra delays to some messages."""
 
-    p: float = Field(
+    p: Proportion = Field(
         0.1,
-        ge=0,
-        le=1,
         title="Probability of an extra delay",
         description="probability that a message has an extra delay",
     )

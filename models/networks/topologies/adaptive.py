@@ -29,6 +29,7 @@ from pydantic import Field
 
 from ....agents.opinions.rules import within
 from ....core.errors import InputError
+from ....core.fields import Proportion
 from ..changing import ChangingTopology, Outlook
 from ..network import Network
 from ..sampling import free
@@ -39,10 +40,8 @@ __all__ = ["Adaptive"]
 class Adaptive(ChangingTopology):
     """Ties that adapt to opinions."""
 
-    p: float = Field(
+    p: Proportion = Field(
         0.1,
-        ge=0,
-        le=1,
         title="Probability that a discordant link breaks",
         description="probability that a tie between different opinions breaks",
     )

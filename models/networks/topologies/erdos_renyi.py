@@ -25,6 +25,7 @@ from typing import Any
 import numpy as np
 from pydantic import Field
 
+from ....core.fields import Proportion
 from ..network import Network
 from ..sampling import arcs, distinct, pairs
 from . import Connected, Directed, RandomTopology, Seed
@@ -36,8 +37,8 @@ class ErdosRenyi(RandomTopology):
     """A network in which every pair is linked with probability p."""
 
     n: int = Field(100, ge=2, title="Number of nodes", description="number of nodes")
-    p: float = Field(
-        0.08, ge=0, le=1, title="Link probability", description="probability that a pair of nodes is linked"
+    p: Proportion = Field(
+        0.08, title="Link probability", description="probability that a pair of nodes is linked"
     )
     connected: Connected = "redraw"
     seed: Seed = None

@@ -21,6 +21,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ....core.fields import Proportion
 from ..changing import ChangingTopology, Outlook
 from ..network import Network
 
@@ -30,12 +31,8 @@ __all__ = ["Failing"]
 class Failing(ChangingTopology):
     """Links that fail at random."""
 
-    p: float = Field(
-        0.1,
-        ge=0,
-        le=1,
-        title="Link failure probability per step",
-        description="probability that a link fails in a step",
+    p: Proportion = Field(
+        0.1, title="Link failure probability per step", description="probability that a link fails in a step"
     )
 
     def foresee_links(

@@ -26,13 +26,12 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
+from ....core.fields import Proportion
 from ..network import Network
 from ..sampling import codes, distinct, pairs
 from . import Connected, RandomTopology, Seed
 
 __all__ = ["StochasticBlock"]
-
-_Probability = Annotated[float, Field(ge=0, le=1)]
 
 
 class StochasticBlock(RandomTopology):
@@ -41,13 +40,13 @@ class StochasticBlock(RandomTopology):
     sizes: tuple[Annotated[int, Field(ge=1)], ...] = Field(
         (50, 50), min_length=1, title="Group sizes (nodes)", description="number of nodes in each group"
     )
-    within: _Probability = Field(
+    within: Proportion = Field(
         0.2, title="Link probability within groups", description="probability of a link within a group"
     )
-    between: _Probability = Field(
+    between: Proportion = Field(
         0.02, title="Link probability between groups", description="probability of a link between groups"
     )
-    matrix: tuple[tuple[_Probability, ...], ...] | None = Field(
+    matrix: tuple[tuple[Proportion, ...], ...] | None = Field(
         None,
         title="Matrix of link probabilities",
         description="probability of a link for each pair of groups; replaces the parameters within and between",

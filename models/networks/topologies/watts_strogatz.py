@@ -27,6 +27,7 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
+from ....core.fields import Proportion
 from ..network import Network
 from ..sampling import codes, free
 from . import Connected, RandomTopology, Seed
@@ -48,8 +49,8 @@ class WattsStrogatz(RandomTopology):
         description="number of nearest neighbours in the initial ring, half on each side",
         json_schema_extra={"multipleOf": 2},
     )
-    p: float = Field(
-        0.1, ge=0, le=1, title="Rewiring probability", description="probability that an edge is rewired"
+    p: Proportion = Field(
+        0.1, title="Rewiring probability", description="probability that an edge is rewired"
     )
     connected: Connected = "redraw"
     seed: Seed = None
